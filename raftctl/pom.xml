@@ -70,7 +70,7 @@
       <resource>
         <!-- For raftctl completion. -->
         <directory>../completions</directory>
-        <targetPath>io/raftctl/command/completion</targetPath>
+        <targetPath>io/raftctl/shell</targetPath>
         <includes>
           <include>*raftctl*</include>
         </includes>

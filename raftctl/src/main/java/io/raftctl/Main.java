@@ -1,9 +1,7 @@
 package io.raftctl;
 
-import io.raftctl.command.Console;
-import io.raftctl.command.Raftctl;
+import io.raftctl.cli.Console;
 import io.raftd.protocol.ErrorCode;
-
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
@@ -44,7 +42,7 @@ public final class Main {
         Console console = new Console(
                 System.in, new FileOutputStream(FileDescriptor.out), err, System.getenv());
         try {
-            return Raftctl.run(console, new LazyFront(), Arguments.asUtf8(args));
+            return Raftctl.run(console, new LazyFront(), Utf8Arguments.asUtf8(args));
         } catch (CharacterCodingException e) {
             err.println("raftctl: an argument is not UTF-8; values may come from --file or -");
             return ErrorCode.USAGE.exit();

@@ -96,11 +96,11 @@ public final class DaemonFacts {
 
     /** The environment's variables that are settings. */
     public static Stream<String> variables() {
-        return Stream.of(Options.LOG_LEVEL_VARIABLE);
+        return Stream.of(SettingValues.LOG_LEVEL_VARIABLE);
     }
 
     /** Fails unless raftd would take the file as its configuration. */
     public static void checkConfiguration(Path file) {
-        DaemonConfig.of(Options.of(Map.of(), Map.of(), file));
+        DaemonConfig.of(SettingValues.of(Map.of(), Map.of(), file));
     }
 }

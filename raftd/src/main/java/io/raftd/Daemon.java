@@ -9,7 +9,7 @@ import io.raftd.node.Input;
 import io.raftd.node.Node;
 import io.raftd.node.NodeOptions;
 import io.raftd.node.NodeStatus;
-import io.raftd.node.PeerTraits;
+import io.raftd.node.PeerCapabilities;
 import io.raftd.node.Ports;
 import io.raftd.node.Refusal;
 import io.raftd.node.Reply;
@@ -21,15 +21,15 @@ import io.raftd.raft.Settings;
 import io.raftd.server.ClientService;
 import io.raftd.server.EventJournal;
 import io.raftd.server.EventLog;
-import io.raftd.server.Requests;
+import io.raftd.server.RequestDispatcher;
 import io.raftd.server.StatusReport;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.Files;
 import io.raftd.storage.Identity;
 import io.raftd.storage.journal.JournalDirectory;
 import io.raftd.transport.AddressClaim;
+import io.raftd.transport.HandshakeInfo;
 import io.raftd.transport.Listener;
-import io.raftd.transport.Local;
 import io.raftd.transport.PeerLinks;
 import io.raftd.transport.Sockets;
 import java.util.LinkedHashMap;
@@ -72,11 +72,11 @@ final class Daemon {
     private final DiskThread disk;
     private final PeerLinks links;
     private final Node node;
-    private final Turns turns;
+    private final NodeLoop turns;
     private final ClientService clients;
     private final EventJournal journal;
     private final Listener listener;
-    private final SlowDisk slowDisk;
+    private final SlowDiskDetector slowDisk;
     private final String version;
 
     /** What the opening of the directory had to mend. */
@@ -105,12 +105,12 @@ final class Daemon {
     /**
      * What is read off the node from outside, and done to it.
      *
-     * @param forces how long the disk took, in ns
+     * @param fsyncs how long the disk took, in ns
      * @param counters of everything since the start
      * @param faults null where none are put into this node
      */
     record Instruments(
-            Histogram forces, Counters counters, @Nullable InjectedFaults faults) {}
+            Histogram fsyncs, Counters counters, @Nullable InjectedFaults faults) {}
 
     /** {@code fatal} hears, on any thread, what ends the node. */
     Daemon(
@@ -126,9 +126,11 @@ final class Daemon {
         journal = journal(start, fatal);
         this.fatal = cause -> end(cause, fatal);
         disk = new DiskThread("raftd-disk", this.fatal);
-        ExecutorService background = Executors.newSingleThreadExecutor(Threads.named("raftd-bg"));
+        ExecutorService background =
+                Executors.newSingleThreadExecutor(DaemonThreads.named("raftd-bg"));
         NodeOptions options = options(config, opened.recovered().cluster() != null);
-        Local local = new Local(this::status, version, config.maxRequest(), options.traits());
+        HandshakeInfo local =
+                new HandshakeInfo(this::status, version, config.maxRequest(), options.traits());
         links = new PeerLinks(
                 sockets,
                 background,
@@ -140,8 +142,8 @@ final class Daemon {
         if (faults != null) {
             links.inject(faults.links());
         }
-        Measures measures =
-                new Measures(storage, links, instruments.forces(), instruments.counters());
+        DaemonMetrics measures =
+                new DaemonMetrics(storage, links, instruments.fsyncs(), instruments.counters());
         DiskThread snapshots = new DiskThread("raftd-snapshots", this.fatal);
         Ports ports = new Ports(
                 storage,
@@ -155,18 +157,19 @@ final class Daemon {
                 new EventLog().andThen(journal).andThen(measures));
         node = new Node(
                 opened.recovered(), options, new Random()::nextLong, ports, System.nanoTime());
-        turns = new Turns(loop, node, this::turned, this.fatal);
+        turns = new NodeLoop(loop, node, this::turned, this.fatal);
         StatusReport report = new StatusReport(this::status, measures, faults, version);
         clients = new ClientService(
                 loop,
                 this::status,
                 local::welcome,
-                new Requests(turns, report, journal, links::moved, config.maxRequest(), measures),
+                new RequestDispatcher(
+                        turns, report, journal, links::moved, config.maxRequest(), measures),
                 this.fatal);
         Identity.Parent parent = storage.parent();
         AddressClaim claim = new AddressClaim(parent == null ? null : parent.cluster());
         listener = new Listener(sockets, local, links, turns, admission(config), claim);
-        slowDisk = new SlowDisk(instruments.forces(), config.electionTimeout());
+        slowDisk = new SlowDiskDetector(instruments.fsyncs(), config.electionTimeout());
         this.version = version;
         notes = opened.notes();
         notes.forEach(log::warn);
@@ -247,8 +250,9 @@ final class Daemon {
                 settings,
                 INBOX_BYTES,
                 config.snapshots(),
-                new PeerTraits(
-                        PeerTraits.THIS_RELEASE.featureLevel(), config.state().maxBytes()),
+                new PeerCapabilities(
+                        PeerCapabilities.THIS_RELEASE.featureLevel(),
+                        config.state().maxBytes()),
                 config.state());
     }
 
@@ -282,13 +286,13 @@ final class Daemon {
             }
 
             @Override
-            public void met(ReplicaId peer, PeerTraits traits) {
+            public void met(ReplicaId peer, PeerCapabilities traits) {
                 turns().offer(new Input.Met(peer, traits));
             }
         };
     }
 
-    private Turns turns() {
+    private NodeLoop turns() {
         return turns;
     }
 

@@ -54,7 +54,7 @@ record DaemonConfig(
     private static final int MAX_MEMBERS = 64;
 
     /** Throws ExitException, naming the setting and what is wrong with it. */
-    static DaemonConfig of(Options options) {
+    static DaemonConfig of(SettingValues options) {
         String id = options.get(Setting.ID, NodeId::parse);
         Endpoint listen = options.get(Setting.LISTEN, Endpoint::parse);
         List<Listed> bootstrap = orEmpty(options.find(Setting.BOOTSTRAP, DaemonConfig::members));
@@ -131,7 +131,7 @@ record DaemonConfig(
     }
 
     private static Endpoint advertise(
-            Options options, String id, Endpoint listen, List<Listed> bootstrap) {
+            SettingValues options, String id, Endpoint listen, List<Listed> bootstrap) {
         InetAddress host = host(listen);
         if (!host.isLoopbackAddress() && !options.isOn(Setting.INSECURE)) {
             throw ExitException.usage("--listen " + listen
@@ -163,7 +163,7 @@ record DaemonConfig(
     }
 
     /** Nobody is asked who may do so; hence not where others than this machine's users come. */
-    private static boolean faultInjection(Options options, Endpoint listen) {
+    private static boolean faultInjection(SettingValues options, Endpoint listen) {
         boolean on = options.isOn(Setting.ENABLE_FAULT_INJECTION);
         if (on && !host(listen).isLoopbackAddress()) {
             throw ExitException.usage("--enable-fault-injection is for the loopback interface, and"
@@ -216,7 +216,7 @@ record DaemonConfig(
         return List.copyOf(members);
     }
 
-    private static Duration heartbeat(Options options, Duration electionTimeout) {
+    private static Duration heartbeat(SettingValues options, Duration electionTimeout) {
         // Duration.dividedBy would prepare decimals of any size, for 2 MiB of garbage.
         Duration most = Duration.ofNanos(electionTimeout.toNanos() / 3);
         if (!options.has(Setting.HEARTBEAT)) {
@@ -241,7 +241,7 @@ record DaemonConfig(
         return Long.valueOf(text);
     }
 
-    private static long size(Options options, Setting setting) {
+    private static long size(SettingValues options, Setting setting) {
         return options.get(setting, text -> setting.within(text, Quantities::bytes));
     }
 

@@ -20,7 +20,7 @@ enum ExitCode {
     ADDRESS_IN_USE(67),
     /** The cluster has removed the replica whose data directory it is. */
     REMOVED(68),
-    /** A write or force of log or hard state failed. */
+    /** A write or fsync of log or hard state failed. */
     DISK_FAILED(69),
     INTERRUPTED(130),
     TERMINATED(143);

@@ -12,9 +12,9 @@ import org.slf4j.LoggerFactory;
  * Faults put into this node on purpose, in memory only: between it and its peers, and before its
  * disk.
  *
- * @param forceDelayMs by which the forces of log and hard state take longer
+ * @param fsyncDelayMs by which the fsyncs of log and hard state take longer
  */
-record InjectedFaults(LinkFaults links, AtomicLong forceDelayMs) implements FaultInjection {
+record InjectedFaults(LinkFaults links, AtomicLong fsyncDelayMs) implements FaultInjection {
     private static final Logger log = LoggerFactory.getLogger(InjectedFaults.class);
 
     InjectedFaults() {
@@ -23,10 +23,10 @@ record InjectedFaults(LinkFaults links, AtomicLong forceDelayMs) implements Faul
     }
 
     @Override
-    public Faults inForce() {
-        Map<String, Link> now = links.inForce().entrySet().stream()
+    public Faults active() {
+        Map<String, Link> now = links.active().entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, e -> link(e.getValue())));
-        return new Faults(now, forceDelayMs.get());
+        return new Faults(now, fsyncDelayMs.get());
     }
 
     private static Link link(LinkFaults.Fault fault) {
@@ -37,7 +37,7 @@ record InjectedFaults(LinkFaults links, AtomicLong forceDelayMs) implements Faul
     public void put(Faults faults) {
         links.put(faults.links().entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, e -> fault(e.getValue()))));
-        forceDelayMs.set(faults.forceDelayMs());
+        fsyncDelayMs.set(faults.fsyncDelayMs());
         log.warn("fault_injected: {}", faults);
     }
 

@@ -35,7 +35,7 @@ public final class Main {
             }
             config = DaemonConfig.of(options(asked));
             if (asked.check()) {
-                return new Check(config, System.out, System.err).run();
+                return new StartupCheck(config, System.out, System.err).run();
             }
         } catch (ExitException e) {
             System.err.println("raftd: " + e.getMessage());
@@ -48,8 +48,8 @@ public final class Main {
         return code;
     }
 
-    private static Options options(Flags.Asked asked) {
-        return Options.of(asked.flags(), System.getenv(), asked.config());
+    private static SettingValues options(Flags.Asked asked) {
+        return SettingValues.of(asked.flags(), System.getenv(), asked.config());
     }
 
     private static ExitCode serve(DaemonConfig config, Service service)

@@ -1,6 +1,6 @@
 package io.raftd;
 
-import io.raftd.node.Snapshots;
+import io.raftd.node.SnapshotStore;
 import io.raftd.node.StateMachine;
 import io.raftd.raft.Snapshot;
 import io.raftd.raft.SnapshotPoint;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * has nothing else to do writes and sends them at once; one under load takes its time, as the log
  * goes on.
  */
-final class PacedSnapshots implements Snapshots {
+final class PacedSnapshots implements SnapshotStore {
     private static final int STEP = 1 << 20;
     private static final int WRITTEN = 19;
     private static final int READ = 9;
@@ -27,7 +27,7 @@ final class PacedSnapshots implements Snapshots {
     /** In ns: what is closed waits for no more. */
     private static final long LONGEST = 500_000_000;
 
-    private final Snapshots snapshots;
+    private final SnapshotStore snapshots;
     private final LongConsumer rest;
     private final LongSupplier busy;
     /** How long the log's disk had been at work when the last piece was read, in ns. */
@@ -39,7 +39,7 @@ final class PacedSnapshots implements Snapshots {
      * @param rest lets so many ns pass on the thread that calls it, or fewer if that is needed
      * @param busy how long the log's disk has been at work, in ns
      */
-    PacedSnapshots(Snapshots snapshots, LongConsumer rest, LongSupplier busy) {
+    PacedSnapshots(SnapshotStore snapshots, LongConsumer rest, LongSupplier busy) {
         this.snapshots = snapshots;
         this.rest = rest;
         this.busy = busy;

@@ -38,9 +38,9 @@ final class Service {
 
     private final DaemonConfig config;
     private final String version;
-    private final Supplier<Options> options;
+    private final Supplier<SettingValues> options;
     private final CompletableFuture<ExitCode> exit = new CompletableFuture<>();
-    private final Histogram forces = new Histogram(TimeUnit.SECONDS.toNanos(10));
+    private final Histogram fsyncs = new Histogram(TimeUnit.SECONDS.toNanos(10));
     private final Counters counters = new Counters();
     private final @Nullable InjectedFaults faults;
     private final AtomicBoolean stopping = new AtomicBoolean();
@@ -52,7 +52,7 @@ final class Service {
     private @Nullable MarkerFile pid;
 
     /** {@code options}: as they are when it is called. */
-    Service(DaemonConfig config, String version, Supplier<Options> options) {
+    Service(DaemonConfig config, String version, Supplier<SettingValues> options) {
         this.config = config;
         this.version = version;
         this.options = options;
@@ -93,31 +93,31 @@ final class Service {
     /** Locks the directory, which is this node's or becomes it, and closes it to other users. */
     private Files openData() {
         try {
-            String foreign = DataPath.foreign(config);
+            String foreign = DataPathProblem.foreign(config);
             if (foreign != null) {
                 throw ExitException.usage(foreign);
             }
             Files files = lockData();
             List<Path> readable = OwnerOnly.tighten(config.data());
             if (!readable.isEmpty()) {
-                log.warn(DataPath.readable(config.data(), readable.get(0)));
+                log.warn(DataPathProblem.readable(config.data(), readable.get(0)));
             }
             return files;
         } catch (IOException e) {
-            throw ExitException.usage(DataPath.unusable(config.data(), e));
+            throw ExitException.usage(DataPathProblem.unusable(config.data(), e));
         }
     }
 
     private Files lockData() throws IOException {
-        LongConsumer forced = ns -> {
-            forces.record(System.nanoTime(), ns);
+        LongConsumer fsynced = ns -> {
+            fsyncs.record(System.nanoTime(), ns);
             counters.add(Counter.FSYNCS, 1);
             counters.add(Counter.FSYNC_NS, ns);
         };
         return faults == null
-                ? DiskFiles.open(config.data(), forced)
+                ? DiskFiles.open(config.data(), fsynced)
                 : new SlowFiles(
-                        DiskFiles.open(config.data(), ns -> {}), faults.forceDelayMs(), forced);
+                        DiskFiles.open(config.data(), ns -> {}), faults.fsyncDelayMs(), fsynced);
     }
 
     private DataDirectory.Opened recover(Files files) {
@@ -136,14 +136,14 @@ final class Service {
 
     private void start(Daemon.Start found, MarkerFile ready)
             throws InterruptedException, ExecutionException {
-        Natives.unpackInto(config.data());
-        Sockets sockets = Sockets.open(Threads.named("raftd-loop"));
-        Natives.tidy(config.data());
+        NativeLibraries.unpackInto(config.data());
+        Sockets sockets = Sockets.open(DaemonThreads.named("raftd-loop"));
+        NativeLibraries.tidy(config.data());
         EventLoop loop = sockets.loop();
         Daemon made = loop.submit(() -> new Daemon(
                         config,
                         found,
-                        new Daemon.Instruments(forces, counters, faults),
+                        new Daemon.Instruments(fsyncs, counters, faults),
                         sockets,
                         version,
                         this::fail))

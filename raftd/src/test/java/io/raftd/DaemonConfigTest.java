@@ -31,7 +31,7 @@ class DaemonConfigTest {
 
     private static DaemonConfig config(String arguments, Map<String, String> environment) {
         Flags.Asked asked = new Flags("1").parse(arguments.split(" +"));
-        return DaemonConfig.of(Options.of(asked.flags(), environment, asked.config()));
+        return DaemonConfig.of(SettingValues.of(asked.flags(), environment, asked.config()));
     }
 
     private static String refusal(String arguments) {
@@ -122,12 +122,12 @@ class DaemonConfigTest {
     @Test
     void flagOverEnvironmentOverFileOverDefault() throws IOException {
         String file = BASE + " --config " + file("log-level = \"warn\"\n");
-        Map<String, String> environment = Map.of(Options.LOG_LEVEL_VARIABLE, "debug");
+        Map<String, String> environment = Map.of(SettingValues.LOG_LEVEL_VARIABLE, "debug");
         assertThat(config(file).logLevel()).isEqualTo(Level.WARN);
         assertThat(config(file, environment).logLevel()).isEqualTo(Level.DEBUG);
         assertThat(config(file + " --log-level error", environment).logLevel())
                 .isEqualTo(Level.ERROR);
-        assertThat(config(file, Map.of(Options.LOG_LEVEL_VARIABLE, "")).logLevel())
+        assertThat(config(file, Map.of(SettingValues.LOG_LEVEL_VARIABLE, "")).logLevel())
                 .isEqualTo(Level.WARN);
     }
 

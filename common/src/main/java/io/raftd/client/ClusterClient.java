@@ -38,19 +38,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterClient implements Closeable {
     /** A node that has owed an answer for so long, in ns, is dialled anew by the next request. */
-    private static final long SILENCE = 2 * Attempts.PATIENCE;
+    private static final long SILENCE = 2 * RetryingRequest.PATIENCE;
 
     private final ClientOptions options;
     private final ClusterMemory memory;
-    private final Route route;
-    private final Links links;
-    private final Map<Endpoint, Link> open = new HashMap<>();
+    private final RoutingTable route;
+    private final ConnectionSelector links;
+    private final Map<Endpoint, NodeConnection> open = new HashMap<>();
     private final Map<Endpoint, Sent> unanswered = new HashMap<>();
 
     /** Since when a node has been owing an answer without a word. */
     private final Map<Endpoint, Long> silentSince = new HashMap<>();
 
-    private @Nullable Course course;
+    private @Nullable RequestDriver course;
     private @Nullable ClientSession session;
     private long lastId;
     private volatile boolean changing;
@@ -92,11 +92,12 @@ public final class ClusterClient implements Closeable {
         ClusterMemory.Memory known = memory.recall();
         ByteString told = ClusterChoice.bytes(only);
         ByteString cluster = told.isEmpty() ? known.cluster() : told;
-        route = new Route(options.endpoints(), cluster, System.nanoTime());
+        route = new RoutingTable(options.endpoints(), cluster, System.nanoTime());
         if (cluster.equals(known.cluster())) {
             known.members().forEach(route::peer);
         }
-        links = new Links(new Dispatch(), told, options.dialTimeout().toNanos());
+        links = new ConnectionSelector(
+                new Dispatch(), told, options.dialTimeout().toNanos());
     }
 
     /**
@@ -207,8 +208,8 @@ public final class ClusterClient implements Closeable {
     private Outcome attempt(
             Request request, ByteString body, @Nullable String node, Duration timeout) {
         long now = System.nanoTime();
-        Attempts attempts =
-                new Attempts(route, Policy.of(request.getOpCase()), node, now, timeout.toNanos());
+        RetryingRequest attempts = new RetryingRequest(
+                route, RetryPolicy.of(request.getOpCase()), node, now, timeout.toNanos());
         drive(attempts, new Call(request, body, now + timeout.toNanos()));
         return attempts.outcome();
     }
@@ -224,28 +225,28 @@ public final class ClusterClient implements Closeable {
     /** As {@link #askAll(Request)}, within another timeout than the client's own. */
     public List<NodeReply> askAll(Request request, Duration timeout) {
         long now = System.nanoTime();
-        Survey survey = new Survey(route, request.hasStatus(), now, timeout.toNanos());
+        Broadcast survey = new Broadcast(route, request.hasStatus(), now, timeout.toNanos());
         drive(survey, new Call(request, ByteString.EMPTY, now + timeout.toNanos()));
         return survey.replies();
     }
 
-    private void drive(Course driven, Call call) {
+    private void drive(RequestDriver driven, Call call) {
         course = driven;
         unanswered.clear();
         while (true) {
             long now = System.nanoTime();
-            Step step = driven.next(now);
-            if (step instanceof Step.End) {
+            RequestStep step = driven.next(now);
+            if (step instanceof RequestStep.End) {
                 break;
-            } else if (step instanceof Step.Dial dial) {
+            } else if (step instanceof RequestStep.Dial dial) {
                 route.dialing(dial.to(), now);
                 links.dial(dial.to());
-            } else if (step instanceof Step.Send send) {
+            } else if (step instanceof RequestStep.Send send) {
                 send(driven, call, send.to(), now);
-            } else if (step instanceof Step.Renew) {
+            } else if (step instanceof RequestStep.Renew) {
                 session = null;
                 call.sequence = 0;
-            } else if (step instanceof Step.Wait wait) {
+            } else if (step instanceof RequestStep.Wait wait) {
                 links.poll(wait.until());
                 if (Thread.currentThread().isInterrupted()) {
                     driven.interrupted();
@@ -279,8 +280,8 @@ public final class ClusterClient implements Closeable {
         }
     }
 
-    private void send(Course driven, Call call, Endpoint to, long now) {
-        Link link = open.get(to);
+    private void send(RequestDriver driven, Call call, Endpoint to, long now) {
+        NodeConnection link = open.get(to);
         if (link == null) {
             throw new IllegalStateException("no open connection to " + to);
         }
@@ -290,7 +291,7 @@ public final class ClusterClient implements Closeable {
             driven.answered(to, tooLarge(link), ByteString.EMPTY, now);
             return;
         }
-        changing |= Policy.of(request.getOpCase()) != Policy.READ;
+        changing |= RetryPolicy.of(request.getOpCase()) != RetryPolicy.READ;
         long id = ++lastId;
         silentSince.putIfAbsent(to, now);
         unanswered.put(to, new Sent(id, link.send(FrameKind.REQUEST, id, request, call.body)));
@@ -300,7 +301,7 @@ public final class ClusterClient implements Closeable {
     private Request stamped(Call call, long now) {
         Request.Builder request = call.request.toBuilder();
         request.setTimeoutMs(ClientOptions.timeoutAtNode(call.deadline - now));
-        if (Policy.of(call.request.getOpCase()) == Policy.WRITE) {
+        if (RetryPolicy.of(call.request.getOpCase()) == RetryPolicy.WRITE) {
             if (session == null) {
                 session = ClientSession.random(route.clusterTimeMs());
             }
@@ -312,7 +313,7 @@ public final class ClusterClient implements Closeable {
         return request.build();
     }
 
-    private static Response tooLarge(Link link) {
+    private static Response tooLarge(NodeConnection link) {
         return Response.newBuilder()
                 .setCode(ErrorCode.TOO_LARGE.number())
                 .setMessage("key and value are over the limit of " + link.maxRequest() + " bytes")
@@ -320,21 +321,21 @@ public final class ClusterClient implements Closeable {
     }
 
     /** Tells the route and the course what happens on the links. */
-    private final class Dispatch implements Link.Events {
+    private final class Dispatch implements NodeConnection.Events {
         @Override
-        public void opened(Link link, Welcome welcome) {
+        public void opened(NodeConnection link, Welcome welcome) {
             long now = System.nanoTime();
             open.put(link.endpoint(), link);
             route.opened(link.endpoint(), welcome, now);
         }
 
         @Override
-        public void membersChanged(Link link, Welcome welcome) {
+        public void membersChanged(NodeConnection link, Welcome welcome) {
             route.heard(link.endpoint(), welcome);
         }
 
         @Override
-        public void failed(Link link, ErrorCode code, String cause) {
+        public void failed(NodeConnection link, ErrorCode code, String cause) {
             long now = System.nanoTime();
             open.remove(link.endpoint());
             silentSince.remove(link.endpoint());
@@ -346,7 +347,7 @@ public final class ClusterClient implements Closeable {
         }
 
         @Override
-        public void answered(Link link, long id, Response response, byte[] body) {
+        public void answered(NodeConnection link, long id, Response response, byte[] body) {
             route.clusterTime(link.endpoint(), response.getClusterTimeMs());
             silentSince.remove(link.endpoint());
             Sent sent = unanswered.get(link.endpoint());

@@ -30,10 +30,10 @@ import org.jspecify.annotations.Nullable;
 public final class LoadClient implements Closeable {
     private static final long SWEEP = TimeUnit.MILLISECONDS.toNanos(20);
 
-    private final List<Lane> lanes = new ArrayList<>();
-    private final Map<Link, Lane> laneOf = new HashMap<>();
-    private final Route route;
-    private final Links links;
+    private final List<PipelinedConnection> lanes = new ArrayList<>();
+    private final Map<NodeConnection, PipelinedConnection> laneOf = new HashMap<>();
+    private final RoutingTable route;
+    private final ConnectionSelector links;
     private long sweepAt = Long.MIN_VALUE;
     private long now = System.nanoTime();
 
@@ -61,11 +61,12 @@ public final class LoadClient implements Closeable {
     /** As above, to that cluster only; null: to the one that the endpoints lead to. */
     public LoadClient(ClientOptions options, @Nullable UUID cluster, int connections, Aim aim) {
         ByteString told = ClusterChoice.bytes(cluster);
-        route = new Route(options.endpoints(), told, System.nanoTime());
-        links = new Links(new Dispatch(), told, options.dialTimeout().toNanos());
+        route = new RoutingTable(options.endpoints(), told, System.nanoTime());
+        links = new ConnectionSelector(
+                new Dispatch(), told, options.dialTimeout().toNanos());
         long timeout = options.timeout().toNanos();
         for (int i = 0; i < connections; i++) {
-            lanes.add(new Lane(i, aim, route, this, timeout));
+            lanes.add(new PipelinedConnection(i, aim, route, this, timeout));
         }
     }
 
@@ -97,7 +98,7 @@ public final class LoadClient implements Closeable {
     /** Requests whose end has not been told. */
     public int inFlight() {
         int sum = 0;
-        for (Lane lane : lanes) {
+        for (PipelinedConnection lane : lanes) {
             sum += lane.inFlight();
         }
         return sum;
@@ -111,34 +112,34 @@ public final class LoadClient implements Closeable {
         now = System.nanoTime();
         if (now >= sweepAt) {
             sweepAt = now + SWEEP;
-            for (Lane lane : lanes) {
+            for (PipelinedConnection lane : lanes) {
                 lane.sweep(now);
             }
         }
         long wake = Math.min(until, sweepAt);
-        for (Lane lane : lanes) {
+        for (PipelinedConnection lane : lanes) {
             wake = Math.min(wake, lane.turn(now));
         }
         links.poll(wake);
         now = System.nanoTime();
     }
 
-    void dial(Lane lane, Endpoint endpoint) {
-        Link link = links.dial(endpoint);
+    void dial(PipelinedConnection lane, Endpoint endpoint) {
+        NodeConnection link = links.dial(endpoint);
         laneOf.put(link, lane);
         lane.dialled(link);
     }
 
-    void drop(Link link) {
+    void drop(NodeConnection link) {
         laneOf.remove(link);
         links.close(link);
     }
 
     /** Tells lanes what happens on their links. */
-    private final class Dispatch implements Link.Events {
+    private final class Dispatch implements NodeConnection.Events {
         @Override
-        public void opened(Link link, Welcome welcome) {
-            Lane lane = lane(link);
+        public void opened(NodeConnection link, Welcome welcome) {
+            PipelinedConnection lane = lane(link);
             String mismatch = route.mismatch(welcome);
             if (mismatch == null) {
                 lane.opened(link, welcome, System.nanoTime());
@@ -149,29 +150,29 @@ public final class LoadClient implements Closeable {
         }
 
         @Override
-        public void membersChanged(Link link, Welcome welcome) {
+        public void membersChanged(NodeConnection link, Welcome welcome) {
             route.heard(link.endpoint(), welcome);
         }
 
         @Override
-        public void failed(Link link, ErrorCode code, String cause) {
-            Lane lane = lane(link);
+        public void failed(NodeConnection link, ErrorCode code, String cause) {
+            PipelinedConnection lane = lane(link);
             laneOf.remove(link);
             lane.failed(link, code, cause, System.nanoTime());
         }
 
         @Override
-        public void arrived(Link link) {
+        public void arrived(NodeConnection link) {
             now = System.nanoTime();
         }
 
         @Override
-        public void answered(Link link, long id, Response response, byte[] body) {
+        public void answered(NodeConnection link, long id, Response response, byte[] body) {
             lane(link).answered(id, response, body, now);
         }
 
-        private Lane lane(Link link) {
-            Lane lane = laneOf.get(link);
+        private PipelinedConnection lane(NodeConnection link) {
+            PipelinedConnection lane = laneOf.get(link);
             if (lane == null) {
                 throw new IllegalStateException(
                         "an event on the link to " + link.endpoint() + ", which was dropped");

@@ -26,8 +26,9 @@ class ClusterChoiceTest {
     private static final ByteString REAL = Uuids.bytes(new UUID(1, 1));
     private static final ByteString OTHER = Uuids.bytes(new UUID(2, 2));
 
-    private final Route route = new Route(List.of(A, B, C), 1);
-    private Attempts attempts = new Attempts(route, Policy.WRITE, null, 0, TIMEOUT);
+    private final RoutingTable route = new RoutingTable(List.of(A, B, C), 1);
+    private RetryingRequest attempts =
+            new RetryingRequest(route, RetryPolicy.WRITE, null, 0, TIMEOUT);
     private long now;
 
     @Test
@@ -41,9 +42,9 @@ class ClusterChoiceTest {
     void anEndpointThatNoMemberExplainsIsWaitedForAMoment() {
         dials();
         open(A, OTHER, "a", "a");
-        now = Attempts.GRACE;
-        assertThat(attempts.next(now)).isEqualTo(new Step.Wait(Attempts.PATIENCE));
-        now = Attempts.PATIENCE;
+        now = RetryingRequest.GRACE;
+        assertThat(attempts.next(now)).isEqualTo(new RequestStep.Wait(RetryingRequest.PATIENCE));
+        now = RetryingRequest.PATIENCE;
         expectSend(A);
     }
 
@@ -51,19 +52,20 @@ class ClusterChoiceTest {
     @Test
     void theFirstAnswerIsNotTheOnlyOneHoweverLateItIsRead() {
         dials();
-        now = 2 * Attempts.PATIENCE;
+        now = 2 * RetryingRequest.PATIENCE;
         open(A, OTHER, "a", "a");
-        assertThat(attempts.next(now)).isInstanceOf(Step.Wait.class);
+        assertThat(attempts.next(now)).isInstanceOf(RequestStep.Wait.class);
         open(B, REAL, "b", "a", "b", "c");
         expectSend(B);
     }
 
     @Test
     void aShortTimeoutIsNotSpentOnWaiting() {
-        attempts = new Attempts(route, Policy.WRITE, null, now, Attempts.PATIENCE);
+        attempts =
+                new RetryingRequest(route, RetryPolicy.WRITE, null, now, RetryingRequest.PATIENCE);
         dials();
         open(A, OTHER, "a", "a");
-        now = Attempts.PATIENCE / 4;
+        now = RetryingRequest.PATIENCE / 4;
         expectSend(A);
     }
 
@@ -79,9 +81,9 @@ class ClusterChoiceTest {
     /** a was founded anew, and b and c still have it as their member. */
     @ParameterizedTest
     @EnumSource(
-            value = Policy.class,
+            value = RetryPolicy.class,
             names = {"READ", "WRITE"})
-    void theClusterWhoseMembersExplainAllEndpointsIsMeant(Policy policy) {
+    void theClusterWhoseMembersExplainAllEndpointsIsMeant(RetryPolicy policy) {
         begin(policy);
         dials();
         open(A, OTHER, "a", "a");
@@ -93,8 +95,8 @@ class ClusterChoiceTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Policy.class)
-    void nothingIsSentWhenTheEndpointsLeadToTwoClusters(Policy policy) {
+    @EnumSource(RetryPolicy.class)
+    void nothingIsSentWhenTheEndpointsLeadToTwoClusters(RetryPolicy policy) {
         begin(policy);
         dials();
         open(A, OTHER, "a", "a");
@@ -112,11 +114,11 @@ class ClusterChoiceTest {
         open(A, OTHER, "a", "a", "b", "c");
         send(A);
         answer(A, ErrorCode.OK, null);
-        begin(Policy.WRITE);
+        begin(RetryPolicy.WRITE);
         route.failed(A, ErrorCode.UNREACHABLE, "connection refused", now);
         open(B, REAL, "b", "a", "b", "c");
         open(C, REAL, "c", "a", "b", "c");
-        assertThat(attempts.next(now)).isInstanceOf(Step.Wait.class);
+        assertThat(attempts.next(now)).isInstanceOf(RequestStep.Wait.class);
         now = TIMEOUT;
         expectEnd(ErrorCode.MISMATCH);
         assertThat(attempts.outcome().message())
@@ -125,18 +127,18 @@ class ClusterChoiceTest {
 
     @Test
     void theClusterThatWasToldIsWaitedFor() {
-        Route told = new Route(List.of(A, B), REAL, 1);
-        attempts = new Attempts(told, Policy.WRITE, null, now, TIMEOUT);
+        RoutingTable told = new RoutingTable(List.of(A, B), REAL, 1);
+        attempts = new RetryingRequest(told, RetryPolicy.WRITE, null, now, TIMEOUT);
         told.opened(A, welcome(OTHER, "a", "a", "b"), now);
-        assertThat(attempts.next(now)).isEqualTo(new Step.Dial(B));
+        assertThat(attempts.next(now)).isEqualTo(new RequestStep.Dial(B));
         told.opened(B, welcome(REAL, "b", "b"), now);
         expectSend(B);
     }
 
     @Test
     void theClusterThatWasToldIsNoneOfTheEndpoints() {
-        Route told = new Route(List.of(A), REAL, 1);
-        attempts = new Attempts(told, Policy.WRITE, null, now, TIMEOUT);
+        RoutingTable told = new RoutingTable(List.of(A), REAL, 1);
+        attempts = new RetryingRequest(told, RetryPolicy.WRITE, null, now, TIMEOUT);
         told.opened(A, welcome(OTHER, "a", "a"), now);
         expectEnd(ErrorCode.MISMATCH);
     }
@@ -153,12 +155,12 @@ class ClusterChoiceTest {
         return welcome.build();
     }
 
-    private void begin(Policy policy) {
-        attempts = new Attempts(route, policy, null, now, TIMEOUT);
+    private void begin(RetryPolicy policy) {
+        attempts = new RetryingRequest(route, policy, null, now, TIMEOUT);
     }
 
     private void dials() {
-        while (attempts.next(now) instanceof Step.Dial dial) {
+        while (attempts.next(now) instanceof RequestStep.Dial dial) {
             route.dialing(dial.to(), now);
         }
     }
@@ -172,7 +174,7 @@ class ClusterChoiceTest {
     }
 
     private void expectSend(Endpoint to) {
-        assertThat(attempts.next(now)).isEqualTo(new Step.Send(to));
+        assertThat(attempts.next(now)).isEqualTo(new RequestStep.Send(to));
     }
 
     private void send(Endpoint to) {
@@ -189,7 +191,7 @@ class ClusterChoiceTest {
     }
 
     private void expectEnd(ErrorCode code) {
-        assertThat(attempts.next(now)).isEqualTo(new Step.End());
+        assertThat(attempts.next(now)).isEqualTo(new RequestStep.End());
         assertThat(attempts.outcome().code()).isEqualTo(code);
     }
 }

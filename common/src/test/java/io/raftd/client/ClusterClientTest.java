@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
-import io.raftd.client.FakeNode.Exchange;
+import io.raftd.client.ScriptedNode.Exchange;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
@@ -46,9 +46,9 @@ class ClusterClientTest {
     private static final Duration LONG = Duration.ofSeconds(20);
 
     private final List<AutoCloseable> toClose = new ArrayList<>();
-    private FakeNode n1;
-    private FakeNode n2;
-    private FakeNode n3;
+    private ScriptedNode n1;
+    private ScriptedNode n2;
+    private ScriptedNode n3;
 
     @BeforeEach
     void start() throws IOException {
@@ -175,13 +175,13 @@ class ClusterClientTest {
     @Test
     void writesResumeWhenALeaderIsElectedWithinTheTimeout() {
         AtomicInteger asked = new AtomicInteger();
-        FakeNode.Script electing = (request, body, exchange) -> {
+        ScriptedNode.Script electing = (request, body, exchange) -> {
             if (asked.incrementAndGet() == 7) {
                 lead(n2);
             }
             exchange.answer(ErrorCode.NO_LEADER, "an election is under way");
         };
-        for (FakeNode node : List.of(n1, n2, n3)) {
+        for (ScriptedNode node : List.of(n1, n2, n3)) {
             node.script(electing).welcome(Welcome.newBuilder());
         }
         ClusterClient client = client(LONG, n1.endpoint(), n2.endpoint(), n3.endpoint());
@@ -192,11 +192,11 @@ class ClusterClientTest {
     @Test
     void noLeaderUntilTheEndIsADefiniteFailure() {
         AtomicInteger asked = new AtomicInteger();
-        FakeNode.Script refusing = (request, body, exchange) -> {
+        ScriptedNode.Script refusing = (request, body, exchange) -> {
             asked.incrementAndGet();
             exchange.answer(ErrorCode.NO_LEADER, "no quorum");
         };
-        for (FakeNode node : List.of(n1, n2, n3)) {
+        for (ScriptedNode node : List.of(n1, n2, n3)) {
             node.welcome(Welcome.newBuilder()).script(refusing);
         }
         Outcome outcome =
@@ -481,7 +481,7 @@ class ClusterClientTest {
     void allNodesAreAskedAgainOverNewConnectionsWhereTheOldOnesEnded() {
         ClusterClient client = client(LONG, n1.endpoint());
         assertThat(client.askAll(status())).allMatch(r -> r.outcome().ok()).hasSize(3);
-        for (FakeNode node : List.of(n1, n2, n3)) {
+        for (ScriptedNode node : List.of(n1, n2, n3)) {
             node.hangUp();
         }
         assertThat(client.askAll(status())).allMatch(r -> r.outcome().ok()).hasSize(3);
@@ -496,8 +496,8 @@ class ClusterClientTest {
         assertThat(Thread.interrupted()).isTrue();
     }
 
-    private FakeNode node(String id) throws IOException {
-        FakeNode node = new FakeNode(id);
+    private ScriptedNode node(String id) throws IOException {
+        ScriptedNode node = new ScriptedNode(id);
         toClose.add(0, node);
         return node;
     }
@@ -513,12 +513,12 @@ class ClusterClientTest {
     /**
      * Makes a node the leader of all three: it does what it is asked, and the others point to it.
      */
-    private void lead(FakeNode leader) {
+    private void lead(ScriptedNode leader) {
         lead(leader, n1, n2, n3);
     }
 
-    private void lead(FakeNode leader, FakeNode... nodes) {
-        for (FakeNode node : nodes) {
+    private void lead(ScriptedNode leader, ScriptedNode... nodes) {
+        for (ScriptedNode node : nodes) {
             node.welcome(welcome(leader));
             node.script((request, body, exchange) -> {
                 if (node == leader || request.hasStatus()) {
@@ -530,7 +530,7 @@ class ClusterClientTest {
         }
     }
 
-    private Welcome.Builder welcome(FakeNode leader) {
+    private Welcome.Builder welcome(ScriptedNode leader) {
         return Welcome.newBuilder()
                 .setClusterTimeMs(1234)
                 .setMaxRequestBytes(1 << 20)

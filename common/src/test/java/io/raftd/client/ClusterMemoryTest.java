@@ -19,12 +19,12 @@ class ClusterMemoryTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
 
     private final ClusterMemory memory = new ClusterMemory();
-    private final FakeNode given;
-    private final FakeNode other;
+    private final ScriptedNode given;
+    private final ScriptedNode other;
 
     ClusterMemoryTest() throws IOException {
-        given = new FakeNode("n1");
-        other = new FakeNode("n2");
+        given = new ScriptedNode("n1");
+        other = new ScriptedNode("n2");
     }
 
     @BeforeEach
@@ -56,7 +56,7 @@ class ClusterMemoryTest {
 
     /** Both nodes belong to the cluster of that id, and n2 leads. */
     private void cluster(String id) {
-        for (FakeNode node : List.of(given, other)) {
+        for (ScriptedNode node : List.of(given, other)) {
             node.welcome(Welcome.newBuilder()
                     .setCluster(ByteString.copyFromUtf8(id))
                     .setLeader(other.info())

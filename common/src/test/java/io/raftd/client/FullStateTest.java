@@ -3,7 +3,7 @@ package io.raftd.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.raftd.client.Fate.Verdict;
+import io.raftd.client.RequestOutcome.Verdict;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.wire.Response;
@@ -22,7 +22,7 @@ class FullStateTest {
     @ParameterizedTest
     @CsvSource({"25, STATE_FULL", "0, FAILED", "9999, FAILED"})
     void aPreciseCodeThatIsKnownGoesFirst(int precise, ErrorCode expected) throws Exception {
-        try (FakeNode node = new FakeNode("n1")) {
+        try (ScriptedNode node = new ScriptedNode("n1")) {
             node.script((request, body, exchange) -> exchange.answer(
                     Response.newBuilder()
                             .setCode(ErrorCode.FAILED.number())
@@ -39,7 +39,7 @@ class FullStateTest {
     /** Otherwise one slow node would turn the refusal into an unknown outcome. */
     @Test
     void itIsAskedAgainUntilTheOtherNodesHaveAnswered() {
-        Fate fate = new Fate(Policy.WRITE);
+        RequestOutcome fate = new RequestOutcome(RetryPolicy.WRITE);
         fate.sent();
         fate.sent();
         assertThat(fate.answered(ErrorCode.STATE_FULL, "full")).isEqualTo(Verdict.AGAIN);

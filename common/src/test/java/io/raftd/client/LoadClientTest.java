@@ -3,8 +3,8 @@ package io.raftd.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.raftd.client.FakeNode.Exchange;
 import io.raftd.client.LoadClient.Aim;
+import io.raftd.client.ScriptedNode.Exchange;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
@@ -36,13 +36,13 @@ class LoadClientTest {
     private final List<AutoCloseable> toClose = new ArrayList<>();
     private final Map<ErrorCode, Integer> ended = new EnumMap<>(ErrorCode.class);
     private final Set<String> applied = ConcurrentHashMap.newKeySet();
-    private FakeNode n1;
-    private FakeNode n2;
+    private ScriptedNode n1;
+    private ScriptedNode n2;
 
     @BeforeEach
     void start() throws IOException {
-        n1 = new FakeNode("n1");
-        n2 = new FakeNode("n2");
+        n1 = new ScriptedNode("n1");
+        n2 = new ScriptedNode("n2");
         toClose.add(n1);
         toClose.add(n2);
         lead(n1, n2);
@@ -162,7 +162,7 @@ class LoadClientTest {
     @Test
     void withoutALeaderRequestsEndWithoutHavingBeenAccepted() {
         AtomicInteger refusals = new AtomicInteger();
-        for (FakeNode node : List.of(n1, n2)) {
+        for (ScriptedNode node : List.of(n1, n2)) {
             node.welcome(members()).script((request, body, exchange) -> {
                 if (refusals.incrementAndGet() == 20) {
                     // So that the timeout finds none under way.
@@ -280,7 +280,7 @@ class LoadClientTest {
         return Welcome.newBuilder().addMembers(n1.info()).addMembers(n2.info());
     }
 
-    private void lead(FakeNode leader, FakeNode other) {
+    private void lead(ScriptedNode leader, ScriptedNode other) {
         leader.welcome(members().setLeader(leader.info())).script(this::serve);
         other.welcome(members().setLeader(leader.info()))
                 .script((request, body, exchange) -> exchange.notLeader(leader));

@@ -6,8 +6,7 @@ import io.raftd.kv.Command.Delete;
 import io.raftd.kv.Command.Expect;
 import io.raftd.kv.Command.Increment;
 import io.raftd.kv.Command.Put;
-import io.raftd.kv.Restore;
-
+import io.raftd.kv.RestoreStep;
 import java.nio.charset.StandardCharsets;
 
 /** A command in a few words: its keys, and how long its values are. */
@@ -42,29 +41,29 @@ final class CommandSummary implements Command.Handler<String> {
     }
 
     @Override
-    public String restore(Restore step) {
+    public String restore(RestoreStep step) {
         return step.step(new StepSummary());
     }
 
-    private static final class StepSummary implements Restore.Handler<String> {
+    private static final class StepSummary implements RestoreStep.Handler<String> {
         @Override
-        public String begin(Restore.Begin b) {
+        public String begin(RestoreStep.Begin b) {
             return "restore begins: " + b.items() + " keys, " + b.bytes() + " B, id " + b.id();
         }
 
         @Override
-        public String batch(Restore.Batch b) {
+        public String batch(RestoreStep.Batch b) {
             return "restore, batch " + b.number() + ": " + b.pairs().size() + " keys, from "
                     + text(b.pairs().get(0).key());
         }
 
         @Override
-        public String commit(Restore.Commit c) {
+        public String commit(RestoreStep.Commit c) {
             return "restore is committed, id " + c.id();
         }
 
         @Override
-        public String abort(Restore.Abort a) {
+        public String abort(RestoreStep.Abort a) {
             return "restore is given up, id " + a.id();
         }
     }

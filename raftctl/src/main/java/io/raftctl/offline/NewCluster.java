@@ -4,10 +4,9 @@ import io.raftctl.offline.DirectoryException.Kind;
 import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftd.raft.ReplicaId;
 import io.raftd.storage.DiskFiles;
-import io.raftd.storage.Founding;
+import io.raftd.storage.RestoredCluster;
 import io.raftd.storage.SnapshotHeader;
 import io.raftd.storage.SnapshotReader;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -40,7 +39,7 @@ public record NewCluster(String id, String disk) {
     }
 
     private static void checkVacant(Path directory, DiskFiles files) throws IOException {
-        List<String> found = Founding.contents(files);
+        List<String> found = RestoredCluster.contents(files);
         if (!found.isEmpty()) {
             throw new DirectoryException(
                     Kind.UNFIT,
@@ -79,7 +78,7 @@ public record NewCluster(String id, String disk) {
         SnapshotHeader header = header(file);
         ReplicaId self = new ReplicaId(node, UUID.randomUUID());
         UUID cluster = UUID.randomUUID();
-        new Founding(self, address, cluster, header.cluster(), header.point())
+        new RestoredCluster(self, address, cluster, header.cluster(), header.point())
                 .write(into, out -> copy(file, verified, out), UUID::randomUUID);
         return new NewCluster(cluster.toString(), self.disk().toString());
     }
@@ -102,10 +101,10 @@ public record NewCluster(String id, String disk) {
 
     private static void vacate(Path directory, boolean made) throws IOException {
         for (String name : List.of("snapshots", "log", "hardstate", "identity.tmp", "identity")) {
-            Moves.remove(directory.resolve(name));
+            DurableMoves.remove(directory.resolve(name));
         }
         if (made) {
-            Moves.remove(directory);
+            DurableMoves.remove(directory);
         }
     }
 }

@@ -1,10 +1,9 @@
 package io.raftctl.offline;
 
 import io.raftctl.offline.SnapshotFile.Contents;
-import io.raftd.kv.Restore;
-import io.raftd.kv.Restore.Pair;
+import io.raftd.kv.RestoreStep;
+import io.raftd.kv.RestoreStep.Pair;
 import io.raftd.kv.RestoreTotals;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +14,7 @@ import java.util.function.Consumer;
 public final class RestoreSource {
     private final Path file;
     private final Contents contents;
-    private final Restore.Begin totals;
+    private final RestoreStep.Begin totals;
 
     /** Keys in order, and the value of each. */
     public record Batch(List<byte[]> keys, List<byte[]> values) {
@@ -30,7 +29,7 @@ public final class RestoreSource {
         }
     }
 
-    private RestoreSource(Path file, Contents contents, Restore.Begin totals) {
+    private RestoreSource(Path file, Contents contents, RestoreStep.Begin totals) {
         this.file = file;
         this.contents = contents;
         this.totals = totals;
@@ -59,7 +58,7 @@ public final class RestoreSource {
 
     /** What a cluster takes at most of these bytes. */
     public static long maxBytes() {
-        return Restore.MAX_BYTES;
+        return RestoreStep.MAX_BYTES;
     }
 
     /** Of keys and values, in whichever order. */
@@ -103,7 +102,7 @@ public final class RestoreSource {
 
         void add(byte[] key, byte[] value) {
             long more = new Pair(key, value).bytes();
-            if (bytes + more > Restore.BATCH_BYTES) {
+            if (bytes + more > RestoreStep.BATCH_BYTES) {
                 end();
             }
             keys.add(key);

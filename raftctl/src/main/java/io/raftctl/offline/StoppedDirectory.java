@@ -4,17 +4,16 @@ import io.raftctl.offline.DirectoryException.Kind;
 import io.raftd.files.FileProblem;
 import io.raftd.node.StorageFailure;
 import io.raftd.storage.DamagedSnapshotException;
-
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /** Data directories of nodes that do not run: how they are opened, and what goes wrong then. */
-final class StoppedDirectory {
+public final class StoppedDirectory {
     private StoppedDirectory() {}
 
     /** Something that is done with files. */
-    interface Work<T> {
+    public interface Work<T> {
         T run() throws IOException;
     }
 
@@ -24,7 +23,7 @@ final class StoppedDirectory {
      * @throws DamageException when what was read is not as it was written
      * @throws DirectoryException for whatever else went wrong
      */
-    static <T> T translated(Path directory, Work<T> work) {
+    public static <T> T translated(Path directory, Work<T> work) {
         try {
             return work.run();
         } catch (NoSuchFileException e) {

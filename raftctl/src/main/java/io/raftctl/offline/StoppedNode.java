@@ -9,8 +9,8 @@ import io.raftd.storage.DataDirectory;
 import io.raftd.storage.DataDirectory.Inspected;
 import io.raftd.storage.Defect;
 import io.raftd.storage.DiskFiles;
+import io.raftd.storage.FsyncMark;
 import io.raftd.storage.LogVisitor;
-import io.raftd.storage.Mark;
 import io.raftd.storage.SegmentHeader;
 import io.raftd.storage.StoredSnapshot;
 import java.io.IOException;
@@ -149,7 +149,7 @@ public final class StoppedNode {
         }
 
         @Override
-        public void mark(Mark mark, long position) {}
+        public void mark(FsyncMark mark, long position) {}
 
         @Override
         public void end(long position) {}

@@ -17,7 +17,7 @@ public record Column<T>(
         NARROW,
         WIDE;
 
-        boolean suits(Look look) {
+        boolean suits(TextStyle look) {
             return this == ANY || (this == WIDE) == look.wide();
         }
     }

@@ -4,7 +4,7 @@ import java.util.function.Consumer;
 
 /** What a verb found, whole: text for people, one object for scripts. */
 public interface Document {
-    void text(Page page);
+    void text(TextPage page);
 
     /** The members of the object, behind {@code schema}. */
     void json(Json json);
@@ -13,7 +13,7 @@ public interface Document {
     static Document line(String line, Consumer<Json> members) {
         return new Document() {
             @Override
-            public void text(Page page) {
+            public void text(TextPage page) {
                 page.line(line);
             }
 

@@ -17,7 +17,7 @@ public final class Listing<T> {
     private final Table<T> table;
     private boolean begun;
 
-    Listing(Output output, Shape<T> shape, Look look) {
+    Listing(Output output, Shape<T> shape, TextStyle look) {
         this.output = output;
         this.shape = shape;
         this.table = new Table<>(shape.columns(), look);
@@ -52,7 +52,7 @@ public final class Listing<T> {
                 case JSON -> output.write(Json.opening(shape.name()));
             }
         }
-        if (output.format() == Format.JSON) {
+        if (output.format() == OutputFormat.JSON) {
             output.write("]}\n");
         }
         output.flush();

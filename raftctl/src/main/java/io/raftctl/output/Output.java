@@ -9,16 +9,16 @@ import java.util.function.Consumer;
 /** Standard output: data, in the format that was asked for, always UTF-8. */
 public final class Output {
     private final OutputStream stream;
-    private final Format format;
-    private final Look look;
+    private final OutputFormat format;
+    private final TextStyle look;
 
-    public Output(OutputStream stream, Format format, Look look) {
+    public Output(OutputStream stream, OutputFormat format, TextStyle look) {
         this.stream = new BufferedOutputStream(stream);
         this.format = format;
         this.look = look;
     }
 
-    public Format format() {
+    public OutputFormat format() {
         return format;
     }
 
@@ -27,7 +27,7 @@ public final class Output {
         if (format.isJson()) {
             write(Json.object(document::json) + "\n");
         } else {
-            Page page = new Page(look);
+            TextPage page = new TextPage(look);
             document.text(page);
             write(page.toString());
         }

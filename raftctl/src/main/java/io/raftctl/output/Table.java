@@ -12,11 +12,11 @@ final class Table<T> {
     private static final int GAP = 2;
 
     private final List<Column<T>> columns;
-    private final Look look;
+    private final TextStyle look;
     private final int[] widths;
     private boolean headed;
 
-    Table(List<Column<T>> columns, Look look) {
+    Table(List<Column<T>> columns, TextStyle look) {
         this.columns =
                 columns.stream().filter(column -> column.width().suits(look)).toList();
         this.look = look;

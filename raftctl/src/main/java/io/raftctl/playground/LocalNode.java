@@ -143,7 +143,7 @@ public final class LocalNode {
 
     /** What to say of a process that ended instead of getting ready. */
     PlaygroundException failed(Process process) {
-        Poll.until(STOP_TIME, this::isGone);
+        Polling.until(STOP_TIME, this::isGone);
         return new PlaygroundException(
                 ErrorCode.FAILED,
                 id + " ended with exit code " + process.exitValue() + "; its last words:\n"
@@ -168,7 +168,7 @@ public final class LocalNode {
         }
         Processes.signal("TERM", pid);
         Processes.signal("CONT", pid);
-        if (!Poll.until(STOP_TIME, this::isGone)) {
+        if (!Polling.until(STOP_TIME, this::isGone)) {
             kill();
         }
         return true;
@@ -181,7 +181,7 @@ public final class LocalNode {
             return false;
         }
         Processes.signal("KILL", pid);
-        if (!Poll.until(KILL_TIME, this::isGone)) {
+        if (!Polling.until(KILL_TIME, this::isGone)) {
             throw new PlaygroundException(
                     ErrorCode.FAILED, id + ", process " + pid + ", does not end");
         }

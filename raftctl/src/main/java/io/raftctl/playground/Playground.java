@@ -34,7 +34,7 @@ public final class Playground {
     private final Path dir;
     private final List<LocalNode> nodes;
 
-    private Playground(Path dir, Shape shape) {
+    private Playground(Path dir, PortLayout shape) {
         this.dir = dir;
         List<LocalNode> all = new ArrayList<>();
         for (int port : shape.ports()) {
@@ -46,7 +46,7 @@ public final class Playground {
 
     /** Whether there is one in the directory; refused when there is something else. */
     public static boolean exists(Path dir) {
-        if (Shape.isIn(dir)) {
+        if (PortLayout.isIn(dir)) {
             return true;
         }
         try (Stream<Path> entries = Files.list(dir)) {
@@ -69,10 +69,10 @@ public final class Playground {
                     ErrorCode.NOT_FOUND,
                     "no playground in " + dir + ": start one, or name its directory with --dir");
         }
-        return at(dir, Shape.read(dir));
+        return at(dir, PortLayout.read(dir));
     }
 
-    private static Playground at(Path dir, Shape shape) {
+    private static Playground at(Path dir, PortLayout shape) {
         try {
             return new Playground(dir.toRealPath(), shape);
         } catch (IOException e) {
@@ -86,8 +86,9 @@ public final class Playground {
      * shape or something else, or a port is in use; then, and after any failure, nothing that this
      * call started runs.
      */
-    public static Optional<Launch> up(Path dir, Plan plan, Launch.Settings settings) {
-        Shape fresh = exists(dir) ? null : plan.choose();
+    public static Optional<NodeLauncher> up(
+            Path dir, RequestedLayout plan, NodeLauncher.Settings settings) {
+        PortLayout fresh = exists(dir) ? null : plan.choose();
         try {
             Files.createDirectories(dir, PRIVATE);
         } catch (IOException e) {
@@ -95,7 +96,7 @@ public final class Playground {
                     ErrorCode.FAILED, "can't make " + dir + ": " + FileProblem.reason(dir, e));
         }
         return locked(dir, () -> {
-            Shape shape = fresh == null || Shape.isIn(dir) ? Shape.read(dir) : fresh;
+            PortLayout shape = fresh == null || PortLayout.isIn(dir) ? PortLayout.read(dir) : fresh;
             Playground playground = at(dir, shape);
             if (!plan.allows(shape)) {
                 throw refused(dir + " holds a playground of another shape, " + shape + " ("
@@ -109,10 +110,10 @@ public final class Playground {
             if (stopped.isEmpty()) {
                 return Optional.empty();
             }
-            stopped.forEach(node -> Plan.checkFree(node.port()));
+            stopped.forEach(node -> RequestedLayout.checkFree(node.port()));
             shape.write(dir);
             Files.write(playground.running(), new byte[0]);
-            return Optional.of(Launch.start(playground, stopped, settings));
+            return Optional.of(NodeLauncher.start(playground, stopped, settings));
         });
     }
 
@@ -174,15 +175,15 @@ public final class Playground {
     }
 
     /** Starts a node and returns when it is ready. False when it ran already. */
-    public boolean start(LocalNode node, Launch.Settings settings) {
+    public boolean start(LocalNode node, NodeLauncher.Settings settings) {
         return locked(() -> {
             if (node.state() != State.STOPPED) {
                 return false;
             }
-            Plan.checkFree(node.port());
+            RequestedLayout.checkFree(node.port());
             Process process = settings.start(node, this);
             boolean ended =
-                    Poll.until(settings.timeout(), () -> node.isReady() || !process.isAlive());
+                    Polling.until(settings.timeout(), () -> node.isReady() || !process.isAlive());
             if (!process.isAlive()) {
                 throw node.failed(process);
             }
@@ -206,7 +207,7 @@ public final class Playground {
                 return false;
             }
             Processes.signal(paused ? "STOP" : "CONT", pid);
-            if (!Poll.until(SIGNAL_TIME, () -> node.state() == wanted)) {
+            if (!Polling.until(SIGNAL_TIME, () -> node.state() == wanted)) {
                 throw new PlaygroundException(
                         ErrorCode.FAILED, node.id() + " is not " + wanted + " in time");
             }
@@ -223,7 +224,7 @@ public final class Playground {
             }
             Files.deleteIfExists(running());
             Files.deleteIfExists(dir.resolve("lock"));
-            Files.delete(dir.resolve(Shape.FILE));
+            Files.delete(dir.resolve(PortLayout.FILE));
             return true;
         });
         try {
@@ -257,7 +258,7 @@ public final class Playground {
     private static <T> T locked(Path dir, Work<T> work) {
         try (FileChannel channel = FileChannel.open(
                 dir.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            if (!Poll.until(LOCK_TIME, () -> isLocked(channel))) {
+            if (!Polling.until(LOCK_TIME, () -> isLocked(channel))) {
                 throw refused("another raftctl is starting or stopping nodes in " + dir);
             }
             return work.run();

@@ -2,7 +2,6 @@ package io.raftctl.playground;
 
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;

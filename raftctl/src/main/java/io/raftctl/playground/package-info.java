@@ -12,7 +12,7 @@
  *
  * Which nodes run is read off the process table, by the data directory on their command lines: no
  * pid is ever written down, so none can be stale or another's. Nodes have sessions of their own; a
- * {@link io.raftctl.playground.Keeper} ends them with a raftctl that died.
+ * {@link io.raftctl.playground.NodeReaper} ends them with a raftctl that died.
  */
 @NullMarked
 package io.raftctl.playground;

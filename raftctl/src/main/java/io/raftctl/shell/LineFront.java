@@ -1,9 +1,7 @@
 package io.raftctl.shell;
 
-import io.raftctl.command.Console;
-import io.raftctl.command.shell.Front;
-import io.raftctl.command.shell.Session;
-import io.raftctl.terminal.SystemTerminal;
+import io.raftctl.cli.Console;
+import io.raftctl.cli.SystemTerminal;
 import io.raftd.files.FileProblem;
 import java.io.BufferedInputStream;
 import java.io.FilterInputStream;
@@ -17,7 +15,7 @@ import org.jline.terminal.Terminal;
 /** Reads lines from a script, or from the operator at the process's terminal. */
 public final class LineFront implements Front {
     @Override
-    public int read(Session session, Manner manner) {
+    public int read(ShellSession session, Manner manner) {
         Console console = session.console();
         Path script = manner.script();
         if (script != null && !script.toString().equals("-")) {
@@ -25,10 +23,10 @@ public final class LineFront implements Front {
         }
         if (script != null || !console.isTerminal("STDIN")) {
             Console with = left(console);
-            return new Script(session, "stdin", with.in(), with).run();
+            return new ScriptRunner(session, "stdin", with.in(), with).run();
         }
         try (Terminal terminal = SystemTerminal.open()) {
-            return new Interactive(session, terminal, manner.history()).run();
+            return new InteractiveShell(session, terminal, manner.history()).run();
         } catch (IOException e) {
             return session.failed("can't use the terminal: " + e.getMessage());
         }
@@ -43,9 +41,9 @@ public final class LineFront implements Front {
         return new Console(in, console.out(), console.err(), console.environment());
     }
 
-    private static int ofFile(Session session, Path file) {
+    private static int ofFile(ShellSession session, Path file) {
         try (InputStream text = new BufferedInputStream(Files.newInputStream(file))) {
-            return new Script(session, file.toString(), text, left(session.console())).run();
+            return new ScriptRunner(session, file.toString(), text, left(session.console())).run();
         } catch (NoSuchFileException e) {
             return session.notFound("no file " + file);
         } catch (IOException e) {

@@ -7,15 +7,15 @@ import org.jline.reader.EOFError;
 import org.jline.reader.ParsedLine;
 import org.jline.reader.Parser;
 
-/** Lets the line editor split lines as {@link Words} does. */
+/** Lets the line editor split lines as {@link WordSplitter} does. */
 final class LineParser implements Parser {
     @Override
     public ParsedLine parse(String line, int cursor, ParseContext context) {
         if (context == ParseContext.COMPLETE) {
-            return new Before(line, cursor, Words.split(line.substring(0, cursor)));
+            return new Before(line, cursor, WordSplitter.split(line.substring(0, cursor)));
         }
-        Words.Split split = Words.split(line);
-        Words.Trouble trouble = split.trouble();
+        WordSplitter.Split split = WordSplitter.split(line);
+        WordSplitter.Trouble trouble = split.trouble();
         if (trouble != null && trouble.mayGoOn()) {
             throw new EOFError(-1, trouble.at(), trouble.message(), trouble.missing());
         }
@@ -25,7 +25,8 @@ final class LineParser implements Parser {
     /**
      * The line up to the cursor; the last word is the one that the cursor is in, or an empty one.
      */
-    record Before(String line, int cursor, Words.Split split) implements CompletingParsedLine {
+    record Before(String line, int cursor, WordSplitter.Split split)
+            implements CompletingParsedLine {
         @Override
         public List<String> words() {
             List<String> words = new ArrayList<>(split.words());
@@ -52,7 +53,7 @@ final class LineParser implements Parser {
 
         @Override
         public CharSequence escape(CharSequence candidate, boolean complete) {
-            return Words.quoted(candidate.toString(), split.open(), complete);
+            return WordSplitter.quoted(candidate.toString(), split.open(), complete);
         }
 
         @Override

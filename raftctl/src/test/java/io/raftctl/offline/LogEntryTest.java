@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.raft.Configuration;
 import io.raftd.raft.Entry;
-import io.raftd.raft.Lease;
 import io.raftd.raft.Member;
+import io.raftd.raft.ReadLease;
 import io.raftd.raft.ReplicaId;
 import java.util.HexFormat;
 import java.util.List;
@@ -37,7 +37,7 @@ class LogEntryTest {
         Configuration plain = Configuration.of(
                 List.of(new Member(new ReplicaId("n1", new UUID(3, 3)), "127.0.0.1:7001")));
         Configuration leased =
-                new Configuration(plain.current(), null, List.of(), new Lease(1500, 10_000));
+                new Configuration(plain.current(), null, List.of(), new ReadLease(1500, 10_000));
         assertThat(first(plain)).isEqualTo("voters n1=127.0.0.1:7001");
         assertThat(first(leased)).isEqualTo("lease 1500ms; voters n1=127.0.0.1:7001");
         assertThat(first(plain.atLevel(2))).isEqualTo("feature level 2; voters n1=127.0.0.1:7001");

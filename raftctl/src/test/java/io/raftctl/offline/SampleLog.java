@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.raftd.kv.Command;
 import io.raftd.kv.CommandCodec;
 import io.raftd.kv.Proposal;
-import io.raftd.kv.Stamp;
+import io.raftd.kv.SessionStamp;
 import io.raftd.raft.Configuration;
 import io.raftd.raft.Entry;
 import io.raftd.raft.HardState;
@@ -70,7 +70,7 @@ public final class SampleLog {
     }
 
     private void command(Command command) {
-        Stamp stamp = new Stamp(new UUID(1, 2), entries.size(), 1, 0);
+        SessionStamp stamp = new SessionStamp(new UUID(1, 2), entries.size(), 1, 0);
         add(COMMAND, CommandCodec.encode(new Proposal(stamp, command)));
     }
 

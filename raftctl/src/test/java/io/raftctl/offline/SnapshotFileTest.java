@@ -7,8 +7,8 @@ import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftctl.offline.SnapshotFile.Seat;
 import io.raftd.raft.Configuration;
 import io.raftd.raft.ConfigurationCodec;
-import io.raftd.raft.Lease;
 import io.raftd.raft.Member;
+import io.raftd.raft.ReadLease;
 import io.raftd.raft.ReplicaId;
 import io.raftd.raft.SnapshotPoint;
 import java.io.ByteArrayInputStream;
@@ -74,7 +74,7 @@ class SnapshotFileTest {
         Configuration plain = Configuration.of(
                 List.of(new Member(new ReplicaId("n1", new UUID(3, 3)), "127.0.0.1:7001")));
         Configuration leased =
-                new Configuration(plain.current(), null, List.of(), new Lease(1500, 10_000));
+                new Configuration(plain.current(), null, List.of(), new ReadLease(1500, 10_000));
         assertThat(leaseMs(plain)).isNull();
         assertThat(leaseMs(leased)).isEqualTo(1500);
     }

@@ -16,7 +16,7 @@ class TableTest {
             Column.wide("NOTE", pet -> "a longer note"));
 
     private static Table<Pet> table(boolean wide, boolean headers, boolean color) {
-        return new Table<>(COLUMNS, new Look(wide, headers, color));
+        return new Table<>(COLUMNS, new TextStyle(wide, headers, color));
     }
 
     @Test

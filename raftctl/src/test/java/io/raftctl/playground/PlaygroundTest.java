@@ -31,7 +31,7 @@ class PlaygroundTest {
         daemon = Files.writeString(dir.resolve("raftd"), "#!/bin/sh\nwhile :; do sleep 0.05; done");
         Files.setPosixFilePermissions(daemon, PosixFilePermissions.fromString("rwx------"));
         Path home = Files.createDirectory(dir.resolve("p"));
-        new Shape(Ports.free(2)).write(home);
+        new PortLayout(LoopbackPorts.free(2)).write(home);
         playground = Playground.in(home);
         Files.createFile(playground.running());
         n1 = playground.node("n1");
@@ -46,9 +46,10 @@ class PlaygroundTest {
 
     @Test
     void aFailedUpLeavesWhatRanBefore() {
-        Launch.Settings settings =
-                new Launch.Settings(daemon, Duration.ofMillis(10), progress -> {});
-        assertThatThrownBy(() -> Playground.up(playground.dir(), new Plan(2, null), settings))
+        NodeLauncher.Settings settings =
+                new NodeLauncher.Settings(daemon, Duration.ofMillis(10), progress -> {});
+        assertThatThrownBy(() ->
+                        Playground.up(playground.dir(), new RequestedLayout(2, null), settings))
                 .isInstanceOfSatisfying(
                         PlaygroundException.class,
                         e -> assertThat(e.code()).isEqualTo(ErrorCode.WAIT_TIMED_OUT));

@@ -14,7 +14,7 @@ final class BashScript {
     private BashScript() {}
 
     static String of(Program program) {
-        return new Skeleton("bash", program)
+        return new ScriptTemplate("bash", program)
                 .block("TAKES", takes(program))
                 .block("PLACES", program.verbs().flatMap(v -> place(program, v)).toList())
                 .word("GLOBALS", names(program.globals()))
@@ -65,7 +65,7 @@ final class BashScript {
         }
         List<Argument> single =
                 verb.arguments().stream().filter(arg -> !arg.repeated()).toList();
-        if (single.stream().anyMatch(arg -> !arg.values().equals(Values.UNKNOWN))) {
+        if (single.stream().anyMatch(arg -> !arg.values().equals(ValueCompletion.UNKNOWN))) {
             parts.add("arguments=(%s)"
                     .formatted(single.stream()
                             .map(arg -> "'" + arg.values().text() + "'")

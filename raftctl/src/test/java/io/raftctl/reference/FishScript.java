@@ -23,7 +23,7 @@ final class FishScript {
         });
         List<String> globals = new ArrayList<>();
         program.globals().forEach(flag -> option(globals, "    ", flag));
-        return new Skeleton("fish", program)
+        return new ScriptTemplate("fish", program)
                 .block("TAKES", takes(program))
                 .block("VERBS", verbs)
                 .block("OPTIONS", options)
@@ -88,7 +88,7 @@ final class FishScript {
     private static void arguments(List<String> lines, Verb verb) {
         int index = 0;
         for (Argument argument : verb.arguments()) {
-            if (!argument.values().equals(Values.UNKNOWN)) {
+            if (!argument.values().equals(ValueCompletion.UNKNOWN)) {
                 lines.add("        case '%s:%s'"
                         .formatted(verb.path(), argument.repeated() ? "*" : index));
                 lines.add("            echo " + quoted(argument.values().text()));

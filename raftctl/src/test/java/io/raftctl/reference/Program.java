@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.OptionSpec;
 record Program(String name, int section, Verb root, List<String> conditions) {
     /** Tells what may be given to an option or argument of the verb at a path. */
     interface Knowledge {
-        Values values(String path, ArgSpec arg);
+        ValueCompletion values(String path, ArgSpec arg);
     }
 
     /**
@@ -47,14 +47,14 @@ record Program(String name, int section, Verb root, List<String> conditions) {
      *
      * @param label of its value; empty: it takes none
      */
-    record Flag(List<String> names, String label, Values values, String summary) {
+    record Flag(List<String> names, String label, ValueCompletion values, String summary) {
         boolean takesValue() {
             return !label.isEmpty();
         }
     }
 
     /** What is neither verb nor option. */
-    record Argument(String label, boolean optional, boolean repeated, Values values) {}
+    record Argument(String label, boolean optional, boolean repeated, ValueCompletion values) {}
 
     static Program of(CommandSpec spec, int section, List<String> conditions, Knowledge knowledge) {
         return new Program(spec.name(), section, verb("", spec, knowledge), conditions);
@@ -135,7 +135,7 @@ record Program(String name, int section, Verb root, List<String> conditions) {
         List<String> names = List.of(option.names());
         String summary = summary(option.description());
         return option.arity().max() == 0
-                ? new Flag(names, "", Values.UNKNOWN, summary)
+                ? new Flag(names, "", ValueCompletion.UNKNOWN, summary)
                 : new Flag(names, option.paramLabel(), knowledge.values(path, option), summary);
     }
 

@@ -1,8 +1,8 @@
 package io.raftctl.reference;
 
-import io.raftctl.command.Commands;
+import io.raftctl.cli.CommandSpecs;
+import io.raftctl.events.timeline.EventTypes;
 import io.raftctl.reference.Program.Verb;
-import io.raftctl.timeline.EventTypes;
 import io.raftd.DaemonFacts;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +41,8 @@ final class Programs {
     private Programs() {}
 
     static Program raftctl() {
-        Program program = Program.of(Commands.all(), 1, Commands.conditions(), Programs::ofRaftctl);
+        Program program =
+                Program.of(CommandSpecs.all(), 1, CommandSpecs.conditions(), Programs::ofRaftctl);
         Verb help = verb(program, "help");
         List<Verb> topics = new ArrayList<>();
         program.root().verbs().forEach(verb -> topics.add(topic(help.path(), verb)));
@@ -75,51 +76,53 @@ final class Programs {
         return new Verb(path, summary, List.of(), List.of(), List.of());
     }
 
-    private static Values ofRaftctl(String path, ArgSpec arg) {
+    private static ValueCompletion ofRaftctl(String path, ArgSpec arg) {
         String label = arg.paramLabel();
         return switch (path + " " + label) {
-            case "member add ID", "snapshot restore ID", "kv cas OLD" -> Values.UNKNOWN;
-            case "member promote ID" -> Values.LEARNERS;
-            case "member demote ID", "leader transfer ID" -> Values.VOTERS;
+            case "member add ID", "snapshot restore ID", "kv cas OLD" -> ValueCompletion.UNKNOWN;
+            case "member promote ID" -> ValueCompletion.LEARNERS;
+            case "member demote ID", "leader transfer ID" -> ValueCompletion.VOTERS;
             default ->
                 switch (label) {
                     case "T,..." ->
-                        Values.words(Stream.concat(
+                        ValueCompletion.words(Stream.concat(
                                         EventTypes.ELECTIONS.stream(), EventTypes.OTHERS.stream())
                                 .toList());
                     case "ID", "ID,...", "OLD", "NEW" ->
-                        path.startsWith("playground ") ? Values.NODES : Values.MEMBERS;
-                    case "COND" -> Values.CONDITIONS;
-                    case "VERB" -> Values.UNKNOWN;
-                    case "SHELL" -> Values.words(SHELLS);
+                        path.startsWith("playground ")
+                                ? ValueCompletion.NODES
+                                : ValueCompletion.MEMBERS;
+                    case "COND" -> ValueCompletion.CONDITIONS;
+                    case "VERB" -> ValueCompletion.UNKNOWN;
+                    case "SHELL" -> ValueCompletion.words(SHELLS);
                     default -> common(path, arg);
                 };
         };
     }
 
-    private static Values ofRaftd(String path, ArgSpec arg) {
+    private static ValueCompletion ofRaftd(String path, ArgSpec arg) {
         return switch (arg.paramLabel()) {
-            case "LEVEL" -> Values.words(DaemonFacts.logLevels());
-            case "FORMAT" -> Values.words(DaemonFacts.logFormats());
+            case "LEVEL" -> ValueCompletion.words(DaemonFacts.logLevels());
+            case "FORMAT" -> ValueCompletion.words(DaemonFacts.logFormats());
             default -> common(path, arg);
         };
     }
 
-    private static Values common(String path, ArgSpec arg) {
+    private static ValueCompletion common(String path, ArgSpec arg) {
         if (arg.type().isEnum()) {
-            return Values.of(arg.type());
+            return ValueCompletion.of(arg.type());
         }
         String label = arg.paramLabel();
         if (label.equals("DIR")) {
-            return Values.DIRECTORIES;
+            return ValueCompletion.DIRECTORIES;
         }
         if (Stream.of("FILE", "FILE.toml", "PLAN").anyMatch(label::equals)) {
-            return Values.FILES;
+            return ValueCompletion.FILES;
         }
         if (!OPAQUE.contains(label)) {
             throw new IllegalStateException("'%s' takes %s: say in %s how a shell may complete it"
                     .formatted(path, label, Programs.class.getSimpleName()));
         }
-        return Values.UNKNOWN;
+        return ValueCompletion.UNKNOWN;
     }
 }

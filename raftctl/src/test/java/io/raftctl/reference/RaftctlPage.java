@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
-import io.raftctl.command.Commands;
+import io.raftctl.cli.CommandSpecs;
 import io.raftd.protocol.ErrorCode;
 import java.util.Arrays;
 import java.util.List;
@@ -35,7 +35,7 @@ final class RaftctlPage {
     private RaftctlPage() {}
 
     static String page() {
-        CommandSpec root = Commands.all();
+        CommandSpec root = CommandSpecs.all();
         Roff page = new Roff("raftctl", 1, CommandPage.summary(root));
         page.section("SYNOPSIS").synopsis("raftctl [OPTIONS] VERB");
         page.section("DESCRIPTION")

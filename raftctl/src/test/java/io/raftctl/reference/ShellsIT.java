@@ -1,6 +1,6 @@
 package io.raftctl.reference;
 
-import static io.raftctl.house.Installed.needs;
+import static io.raftctl.house.RequiredPrograms.needs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

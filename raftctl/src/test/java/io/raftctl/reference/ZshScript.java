@@ -27,7 +27,7 @@ final class ZshScript {
         functions.remove(functions.size() - 1);
         List<String> globals = new ArrayList<>();
         program.globals().forEach(flag -> option(globals, flag));
-        return new Skeleton("zsh", program)
+        return new ScriptTemplate("zsh", program)
                 .block("FUNCTIONS", functions)
                 .block("GLOBALS", globals)
                 .word("MEMBERED", String.join("|", program.conditions(true)))
@@ -124,7 +124,7 @@ final class ZshScript {
         return "    " + quoted(place + message(argument.label(), argument.values()));
     }
 
-    private String message(String label, Values values) {
+    private String message(String label, ValueCompletion values) {
         String text = values.text();
         String action = switch (text) {
             case "" -> " ";

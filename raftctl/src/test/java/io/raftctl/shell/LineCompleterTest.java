@@ -3,9 +3,9 @@ package io.raftctl.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.raftctl.command.Cli;
-import io.raftctl.command.FakeCluster;
-import io.raftctl.command.FakeNode.Answer;
+import io.raftctl.cli.Cli;
+import io.raftctl.cli.FakeCluster;
+import io.raftctl.cli.FakeNode.Answer;
 import io.raftd.protocol.wire.Item;
 import io.raftd.protocol.wire.Page;
 import io.raftd.protocol.wire.Request.OpCase;

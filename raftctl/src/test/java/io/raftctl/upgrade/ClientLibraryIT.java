@@ -2,7 +2,7 @@ package io.raftctl.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.cluster.Daemons;
+import io.raftctl.e2e.LaunchedDaemons;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -20,14 +20,14 @@ class ClientLibraryIT {
     private Path directory;
 
     @RegisterExtension
-    final Daemons before = new Daemons(Release.BEFORE.checkout());
+    final LaunchedDaemons before = new LaunchedDaemons(Release.BEFORE.checkout());
 
     @RegisterExtension
-    final Daemons today = new Daemons(Release.TODAY.checkout());
+    final LaunchedDaemons today = new LaunchedDaemons(Release.TODAY.checkout());
 
     @Test
     void aProgramIsToldTheSame() throws Exception {
-        for (Daemons nodes : List.of(before, today)) {
+        for (LaunchedDaemons nodes : List.of(before, today)) {
             nodes.bootstrap(3);
             nodes.awaitHealthy();
         }
@@ -38,7 +38,7 @@ class ClientLibraryIT {
         assertThat(run(Release.TODAY, today)).isEqualTo(expected);
     }
 
-    private List<String> run(Release library, Daemons nodes) throws Exception {
+    private List<String> run(Release library, LaunchedDaemons nodes) throws Exception {
         try (ClientProgram program =
                 new ClientProgram(library, ClientCalls.class, directory, nodes.endpoints())) {
             return program.end();

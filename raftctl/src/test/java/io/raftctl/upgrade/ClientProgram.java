@@ -3,8 +3,8 @@ package io.raftctl.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.raftctl.cluster.Cluster;
-import io.raftctl.cluster.Programs;
+import io.raftctl.e2e.Launchers;
+import io.raftctl.e2e.ProcessCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ import javax.tools.ToolProvider;
  */
 final class ClientProgram implements AutoCloseable {
     private static final Path SOURCES =
-            Programs.ROOT.resolve("raftctl/src/test/java/io/raftctl/upgrade");
+            Launchers.ROOT.resolve("raftctl/src/test/java/io/raftctl/upgrade");
 
     private final String name;
     private final Process process;
@@ -76,7 +76,7 @@ final class ClientProgram implements AutoCloseable {
     /** Until it has printed so much more; fails when it ends instead. */
     void awaitMore(int bytes) throws IOException {
         long wanted = Files.size(out) + bytes;
-        await().atMost(Cluster.BOUND).until(() -> {
+        await().atMost(ProcessCluster.BOUND).until(() -> {
             assertThat(process.isAlive()).as("%s runs: %s", name, said()).isTrue();
             return Files.size(out) >= wanted;
         });
@@ -91,7 +91,7 @@ final class ClientProgram implements AutoCloseable {
         try (var in = process.getOutputStream()) {
             in.write('\n');
         }
-        assertThat(process.waitFor(Cluster.BOUND.toSeconds(), TimeUnit.SECONDS))
+        assertThat(process.waitFor(ProcessCluster.BOUND.toSeconds(), TimeUnit.SECONDS))
                 .as("%s ends", name)
                 .isTrue();
         assertThat(process.exitValue()).as("%s: %s", name, said()).isZero();

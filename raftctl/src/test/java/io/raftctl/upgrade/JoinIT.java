@@ -3,10 +3,10 @@ package io.raftctl.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.raftctl.cluster.Cluster;
-import io.raftctl.cluster.Daemon;
-import io.raftctl.cluster.Daemons;
-import io.raftctl.cluster.Keys;
+import io.raftctl.e2e.LaunchedDaemon;
+import io.raftctl.e2e.LaunchedDaemons;
+import io.raftctl.e2e.NumberedKeys;
+import io.raftctl.e2e.ProcessCluster;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,10 +26,10 @@ class JoinIT {
     private static final String[] OPTIONS = {"--snapshot-entries=500", "--segment-size=64KiB"};
 
     @RegisterExtension
-    final Daemons before = new Daemons(Release.BEFORE.checkout(), OPTIONS);
+    final LaunchedDaemons before = new LaunchedDaemons(Release.BEFORE.checkout(), OPTIONS);
 
     @RegisterExtension
-    final Daemons today = new Daemons(Release.TODAY.checkout(), OPTIONS);
+    final LaunchedDaemons today = new LaunchedDaemons(Release.TODAY.checkout(), OPTIONS);
 
     @Test
     void todaysNodeJoinsTheReleaseBefore() {
@@ -41,9 +41,9 @@ class JoinIT {
         join(today, Release.TODAY, Release.BEFORE);
     }
 
-    private static void join(Daemons cluster, Release members, Release joining) {
+    private static void join(LaunchedDaemons cluster, Release members, Release joining) {
         cluster.bootstrap(1);
-        Keys keys = new Keys(cluster, "key-", 50);
+        NumberedKeys keys = new NumberedKeys(cluster, "key-", 50);
         keys.write(MORE_THAN_KEPT);
         awaitShortLog(cluster, "n1");
 
@@ -60,8 +60,8 @@ class JoinIT {
         keys.check();
     }
 
-    private static void add(Daemons cluster, String id, Release release) {
-        Daemon joined = cluster.join(id, release.checkout());
+    private static void add(LaunchedDaemons cluster, String id, Release release) {
+        LaunchedDaemon joined = cluster.join(id, release.checkout());
         for (Release ctl : List.of(release, Release.BEFORE)) {
             assertThat(ctl.ctl(cluster, "member", "add", id, joined.address()).exit())
                     .as("exit code of member add %s by raftctl of %s", id, ctl)
@@ -72,9 +72,9 @@ class JoinIT {
     }
 
     /** Until the node's log begins after the first entry, which only a snapshot allows. */
-    private static void awaitShortLog(Cluster cluster, String id) {
+    private static void awaitShortLog(ProcessCluster cluster, String id) {
         await("short log of " + id)
-                .atMost(Cluster.BOUND)
+                .atMost(ProcessCluster.BOUND)
                 .until(() -> cluster.look("log", "stats", "--node", id)
                                 .get("firstIndex")
                                 .getAsLong()

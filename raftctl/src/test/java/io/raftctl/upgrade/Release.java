@@ -1,9 +1,8 @@
 package io.raftctl.upgrade;
 
-import io.raftctl.cluster.Cluster;
-import io.raftctl.cluster.Programs;
-import io.raftctl.cluster.Programs.Ended;
-
+import io.raftctl.e2e.Launchers;
+import io.raftctl.e2e.Launchers.Ended;
+import io.raftctl.e2e.ProcessCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,7 +14,7 @@ import java.util.stream.Stream;
 
 /** The programs and the client's library of one version, built in a checkout of their own. */
 record Release(String name, Path checkout) {
-    static final Release TODAY = new Release("today", Programs.ROOT);
+    static final Release TODAY = new Release("today", Launchers.ROOT);
 
     /** The one to upgrade from, which the profile has built. */
     static final Release BEFORE = new Release(
@@ -46,8 +45,8 @@ record Release(String name, Path checkout) {
     }
 
     /** Runs raftctl to its end. */
-    Ended ctl(Cluster cluster, String... words) {
-        return Programs.raftctl(
+    Ended ctl(ProcessCluster cluster, String... words) {
+        return Launchers.raftctl(
                 checkout, Map.of("RAFTCTL_ENDPOINTS", cluster.endpoints()), List.of(words));
     }
 

@@ -2,9 +2,9 @@ package io.raftctl.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.cluster.Daemon;
-import io.raftctl.cluster.Daemons;
-import io.raftctl.cluster.Programs.Ended;
+import io.raftctl.e2e.LaunchedDaemon;
+import io.raftctl.e2e.LaunchedDaemons;
+import io.raftctl.e2e.Launchers.Ended;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ class RollingUpgradeIT {
 
     /** Small numbers, so that segments and snapshots of both releases are in each directory. */
     @RegisterExtension
-    final Daemons daemons = new Daemons(
+    final LaunchedDaemons daemons = new LaunchedDaemons(
             Release.BEFORE.checkout(), "--snapshot-entries=500", "--segment-size=64KiB");
 
     private final List<ClientProgram> loads = new ArrayList<>();
@@ -58,7 +58,7 @@ class RollingUpgradeIT {
                     Collections.rotate(order, 1);
                 }
             }
-            Acknowledged acknowledged = new Acknowledged();
+            AcknowledgedWrites acknowledged = new AcknowledgedWrites();
             for (ClientProgram load : loads) {
                 acknowledged.add(load.end());
             }
@@ -73,7 +73,7 @@ class RollingUpgradeIT {
     }
 
     /** Then the node takes part as every other one does: it follows, leads, and sends its state. */
-    private void restart(Daemon node, Release next) throws Exception {
+    private void restart(LaunchedDaemon node, Release next) throws Exception {
         System.out.println(node.id() + " goes on with the release of " + next);
         node.stop();
         node.use(next.checkout());

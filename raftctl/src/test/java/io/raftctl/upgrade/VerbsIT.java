@@ -3,9 +3,9 @@ package io.raftctl.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.raftctl.cluster.Cluster;
-import io.raftctl.cluster.Daemon;
-import io.raftctl.cluster.Daemons;
+import io.raftctl.e2e.LaunchedDaemon;
+import io.raftctl.e2e.LaunchedDaemons;
+import io.raftctl.e2e.ProcessCluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -113,21 +113,21 @@ class VerbsIT {
     private Path directory;
 
     @RegisterExtension
-    final Daemons before = new Daemons(Release.BEFORE.checkout());
+    final LaunchedDaemons before = new LaunchedDaemons(Release.BEFORE.checkout());
 
     @RegisterExtension
-    final Daemons beforeForToday = new Daemons(Release.BEFORE.checkout());
+    final LaunchedDaemons beforeForToday = new LaunchedDaemons(Release.BEFORE.checkout());
 
     @RegisterExtension
-    final Daemons today = new Daemons(Release.TODAY.checkout());
+    final LaunchedDaemons today = new LaunchedDaemons(Release.TODAY.checkout());
 
     /** The raftctl of a release, and the nodes that it is for. */
-    private record Pair(Release ctl, Daemons nodes) {
-        Answer run(Path file, String line) {
+    private record Pair(Release ctl, LaunchedDaemons nodes) {
+        VerbResult run(Path file, String line) {
             String all = (line + " -o json")
                     .replace("ADDRESS", nodes.get("n1").address())
                     .replace("FILE", file.toString());
-            return Answer.of(ctl.ctl(nodes, all.split(" ", -1)));
+            return VerbResult.of(ctl.ctl(nodes, all.split(" ", -1)));
         }
     }
 
@@ -145,8 +145,8 @@ class VerbsIT {
         }
         List<String> differences = new ArrayList<>(differences(pairs, VERBS));
         for (Pair pair : pairs) {
-            Stream.of("n2", "n3").map(pair.nodes::get).forEach(Daemon::kill);
-            await().atMost(Cluster.BOUND)
+            Stream.of("n2", "n3").map(pair.nodes::get).forEach(LaunchedDaemon::kill);
+            await().atMost(ProcessCluster.BOUND)
                     .until(() -> pair.nodes.status("n1").get("leader").isJsonNull());
         }
         differences.addAll(differences(pairs, VERBS_WITHOUT_QUORUM));
@@ -156,7 +156,7 @@ class VerbsIT {
     private List<String> differences(List<Pair> pairs, String verbs) {
         List<String> differences = new ArrayList<>();
         verbs.lines().forEach(line -> {
-            List<Answer> answers = IntStream.range(0, pairs.size())
+            List<VerbResult> answers = IntStream.range(0, pairs.size())
                     .parallel()
                     .mapToObj(i -> pairs.get(i).run(directory.resolve("backup" + i), line))
                     .toList();

@@ -1,8 +1,8 @@
 package io.raftd.kv;
 
-import io.raftd.raft.Chain;
 import io.raftd.raft.Entry;
-import io.raftd.raft.Trio;
+import io.raftd.raft.EntryChain;
+import io.raftd.raft.ThreeVoters;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 import java.util.UUID;
@@ -25,7 +25,7 @@ public class FilledStore {
     private static final int VALUE_BYTES = 256;
 
     private final KeyValueStore store = new KeyValueStore();
-    private final Chain chain = new Chain();
+    private final EntryChain chain = new EntryChain();
     private final byte[] value = new byte[VALUE_BYTES];
 
     /** How many the store holds. */
@@ -51,7 +51,7 @@ public class FilledStore {
         for (int i = 0; i < keys; i++) {
             order[i] = "key-%012d".formatted(shuffled[i]).getBytes(StandardCharsets.US_ASCII);
         }
-        store.apply(Trio.GENESIS);
+        store.apply(ThreeVoters.GENESIS);
         for (int i = 0; i < keys; i++) {
             store.apply(put());
         }
@@ -70,7 +70,7 @@ public class FilledStore {
     /** The next entry, which puts the next key; it is to be applied. */
     Entry put() {
         long sequence = puts / SESSIONS + 1;
-        Stamp stamp = new Stamp(new UUID(7, puts % SESSIONS), sequence, sequence, 0);
+        SessionStamp stamp = new SessionStamp(new UUID(7, puts % SESSIONS), sequence, sequence, 0);
         Command command = new Command.Put(nextKey(), value);
         puts++;
         return chain.add(CommandCodec.encode(new Proposal(stamp, command)), puts / PUTS_PER_MS);

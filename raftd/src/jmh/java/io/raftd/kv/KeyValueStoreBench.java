@@ -30,7 +30,7 @@ public class KeyValueStoreBench {
 
     /** What one key holds, which is there. */
     @Benchmark
-    public Answer get(FilledStore filled) {
+    public QueryResult get(FilledStore filled) {
         return filled.store().query(new Query.Get(filled.nextKey()));
     }
 }

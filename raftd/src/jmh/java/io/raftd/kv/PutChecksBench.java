@@ -21,7 +21,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Fork(1)
 public class PutChecksBench {
     private static final UUID SESSION = new UUID(7, 7);
-    private static final Result DONE = new Result.Written(1, true, 0);
+    private static final CommandResult DONE = new CommandResult.Written(1, true, 0);
 
     private final byte[] key = new byte[16];
     private final byte[] value = new byte[256];
@@ -36,8 +36,8 @@ public class PutChecksBench {
 
     /** That it takes effect once: its session looked up, the answer kept, the session's hash. */
     @Benchmark
-    public Result session() {
+    public CommandResult session() {
         sequence++;
-        return sessions.once(new Stamp(SESSION, sequence, sequence, 0), 1, () -> DONE);
+        return sessions.once(new SessionStamp(SESSION, sequence, sequence, 0), 1, () -> DONE);
     }
 }

@@ -22,7 +22,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Fork(1)
 public class EntryBench {
     private final byte[] command = Batches.command();
-    private Entry entry = Trio.GENESIS;
+    private Entry entry = ThreeVoters.GENESIS;
 
     @Setup
     public void encodeOnce() {

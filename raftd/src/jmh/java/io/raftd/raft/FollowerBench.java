@@ -37,8 +37,8 @@ import org.openjdk.jmh.infra.Blackhole;
 @Fork(1)
 public class FollowerBench {
     private static final int LOG = 4096;
-    private static final Stored EMPTY =
-            new Stored(new HardState(1, Trio.N1), null, LogSummary.of(Trio.GENESIS));
+    private static final StoredState EMPTY = new StoredState(
+            new HardState(1, ThreeVoters.N1), null, LogSummary.of(ThreeVoters.GENESIS));
 
     private final LongUnaryOperator randomness = new SplittableRandom(1)::nextLong;
     private final List<AppendEntries> messages = new ArrayList<>();
@@ -55,12 +55,12 @@ public class FollowerBench {
     @Setup
     public void encode() {
         Batches.check(batch);
-        Chain chain = new Chain();
+        EntryChain chain = new EntryChain();
         for (int i = 0; i < LOG; i += batch) {
             Entry prev = chain.last();
             messages.add(new AppendEntries(
-                    Trio.N1,
-                    Trio.N2,
+                    ThreeVoters.N1,
+                    ThreeVoters.N2,
                     1,
                     prev.index(),
                     prev.term(),
@@ -73,7 +73,7 @@ public class FollowerBench {
     }
 
     private void begin() {
-        raft = new Raft(Trio.N2, PromptLeader.SETTINGS, randomness, EMPTY, now);
+        raft = new Raft(ThreeVoters.N2, InstantLeader.SETTINGS, randomness, EMPTY, now);
         last = raft.ready();
         next = 0;
     }
@@ -92,7 +92,7 @@ public class FollowerBench {
     }
 
     private void turn() {
-        now += PromptLeader.TURN;
+        now += InstantLeader.TURN;
         raft.advance(now, now / 1_000_000);
         if (last.write() != null) {
             raft.persisted(last.write().id());

@@ -34,13 +34,13 @@ public class LeaderBench {
     @Param({"1", "64"})
     private int batch;
 
-    private PromptLeader leader;
+    private InstantLeader leader;
     private List<byte[]> commands;
 
     @Setup
     public void elect() {
         Batches.check(batch);
-        leader = new PromptLeader();
+        leader = new InstantLeader();
         commands = Collections.nCopies(batch, Batches.command());
         leader.turn(commands);
     }

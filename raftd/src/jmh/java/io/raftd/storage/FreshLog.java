@@ -1,10 +1,9 @@
 package io.raftd.storage;
 
 import io.raftd.raft.Batches;
-import io.raftd.raft.Chain;
-import io.raftd.raft.Trio;
+import io.raftd.raft.EntryChain;
+import io.raftd.raft.ThreeVoters;
 import io.raftd.storage.DataDirectory.Options;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -20,22 +19,22 @@ import java.util.stream.Stream;
 final class FreshLog implements AutoCloseable {
     static final long SEGMENT_SIZE = Options.DEFAULT.segmentSize();
 
-    final Disk disk;
+    final FailStopFiles disk;
     final SegmentedLog log;
     final Supplier<UUID> uuids;
     private final Path directory;
-    private final Chain chain = new Chain();
+    private final EntryChain chain = new EntryChain();
     private final byte[] command = Batches.command();
 
-    /** Makes it in {@code parent}, whose disk it is about; without {@code force}, none is. */
-    FreshLog(Path parent, boolean force) throws IOException {
+    /** Makes it in {@code parent}, whose disk it is about; without {@code fsync}, none is. */
+    FreshLog(Path parent, boolean fsync) throws IOException {
         java.nio.file.Files.createDirectories(parent);
         directory = java.nio.file.Files.createTempDirectory(parent, "log");
         DiskFiles files = DiskFiles.open(directory, nanos -> {});
-        disk = new Disk(force ? files : new UnforcedFiles(files));
+        disk = new FailStopFiles(fsync ? files : new NoFsyncFiles(files));
         SplittableRandom random = new SplittableRandom(1);
         uuids = () -> new UUID(random.nextLong(), random.nextLong());
-        log = SegmentedLog.create(disk, Trio.CLUSTER, chain.last(), SEGMENT_SIZE, uuids);
+        log = SegmentedLog.create(disk, ThreeVoters.CLUSTER, chain.last(), SEGMENT_SIZE, uuids);
     }
 
     /** Encodes and appends so many commands in one batch. */

@@ -34,9 +34,9 @@ public class LogAppendBench {
     @Param({"1", "64"})
     private int batch;
 
-    /** Whether each append is forced, as it is in a node, or no force is carried out at all. */
+    /** Whether each append is fsynced, as it is in a node, or no fsync is carried out at all. */
     @Param({"true", "false"})
-    private boolean force;
+    private boolean fsync;
 
     /** On the disk that is asked about. */
     @Param("target/jmh")
@@ -47,7 +47,7 @@ public class LogAppendBench {
     @Setup
     public void create() throws IOException {
         Batches.check(batch);
-        fresh = new FreshLog(Path.of(directory), force);
+        fresh = new FreshLog(Path.of(directory), fsync);
     }
 
     /**
@@ -64,7 +64,7 @@ public class LogAppendBench {
 
     @TearDown(Level.Iteration)
     public void check() {
-        LogStats stats = fresh.log.stats();
+        LogUsage stats = fresh.log.stats();
         if (stats.active().lastIndex() != fresh.lastIndex() || !stats.sealed().isEmpty()) {
             throw new IllegalStateException(stats + ", lastIndex " + fresh.lastIndex());
         }

@@ -1,7 +1,7 @@
 package io.raftd.storage;
 
 import io.raftd.raft.LogSummary;
-import io.raftd.raft.Trio;
+import io.raftd.raft.ThreeVoters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ import org.openjdk.jmh.infra.Blackhole;
 
 /**
  * What a start of a node does with its log. The node was stopped in order, and its files are in the
- * page cache; no force is carried out.
+ * page cache; no fsync is carried out.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -61,11 +61,11 @@ public class LogOpenBench {
      */
     @Benchmark
     public LogSummary open(Blackhole hole) {
-        LogRecovery recovery =
-                LogRecovery.read(stopped.disk, Trio.CLUSTER, null, CommitHint.open(stopped.disk));
+        LogRecovery recovery = LogRecovery.read(
+                stopped.disk, ThreeVoters.CLUSTER, null, CommitHint.open(stopped.disk));
         List<Segment> segments = recovery.repair(notes);
         hole.consume(new SegmentedLog(
-                stopped.disk, Trio.CLUSTER, FreshLog.SEGMENT_SIZE, stopped.uuids, segments));
+                stopped.disk, ThreeVoters.CLUSTER, FreshLog.SEGMENT_SIZE, stopped.uuids, segments));
         LogSummary summary = recovery.summary();
         if (summary.lastIndex() != stopped.lastIndex() || !notes.isEmpty()) {
             throw new IllegalStateException(summary + " with " + notes);

@@ -68,12 +68,12 @@ public class FrameBench {
         for (int i = 0; i < FRAMES; i++) {
             Frame frame = Objects.requireNonNull(Frame.decode(ByteBuffer.wrap(encode()), LIMITS));
             frames.add(frame);
-            Frames.write(read, frame);
+            FrameBuffers.write(read, frame);
         }
         out = channel();
         out.pipeline().addLast(new FrameEncoder());
         in = channel();
-        in.pipeline().addLast(new FrameDecoder(LIMITS, new Budget(1 << 20)));
+        in.pipeline().addLast(new FrameDecoder(LIMITS, new ByteBudget(1 << 20)));
     }
 
     /** With the allocator that a node's connections have. */

@@ -6,10 +6,10 @@ import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameException;
 import io.raftd.protocol.FrameLimits;
 import io.raftd.raft.Batches;
-import io.raftd.raft.Chain;
+import io.raftd.raft.EntryChain;
 import io.raftd.raft.Message;
 import io.raftd.raft.Message.AppendEntries;
-import io.raftd.raft.Trio;
+import io.raftd.raft.ThreeVoters;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -41,15 +41,15 @@ public class MessageCodecBench {
     @Setup
     public void encodeOnce() throws FrameException {
         message = new AppendEntries(
-                Trio.N1,
-                Trio.N2,
+                ThreeVoters.N1,
+                ThreeVoters.N2,
                 1,
-                Trio.GENESIS.index(),
-                Trio.GENESIS.term(),
-                Trio.GENESIS.index(),
+                ThreeVoters.GENESIS.index(),
+                ThreeVoters.GENESIS.term(),
+                ThreeVoters.GENESIS.index(),
                 0,
                 0,
-                new Chain().add(Batches.command(), ENTRIES));
+                new EntryChain().add(Batches.command(), ENTRIES));
         out = PooledByteBufAllocator.DEFAULT.directBuffer(64 << 10);
         frame = Objects.requireNonNull(Frame.decode(encode().nioBuffer(), FrameLimits.PEER));
         if (!decode().equals(message)) {
@@ -69,7 +69,7 @@ public class MessageCodecBench {
     /** One message of 64 entries, from its frame; each record is verified, by its checksum too. */
     @Benchmark
     public Message decode() {
-        return MessageCodec.decode(frame, Trio.N1, Trio.N2);
+        return MessageCodec.decode(frame, ThreeVoters.N1, ThreeVoters.N2);
     }
 
     @TearDown

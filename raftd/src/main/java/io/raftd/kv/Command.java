@@ -5,7 +5,7 @@ package io.raftd.kv;
  * IllegalArgumentException for a key that is empty or too long.
  */
 public sealed interface Command
-        permits Command.Put, Command.Delete, Command.CompareAndSet, Command.Increment, Restore {
+        permits Command.Put, Command.Delete, Command.CompareAndSet, Command.Increment, RestoreStep {
     /** The longest key of the format, in bytes. */
     int MAX_KEY_BYTES = 4096;
 
@@ -21,7 +21,7 @@ public sealed interface Command
 
         R increment(Increment command);
 
-        R restore(Restore step);
+        R restore(RestoreStep step);
     }
 
     /** Sets the value of a key. */

@@ -5,13 +5,12 @@ import io.raftd.kv.Command.Delete;
 import io.raftd.kv.Command.Expect;
 import io.raftd.kv.Command.Increment;
 import io.raftd.kv.Command.Put;
-import io.raftd.kv.Restore.Abort;
-import io.raftd.kv.Restore.Batch;
-import io.raftd.kv.Restore.Begin;
-import io.raftd.kv.Restore.Commit;
-import io.raftd.kv.Restore.Pair;
+import io.raftd.kv.RestoreStep.Abort;
+import io.raftd.kv.RestoreStep.Batch;
+import io.raftd.kv.RestoreStep.Begin;
+import io.raftd.kv.RestoreStep.Commit;
+import io.raftd.kv.RestoreStep.Pair;
 import io.raftd.raft.Entry;
-
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -105,7 +104,7 @@ public final class CommandCodec {
                     "command version " + version + " is not known to this version");
         }
         byte kind = in.get();
-        Stamp stamp = new Stamp(id(in), in.getLong(), in.getLong(), in.getLong());
+        SessionStamp stamp = new SessionStamp(id(in), in.getLong(), in.getLong(), in.getLong());
         Command command = switch (kind) {
             case PUT -> new Put(key(in), bytes(in, in.getInt()));
             case DELETE -> new Delete(key(in));
@@ -169,8 +168,8 @@ public final class CommandCodec {
         return bytes;
     }
 
-    private record Encoder(Stamp stamp)
-            implements Command.Handler<byte[]>, Restore.Handler<byte[]> {
+    private record Encoder(SessionStamp stamp)
+            implements Command.Handler<byte[]>, RestoreStep.Handler<byte[]> {
         @Override
         public byte[] put(Put c) {
             return putBytes(head(PUT, c.key(), 4 + c.value().length), c.value()).array();
@@ -205,7 +204,7 @@ public final class CommandCodec {
         }
 
         @Override
-        public byte[] restore(Restore step) {
+        public byte[] restore(RestoreStep step) {
             return step.step(this);
         }
 

@@ -1,23 +1,23 @@
 package io.raftd.kv;
 
-import io.raftd.kv.Answer.Got;
-import io.raftd.kv.Answer.Page;
 import io.raftd.kv.Command.CompareAndSet;
 import io.raftd.kv.Command.Delete;
 import io.raftd.kv.Command.Expect;
 import io.raftd.kv.Command.Increment;
 import io.raftd.kv.Command.Put;
+import io.raftd.kv.CommandResult.CompareFailed;
+import io.raftd.kv.CommandResult.NotRestored;
+import io.raftd.kv.CommandResult.Rejected;
+import io.raftd.kv.CommandResult.Written;
 import io.raftd.kv.Query.Get;
 import io.raftd.kv.Query.Scan;
-import io.raftd.kv.Restore.Abort;
-import io.raftd.kv.Restore.Batch;
-import io.raftd.kv.Restore.Begin;
-import io.raftd.kv.Restore.Commit;
-import io.raftd.kv.Restore.Pair;
-import io.raftd.kv.Result.CompareFailed;
-import io.raftd.kv.Result.NotRestored;
-import io.raftd.kv.Result.Rejected;
-import io.raftd.kv.Result.Written;
+import io.raftd.kv.QueryResult.Got;
+import io.raftd.kv.QueryResult.Page;
+import io.raftd.kv.RestoreStep.Abort;
+import io.raftd.kv.RestoreStep.Batch;
+import io.raftd.kv.RestoreStep.Begin;
+import io.raftd.kv.RestoreStep.Commit;
+import io.raftd.kv.RestoreStep.Pair;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * be touched, nor hashed anew, when it is committed; what is shown is greater by the revision
  * before it.
  */
-final class Items implements Command.Handler<Result>, Restore.Handler<Result> {
+final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler<CommandResult> {
     private static final long ITEM_TAG = 0x6974656dL;
 
     private OrderedMap<Cell> cells;
@@ -44,7 +44,7 @@ final class Items implements Command.Handler<Result>, Restore.Handler<Result> {
     private long bytes;
 
     private @Nullable Restored restored;
-    private @Nullable Staging staging;
+    private @Nullable StagedRestore staging;
     /** The cluster time of the entry at hand. */
     private long nowMs;
 
@@ -63,7 +63,7 @@ final class Items implements Command.Handler<Result>, Restore.Handler<Result> {
             long revision,
             Sums sums,
             @Nullable Restored restored,
-            @Nullable Staging staging) {
+            @Nullable StagedRestore staging) {
         this.cells = cells;
         this.revision = revision;
         this.digest = sums.digest;
@@ -99,7 +99,7 @@ final class Items implements Command.Handler<Result>, Restore.Handler<Result> {
 
     /** The restore that is under way, if one is. */
     @Nullable
-    Staging staging() {
+    StagedRestore staging() {
         return staging;
     }
 
@@ -140,7 +140,7 @@ final class Items implements Command.Handler<Result>, Restore.Handler<Result> {
         private static final long RESTORED_TAG = 0x726573746f726564L;
 
         long hash() {
-            return new Hash(RESTORED_TAG)
+            return new StateHash(RESTORED_TAG)
                     .add(id.getMostSignificantBits())
                     .add(id.getLeastSignificantBits())
                     .add(before)
@@ -152,7 +152,7 @@ final class Items implements Command.Handler<Result>, Restore.Handler<Result> {
     record Cell(byte[] value, long createRevision, long modRevision, long version, long hash) {
         static Cell of(
                 byte[] key, byte[] value, long createRevision, long modRevision, long version) {
-            long hash = new Hash(ITEM_TAG)
+            long hash = new StateHash(ITEM_TAG)
                     .add(key)
                     .add(value)
                     .add(createRevision)
@@ -173,12 +173,12 @@ final class Items implements Command.Handler<Result>, Restore.Handler<Result> {
     }
 
     @Override
-    public Result put(Put c) {
+    public CommandResult put(Put c) {
         return write(c.key(), c.value(), 0);
     }
 
     @Override
-    public Result delete(Delete c) {
+    public CommandResult delete(Delete c) {
         Cell old = cells.remove(c.key());
         if (old == null) {
             return new Written(revision(), false, 0);
@@ -190,7 +190,7 @@ final class Items implements Command.Handler<Result>, Restore.Handler<Result> {
     }
 
     @Override
-    public Result compareAndSet(CompareAndSet c) {
+    public CommandResult compareAndSet(CompareAndSet c) {
         Cell old = cells.get(c.key());
         if (isAsExpected(c.expect(), old)) {
             return write(c.key(), c.value(), 0);
@@ -202,7 +202,7 @@ final class Items implements Command.Handler<Result>, Restore.Handler<Result> {
     }
 
     @Override
-    public Result increment(Increment c) {
+    public CommandResult increment(Increment c) {
         Cell old = cells.get(c.key());
         OptionalLong number = old == null ? OptionalLong.of(0) : number(old.value);
         if (number.isEmpty()) {
@@ -217,7 +217,7 @@ final class Items implements Command.Handler<Result>, Restore.Handler<Result> {
     }
 
     /** There was a value before if this is not the key's first version. */
-    private Result write(byte[] key, byte[] value, long number) {
+    private CommandResult write(byte[] key, byte[] value, long number) {
         revision++;
         Cell cell = cells.update(key, old -> next(key, old, value));
         return new Written(revision(), cell.version > 1, number);
@@ -243,25 +243,25 @@ final class Items implements Command.Handler<Result>, Restore.Handler<Result> {
     }
 
     @Override
-    public Result restore(Restore step) {
+    public CommandResult restore(RestoreStep step) {
         return step.step(this);
     }
 
     @Override
-    public Result begin(Begin begin) {
-        if (begin.bytes() > Restore.MAX_BYTES) {
+    public CommandResult begin(Begin begin) {
+        if (begin.bytes() > RestoreStep.MAX_BYTES) {
             return NotRestored.TOO_LARGE;
         }
         boolean begun = staging != null && staging.begin().equals(begin);
         if (!begun) {
-            staging = new Staging(begin, nowMs);
+            staging = new StagedRestore(begin, nowMs);
         }
         return new Written(revision(), begun, 0);
     }
 
     @Override
-    public Result batch(Batch batch) {
-        Staging under = staging(batch.id());
+    public CommandResult batch(Batch batch) {
+        StagedRestore under = staging(batch.id());
         if (under == null) {
             return NotRestored.NO_STAGING;
         }
@@ -277,11 +277,11 @@ final class Items implements Command.Handler<Result>, Restore.Handler<Result> {
     }
 
     @Override
-    public Result commit(Commit commit) {
+    public CommandResult commit(Commit commit) {
         if (restored != null && restored.id.equals(commit.id())) {
             return new Written(restored.before + 1, true, 0);
         }
-        Staging under = staging(commit.id());
+        StagedRestore under = staging(commit.id());
         if (under == null) {
             return NotRestored.NO_STAGING;
         }
@@ -298,7 +298,7 @@ final class Items implements Command.Handler<Result>, Restore.Handler<Result> {
     }
 
     @Override
-    public Result abort(Abort abort) {
+    public CommandResult abort(Abort abort) {
         boolean there = staging(abort.id()) != null;
         if (there) {
             staging = null;
@@ -306,7 +306,7 @@ final class Items implements Command.Handler<Result>, Restore.Handler<Result> {
         return new Written(revision(), there, 0);
     }
 
-    private @Nullable Staging staging(UUID id) {
+    private @Nullable StagedRestore staging(UUID id) {
         return staging != null && staging.begin().id().equals(id) ? staging : null;
     }
 

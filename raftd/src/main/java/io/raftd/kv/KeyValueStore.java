@@ -1,12 +1,11 @@
 package io.raftd.kv;
 
+import io.raftd.kv.CommandResult.Nothing;
 import io.raftd.kv.Query.Get;
 import io.raftd.kv.Query.Scan;
-import io.raftd.kv.Result.Nothing;
 import io.raftd.node.StateMachine;
 import io.raftd.raft.Entry;
 import io.raftd.raft.EntryType;
-
 import java.io.IOException;
 import java.io.InputStream;
 
@@ -67,7 +66,7 @@ public final class KeyValueStore implements StateMachine {
      * holds no command.
      */
     @Override
-    public io.raftd.kv.Result apply(Entry entry) {
+    public io.raftd.kv.CommandResult apply(Entry entry) {
         if (entry.index() != appliedIndex + 1) {
             throw new IllegalStateException(
                     "index " + entry.index() + " does not follow appliedIndex " + appliedIndex);
@@ -100,7 +99,7 @@ public final class KeyValueStore implements StateMachine {
 
     /** Answers a {@link io.raftd.kv.Query}; anything else: IllegalArgumentException. */
     @Override
-    public io.raftd.kv.Answer query(Query query) {
+    public io.raftd.kv.QueryResult query(Query query) {
         if (query instanceof Get get) {
             return items.get(get);
         }
@@ -118,7 +117,9 @@ public final class KeyValueStore implements StateMachine {
     @Override
     public long growth(byte[] command) {
         Proposal proposal = CommandCodec.decode(command, 0, command.length);
-        return sessions.has(proposal.stamp()) ? 0 : proposal.command().accept(new Growth(items));
+        return sessions.has(proposal.stamp())
+                ? 0
+                : proposal.command().accept(new StateGrowth(items));
     }
 
     /** The bytes are those of {@link StateCodec}; they can be written more than once. */
@@ -140,6 +141,6 @@ public final class KeyValueStore implements StateMachine {
 
     /** What the counters add to the digest. */
     static long hash(long revision, long clusterTimeMs) {
-        return new Hash(STORE_TAG).add(revision).add(clusterTimeMs).end();
+        return new StateHash(STORE_TAG).add(revision).add(clusterTimeMs).end();
     }
 }

@@ -297,7 +297,7 @@ final class OrderedMap<V> {
 
         /** The index of the key, or ~(where it would be inserted). */
         int search(byte[] key) {
-            long head = Words.at(key, skip);
+            long head = ByteWords.at(key, skip);
             int low = first();
             int high = count - 1;
             while (low <= high) {
@@ -337,7 +337,7 @@ final class OrderedMap<V> {
             keys[at] = key;
             slots[at] = slot;
             if (agrees) {
-                heads[at] = Words.at(key, skip);
+                heads[at] = ByteWords.at(key, skip);
             } else {
                 setHeads();
             }
@@ -408,7 +408,7 @@ final class OrderedMap<V> {
                 skip = mismatch < 0 ? keys[first].length : mismatch;
             }
             for (int i = first; i < count; i++) {
-                heads[i] = Words.at(keys[i], skip);
+                heads[i] = ByteWords.at(keys[i], skip);
             }
         }
 

@@ -4,12 +4,12 @@ import io.raftd.node.StateMachine;
 
 /** A question to the store. */
 public sealed interface Query extends StateMachine.Query {
-    /** What a key holds; answered by {@link Answer.Got}. */
+    /** What a key holds; answered by {@link QueryResult.Got}. */
     record Get(byte[] key) implements Query {}
 
     /**
      * A page of the keys that begin with {@code prefix} and come after {@code after}, in unsigned
-     * lexicographic order; answered by {@link Answer.Page}. A page holds at least one item, if
+     * lexicographic order; answered by {@link QueryResult.Page}. A page holds at least one item, if
      * there is one, and more while neither bound is exceeded.
      *
      * @param after empty: from the first

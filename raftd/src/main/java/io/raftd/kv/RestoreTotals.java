@@ -1,7 +1,6 @@
 package io.raftd.kv;
 
 import io.raftd.kv.Items.Cell;
-
 import java.util.UUID;
 
 /** What a restore announces in the beginning, counted item by item, in any order. */
@@ -12,7 +11,7 @@ public final class RestoreTotals {
 
     public void add(byte[] key, byte[] value) {
         items++;
-        bytes += Restore.Pair.bytes(key, value);
+        bytes += RestoreStep.Pair.bytes(key, value);
         digest += Cell.restored(key, value).hash();
     }
 
@@ -20,13 +19,15 @@ public final class RestoreTotals {
         return items;
     }
 
-    /** As {@link Restore.Pair#bytes} counts; more than {@link Restore#MAX_BYTES} is refused. */
+    /**
+     * As {@link RestoreStep.Pair#bytes} counts; more than {@link RestoreStep#MAX_BYTES} is refused.
+     */
     public long bytes() {
         return bytes;
     }
 
     /** The beginning of a restore of these items. */
-    public Restore.Begin begin(UUID id) {
-        return new Restore.Begin(id, items, bytes, digest);
+    public RestoreStep.Begin begin(UUID id) {
+        return new RestoreStep.Begin(id, items, bytes, digest);
     }
 }

@@ -1,8 +1,7 @@
 package io.raftd.kv;
 
-import io.raftd.kv.Result.CompareFailed;
-import io.raftd.kv.Result.Written;
-
+import io.raftd.kv.CommandResult.CompareFailed;
+import io.raftd.kv.CommandResult.Written;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,9 +25,9 @@ final class SessionState {
 
     /**
      * The answer to a sequence lies at its low bits; the length is a power of two <=
-     * {@link Stamp#WINDOW}.
+     * {@link SessionStamp#WINDOW}.
      */
-    private @Nullable Result[] answers;
+    private @Nullable CommandResult[] answers;
 
     /** The sum of the hashes of the answers. */
     private long answersHash;
@@ -39,7 +38,7 @@ final class SessionState {
         this.owner = owner;
         this.id = id;
         this.expiresMs = expiresMs;
-        this.answers = new @Nullable Result[1];
+        this.answers = new @Nullable CommandResult[1];
     }
 
     private SessionState(Object owner, SessionState other) {
@@ -78,7 +77,7 @@ final class SessionState {
         long completed = Math.min(sequence - firstIncomplete, answers.length);
         for (int i = 0; i < completed; i++) {
             int slot = slot(firstIncomplete + i);
-            Result answer = answers[slot];
+            CommandResult answer = answers[slot];
             if (answer != null) {
                 answersHash -= hash(firstIncomplete + i, answer);
                 answers[slot] = null;
@@ -90,7 +89,7 @@ final class SessionState {
 
     /** The answer to a sequence >= firstIncomplete, null unless it was executed. */
     @Nullable
-    Result answer(long sequence) {
+    CommandResult answer(long sequence) {
         return sequence - firstIncomplete < answers.length ? answers[slot(sequence)] : null;
     }
 
@@ -113,7 +112,7 @@ final class SessionState {
      * Keeps the answer to a sequence that has none, firstIncomplete <= sequence < firstIncomplete +
      * WINDOW.
      */
-    void keep(long sequence, Result answer) {
+    void keep(long sequence, CommandResult answer) {
         long length = answers.length;
         while (length <= sequence - firstIncomplete) {
             length *= 2;
@@ -127,8 +126,8 @@ final class SessionState {
     }
 
     private void grow(int length) {
-        @Nullable Result[] old = answers;
-        answers = new @Nullable Result[length];
+        @Nullable CommandResult[] old = answers;
+        answers = new @Nullable CommandResult[length];
         for (int i = 0; i < old.length; i++) {
             long sequence = firstIncomplete + i;
             answers[slot(sequence)] = old[(int) sequence & (old.length - 1)];
@@ -140,7 +139,7 @@ final class SessionState {
     }
 
     long hash() {
-        return new Hash(STATE_TAG)
+        return new StateHash(STATE_TAG)
                 .add(id)
                 .add(expiresMs)
                 .add(firstIncomplete)
@@ -148,8 +147,8 @@ final class SessionState {
                 .end();
     }
 
-    private static long hash(long sequence, Result answer) {
-        Hash hash = new Hash(ANSWER_TAG).add(sequence);
+    private static long hash(long sequence, CommandResult answer) {
+        StateHash hash = new StateHash(ANSWER_TAG).add(sequence);
         if (answer instanceof Written w) {
             hash.add(1).add(w.revision()).add(w.existed() ? 1 : 0).add(w.value());
         } else if (answer instanceof CompareFailed f) {

@@ -2,7 +2,7 @@ package io.raftd.kv;
 
 import static java.util.Objects.requireNonNull;
 
-import io.raftd.kv.Result.Rejected;
+import io.raftd.kv.CommandResult.Rejected;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -88,7 +88,7 @@ final class Sessions {
      * The result of the stamped command: as it was if the session has executed it before, else by
      * executing it now.
      */
-    Result once(Stamp stamp, long nowMs, Supplier<Result> command) {
+    CommandResult once(SessionStamp stamp, long nowMs, Supplier<CommandResult> command) {
         byte[] id = idOf(stamp);
         SessionState known = byId.get(id);
         boolean live = known == null
@@ -103,28 +103,29 @@ final class Sessions {
         discount(session);
         extend(session, nowMs + LIFETIME_MS);
         session.completeBefore(stamp.firstIncomplete());
-        Result result = answer(session, stamp.sequence(), command);
+        CommandResult result = answer(session, stamp.sequence(), command);
         count(session);
         return result;
     }
 
     /** Whether the stamped command was executed already, and its answer kept. */
-    boolean has(Stamp stamp) {
+    boolean has(SessionStamp stamp) {
         SessionState known = byId.get(idOf(stamp));
         return known != null
                 && stamp.sequence() >= known.firstIncomplete()
                 && known.answer(stamp.sequence()) != null;
     }
 
-    private static Result answer(SessionState session, long sequence, Supplier<Result> command) {
+    private static CommandResult answer(
+            SessionState session, long sequence, Supplier<CommandResult> command) {
         if (sequence < session.firstIncomplete()) {
             return Rejected.STALE;
         }
-        Result kept = session.answer(sequence);
+        CommandResult kept = session.answer(sequence);
         if (kept != null) {
             return kept;
         }
-        Result result = command.get();
+        CommandResult result = command.get();
         session.keep(sequence, result);
         return result;
     }
@@ -165,7 +166,7 @@ final class Sessions {
                 .array();
     }
 
-    private static byte[] idOf(Stamp stamp) {
+    private static byte[] idOf(SessionStamp stamp) {
         UUID id = stamp.session();
         return ByteBuffer.allocate(2 * Long.BYTES)
                 .putLong(id.getMostSignificantBits())

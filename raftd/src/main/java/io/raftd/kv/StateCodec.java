@@ -1,15 +1,15 @@
 package io.raftd.kv;
 
+import io.raftd.kv.CommandResult.CompareFailed;
+import io.raftd.kv.CommandResult.NotRestored;
+import io.raftd.kv.CommandResult.Rejected;
+import io.raftd.kv.CommandResult.Written;
 import io.raftd.kv.Items.Cell;
 import io.raftd.kv.Items.Restored;
 import io.raftd.kv.Items.Sums;
-import io.raftd.kv.Restore.Begin;
-import io.raftd.kv.Restore.Pair;
-import io.raftd.kv.Result.CompareFailed;
-import io.raftd.kv.Result.NotRestored;
-import io.raftd.kv.Result.Rejected;
-import io.raftd.kv.Result.Written;
-import io.raftd.kv.Staging.Mark;
+import io.raftd.kv.RestoreStep.Begin;
+import io.raftd.kv.RestoreStep.Pair;
+import io.raftd.kv.StagedRestore.Mark;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -111,7 +111,8 @@ public final class StateCodec {
         }
     }
 
-    private static void write(@Nullable Staging staging, DataOutputStream out) throws IOException {
+    private static void write(@Nullable StagedRestore staging, DataOutputStream out)
+            throws IOException {
         out.writeBoolean(staging != null);
         if (staging == null) {
             return;
@@ -155,7 +156,7 @@ public final class StateCodec {
         out.writeShort(session.kept());
         for (int i = 0; i < session.span(); i++) {
             long sequence = session.firstIncomplete() + i;
-            Result answer = session.answer(sequence);
+            CommandResult answer = session.answer(sequence);
             if (answer != null) {
                 out.writeLong(sequence);
                 write(answer, out);
@@ -163,7 +164,7 @@ public final class StateCodec {
         }
     }
 
-    private static void write(Result answer, DataOutputStream out) throws IOException {
+    private static void write(CommandResult answer, DataOutputStream out) throws IOException {
         if (answer instanceof Written w) {
             out.writeByte(WRITTEN);
             out.writeLong(w.revision());
@@ -180,7 +181,7 @@ public final class StateCodec {
     }
 
     /** Of an answer that says no more than what it is. */
-    static byte code(Result answer) {
+    static byte code(CommandResult answer) {
         if (answer instanceof NotRestored refused) {
             return switch (refused) {
                 case NO_STAGING -> NO_STAGING;
@@ -296,8 +297,10 @@ public final class StateCodec {
         }
 
         @Nullable
-        Staging staging() {
-            return begin == null || mark == null ? null : new Staging(begin, staged.build(), mark);
+        StagedRestore staging() {
+            return begin == null || mark == null
+                    ? null
+                    : new StagedRestore(begin, staged.build(), mark);
         }
     }
 }

@@ -1,14 +1,14 @@
 package io.raftd.kv;
 
+import io.raftd.kv.CommandResult.CompareFailed;
+import io.raftd.kv.CommandResult.NotRestored;
+import io.raftd.kv.CommandResult.Rejected;
+import io.raftd.kv.CommandResult.Written;
 import io.raftd.kv.Items.Cell;
 import io.raftd.kv.Items.Restored;
-import io.raftd.kv.Restore.Begin;
-import io.raftd.kv.Restore.Pair;
-import io.raftd.kv.Result.CompareFailed;
-import io.raftd.kv.Result.NotRestored;
-import io.raftd.kv.Result.Rejected;
-import io.raftd.kv.Result.Written;
-import io.raftd.kv.Staging.Mark;
+import io.raftd.kv.RestoreStep.Begin;
+import io.raftd.kv.RestoreStep.Pair;
+import io.raftd.kv.StagedRestore.Mark;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
@@ -150,10 +150,11 @@ final class StateReader {
         Begin begin = new Begin(
                 id(),
                 natural("number of items announced"),
-                within(0, Restore.MAX_BYTES, "bytes announced"),
+                within(0, RestoreStep.MAX_BYTES, "bytes announced"),
                 in.int64());
         long next = natural("next batch");
-        long expiresMs = within(clusterTimeMs + 1, clusterTimeMs + Staging.LIFETIME_MS, "expiry");
+        long expiresMs =
+                within(clusterTimeMs + 1, clusterTimeMs + StagedRestore.LIFETIME_MS, "expiry");
         long items = within(next, next == 0 ? 0 : begin.items(), "number of items staged");
         last = LEAST;
         long bytes = 0;
@@ -170,7 +171,7 @@ final class StateReader {
             sink.staged(key, cell);
         }
         Mark mark = new Mark(next, bytes, sum, last, expiresMs);
-        digest += Staging.hash(begin, mark);
+        digest += StagedRestore.hash(begin, mark);
         sink.staging(begin, mark);
     }
 
@@ -185,14 +186,15 @@ final class StateReader {
         SessionState session = new SessionState(owner, id, expiresMs);
         session.completeBefore(atLeastOne("first incomplete"));
         int answers = in.unsigned16();
-        if (answers > Stamp.WINDOW) {
-            throw in.refusal(answers + " answers > " + Stamp.WINDOW);
+        if (answers > SessionStamp.WINDOW) {
+            throw in.refusal(answers + " answers > " + SessionStamp.WINDOW);
         }
         long previous = session.firstIncomplete() - 1;
         for (int i = 0; i < answers; i++) {
             long sequence = in.int64();
-            if (sequence <= previous || sequence - session.firstIncomplete() >= Stamp.WINDOW) {
-                throw in.refusal("sequence " + sequence + " is not within " + Stamp.WINDOW
+            if (sequence <= previous
+                    || sequence - session.firstIncomplete() >= SessionStamp.WINDOW) {
+                throw in.refusal("sequence " + sequence + " is not within " + SessionStamp.WINDOW
                         + " of the first incomplete " + session.firstIncomplete()
                         + ", or not greater than the one before");
             }
@@ -203,7 +205,7 @@ final class StateReader {
         sink.session(session);
     }
 
-    private Result answer() throws IOException {
+    private CommandResult answer() throws IOException {
         byte kind = in.int8();
         return switch (kind) {
             case StateCodec.WRITTEN ->

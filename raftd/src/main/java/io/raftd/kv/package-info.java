@@ -21,7 +21,7 @@
  * An entry that holds no command would be met by every replica alike: apply throws, and the node
  * stops rather than skip what another may carry out. So a server proposes only what
  * {@link io.raftd.kv.CommandCodec} encoded, and what would be out of bounds cannot even be made:
- * the constructors of {@link io.raftd.kv.Command} and {@link io.raftd.kv.Stamp} refuse it.
+ * the constructors of {@link io.raftd.kv.Command} and {@link io.raftd.kv.SessionStamp} refuse it.
  *
  * <p>The digest is a sum, modulo 2^64, of one hash for each item, each session and the store's
  * counters. A sum forgets the order in which it was made, so it is a function of the state alone,
@@ -35,8 +35,9 @@
  * (session, sequence) the first in the log is executed, and its result is kept and given to the
  * others. Results are kept until the client says, by the first incomplete sequence that each write
  * carries, that it has them; a sequence below that is answered STALE and not executed. Writes in
- * flight together have no mutual order, and there are at most {@link io.raftd.kv.Stamp#WINDOW}: a
- * stamp beyond that cannot be made, so the refusal is definite and depends on no state.
+ * flight together have no mutual order, and there are at most
+ * {@link io.raftd.kv.SessionStamp#WINDOW}: a stamp beyond that cannot be made, so the refusal is
+ * definite and depends on no state.
  *
  * <p>A session is opened by its first write, so that a single write costs one entry, and it must
  * end some day. With T the cluster time of the entry at hand, L the lifetime, and C the cluster
@@ -64,13 +65,13 @@
  *
  * All items are replaced by those of a snapshot through the log, by one who draws an id at random:
  * a beginning that announces how many they are, how large, and their digest; batches in the order
- * of keys, each a {@link io.raftd.kv.Restore.Batch}; a commit. What has come is staged in a map of
- * its own, which is a part of the state, of its digest and of its snapshots. Nobody reads it, so
+ * of keys, each a {@link io.raftd.kv.RestoreStep.Batch}; a commit. What has come is staged in a map
+ * of its own, which is a part of the state, of its digest and of its snapshots. Nobody reads it, so
  * until the commit nothing has changed; and what was announced is checked before that. Steps are
  * writes of a session, and may be repeated besides: the staging knows its id and the number of its
  * next batch, and the store the id of the restore that was committed last. A beginning replaces a
  * staging that is under way, whose owner is told by the refusal of the next batch. One that is idle
- * for {@link io.raftd.kv.Staging#LIFETIME_MS} of cluster time is dropped with the next entry.
+ * for {@link io.raftd.kv.StagedRestore#LIFETIME_MS} of cluster time is dropped with the next entry.
  *
  * <p>To the revisions a restore is one write that makes every key. With R the store's revision
  * before it, the store's is R + 1 then, and each key's createRevision and modRevision as well, its
@@ -81,7 +82,7 @@
  * no item then, cells count revisions from the last restore: a staged item is made at 1, whatever R
  * will be, and its hash is known when it comes. What is shown is R greater.
  *
- * <p>The limit on what is staged, {@link io.raftd.kv.Restore#MAX_BYTES}, is a constant of the
+ * <p>The limit on what is staged, {@link io.raftd.kv.RestoreStep#MAX_BYTES}, is a constant of the
  * format as well: it decides an outcome. All replicas hold the old and the new items at once, until
  * the last view of the old ones is written.
  *

@@ -1,10 +1,10 @@
 package io.raftd.node;
 
-import io.raftd.raft.Change;
+import io.raftd.raft.ChangeOutcome;
 import io.raftd.raft.Configuration;
 import io.raftd.raft.Configuration.Half;
-import io.raftd.raft.Lease;
 import io.raftd.raft.Raft;
+import io.raftd.raft.ReadLease;
 import io.raftd.raft.ReplicaId;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 /** The core as far as changes of members need it. */
 interface Consensus {
     /** See {@link Raft#changeMembership}. */
-    Change change(Half next, @Nullable Lease lease);
+    ChangeOutcome change(Half next, @Nullable ReadLease lease);
 
     /** Raises the feature level, which every member must support. */
-    Change raise(int featureLevel);
+    ChangeOutcome raise(int featureLevel);
 
     ReplicaId self();
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What waits for the disk. One job is under way at a time; it takes all that has gathered, so that
- * many writes share one force. Within a job reads come first: what they ask for was on the disk
+ * many writes share one fsync. Within a job reads come first: what they ask for was on the disk
  * when they were asked, and a later write may cut it off. Last of all what no longer is needed is
  * removed.
  */

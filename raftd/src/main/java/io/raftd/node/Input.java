@@ -21,7 +21,7 @@ public sealed interface Input {
     record Receiving(ReplicaId from) implements Input {}
 
     /** A message about the cluster's birth. */
-    record ReceivedBirth(BirthMessage message) implements Input {}
+    record ReceivedBirth(BootstrapMessage message) implements Input {}
 
     /**
      * A command for the replicated state machine.
@@ -92,7 +92,7 @@ public sealed interface Input {
      * has not acknowledged all that is in it. Answered at once; asked again, it tells whether that
      * is so now.
      */
-    record SendSnapshot(String node, @Nullable UUID disk, Reply<SnapshotSent> reply)
+    record SendSnapshot(String node, @Nullable UUID disk, Reply<SnapshotSendResult> reply)
             implements Input {}
 
     /**
@@ -102,7 +102,7 @@ public sealed interface Input {
     record Removed(String byWhom) implements Input {}
 
     /** A replica of this cluster has said this of itself in a handshake. */
-    record Met(ReplicaId replica, PeerTraits traits) implements Input {}
+    record Met(ReplicaId replica, PeerCapabilities traits) implements Input {}
 
     /** The connection to a replica was reset, and a new one refused. */
     record Gone(ReplicaId replica) implements Input {}

@@ -1,7 +1,7 @@
 package io.raftd.node;
 
-import io.raftd.raft.Lease;
 import io.raftd.raft.Member;
+import io.raftd.raft.ReadLease;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -103,7 +103,7 @@ public sealed interface MembershipChange {
     }
 
     /** Reads are answered on this lease; null: on none, so that a quorum is asked. */
-    record SetLease(@Nullable Lease lease) implements MembershipChange {
+    record SetLease(@Nullable ReadLease lease) implements MembershipChange {
         @Override
         public <R> R accept(Handler<R> handler) {
             return handler.setLease(this);

@@ -5,7 +5,7 @@ import io.raftd.node.MembershipPlan.Refused;
 import io.raftd.node.MembershipPlan.Unchanged;
 import io.raftd.node.MembershipPlanner.Sight;
 import io.raftd.node.Refusal.Reason;
-import io.raftd.raft.Change;
+import io.raftd.raft.ChangeOutcome;
 import io.raftd.raft.Configuration;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +55,7 @@ final class MembershipChanges {
         if (!core.self().equals(core.leader())) {
             request.reply().refused(notLeader.get());
         } else if (c.isJoint() || core.configurationIndex() > core.commit()) {
-            request.reply().refused(refusal(Change.IN_PROGRESS));
+            request.reply().refused(refusal(ChangeOutcome.IN_PROGRESS));
         } else {
             Sight sight = new Sight(core.self(), c, core.lastIndex(), core.matches());
             MembershipPlan plan = MembershipPlanner.plan(sight, request.change(), request.force());
@@ -90,15 +90,15 @@ final class MembershipChanges {
                     .done(outcome(false, planned, plan.before(), plan.after(), plan.checks()));
             return;
         }
-        Change change = core.change(plan.half(), plan.lease());
-        if (change == Change.STARTED) {
+        ChangeOutcome change = core.change(plan.half(), plan.lease());
+        if (change == ChangeOutcome.STARTED) {
             started = new Started(request, plan, core.term());
         } else {
             request.reply().refused(refusal(change));
         }
     }
 
-    private Refusal refusal(Change change) {
+    private Refusal refusal(ChangeOutcome change) {
         return switch (change) {
             case NOT_LEADER, HANDING_OVER -> notLeader.get();
             case NO_OWN_COMMIT ->

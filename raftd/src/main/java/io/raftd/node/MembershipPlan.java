@@ -1,7 +1,7 @@
 package io.raftd.node;
 
 import io.raftd.raft.Configuration.Half;
-import io.raftd.raft.Lease;
+import io.raftd.raft.ReadLease;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,7 @@ sealed interface MembershipPlan {
      */
     record Next(
             Half half,
-            @Nullable Lease lease,
+            @Nullable ReadLease lease,
             LiveQuorum before,
             LiveQuorum after,
             List<String> checks)

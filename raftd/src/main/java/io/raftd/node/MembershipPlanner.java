@@ -16,8 +16,8 @@ import io.raftd.node.MembershipPlan.Unchanged;
 import io.raftd.node.Refusal.Reason;
 import io.raftd.raft.Configuration;
 import io.raftd.raft.Configuration.Half;
-import io.raftd.raft.Lease;
 import io.raftd.raft.Member;
+import io.raftd.raft.ReadLease;
 import io.raftd.raft.ReplicaId;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -402,7 +402,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
     }
 
     /** The plan, if it leaves a live quorum. */
-    private MembershipPlan next(Half half, @Nullable Lease lease, String what) {
+    private MembershipPlan next(Half half, @Nullable ReadLease lease, String what) {
         List<Member> voters = half.voters();
         LiveQuorum before = before();
         LiveQuorum after = LiveQuorum.of(voters, this::willAnswer);

@@ -1,8 +1,8 @@
 package io.raftd.node;
 
-import io.raftd.node.BirthMessage.Admitted;
-import io.raftd.node.BirthMessage.Born;
-import io.raftd.node.BirthMessage.Greeting;
+import io.raftd.node.BootstrapMessage.Admitted;
+import io.raftd.node.BootstrapMessage.Born;
+import io.raftd.node.BootstrapMessage.Greeting;
 import io.raftd.node.NodeStatus.InHand;
 import io.raftd.node.NodeStatus.LogPosition;
 import io.raftd.node.NodeStatus.State;
@@ -22,7 +22,7 @@ import io.raftd.raft.Raft;
 import io.raftd.raft.Ready;
 import io.raftd.raft.ReplicaId;
 import io.raftd.raft.Snapshot;
-import io.raftd.raft.Stored;
+import io.raftd.raft.StoredState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +55,7 @@ public final class Node {
     private final LongUnaryOperator randomness;
     private final Ports ports;
     private final DiskQueue disk;
-    private final Birth birth;
+    private final Bootstrap birth;
     private final ArrayDeque<Input> inbox = new ArrayDeque<>();
     private long inboxBytes;
     private @Nullable Cluster cluster;
@@ -69,11 +69,11 @@ public final class Node {
         final UUID id;
         final @Nullable Entry genesis;
         final Raft raft;
-        final Machine machine;
+        final AppliedState machine;
         final StateLimit limit;
-        final Requests requests;
-        final SnapshotWork snapshots;
-        final MemberTraits traits;
+        final PendingRequests requests;
+        final SnapshotCoordinator snapshots;
+        final MemberCapabilities traits;
         /** When a leader calls again those that have never answered, in ns. */
         long admitAt;
 
@@ -89,17 +89,17 @@ public final class Node {
             this.genesis = genesis;
             this.raft = raft;
             Snapshot snapshot = raft.snapshot();
-            machine = new Machine(ports.machine(), snapshot == null ? 0 : snapshot.index());
-            traits = new MemberTraits(raft.self(), options.traits(), raft.configuration());
+            machine = new AppliedState(ports.machine(), snapshot == null ? 0 : snapshot.index());
+            traits = new MemberCapabilities(raft.self(), options.traits(), raft.configuration());
             limit = new StateLimit(raft, machine, options.state(), traits::maxStateBytes);
-            LevelRaise levelRaise = new LevelRaise(new RaftConsensus(raft), traits);
-            requests = new Requests(raft, machine, options.inboxBytes(), limit, levelRaise);
-            snapshots = new SnapshotWork(ports, raft, machine, options.snapshots());
+            FeatureLevelRaiser levelRaise = new FeatureLevelRaiser(new RaftConsensus(raft), traits);
+            requests = new PendingRequests(raft, machine, options.inboxBytes(), limit, levelRaise);
+            snapshots = new SnapshotCoordinator(ports, raft, machine, options.snapshots());
         }
     }
 
     public Node(
-            Recovered recovered,
+            RecoveredState recovered,
             NodeOptions options,
             LongUnaryOperator randomness,
             Ports ports,
@@ -110,11 +110,11 @@ public final class Node {
         this.ports = ports;
         this.now = now;
         this.disk = new DiskQueue(ports, this::persisted);
-        this.birth = new Birth(self, options, ports.transport(), now);
+        this.birth = new Bootstrap(self, options, ports.transport(), now);
         if (recovered.cluster() != null) {
             enter(
                     recovered.cluster(),
-                    new Stored(
+                    new StoredState(
                             recovered.hardState(),
                             recovered.snapshot(),
                             recovered.log(),
@@ -122,7 +122,7 @@ public final class Node {
         }
     }
 
-    private Raft enter(UUID id, Stored stored) {
+    private Raft enter(UUID id, StoredState stored) {
         Raft raft = new Raft(self, options.settings(), randomness, stored, now);
         Entry genesis = stored.log().configurations().stream()
                 .filter(e -> e.index() == 1)
@@ -181,7 +181,7 @@ public final class Node {
         if (cluster != null) {
             turn(cluster);
         } else if (!forming) {
-            Birth.Found found = birth.turn(now, wallMillis, ports.ids());
+            Bootstrap.Found found = birth.turn(now, wallMillis, ports.ids());
             if (found != null) {
                 form(found);
             }
@@ -232,9 +232,9 @@ public final class Node {
     }
 
     /** Whom the first entry lists is given it, for with that it may vote. */
-    private BirthMessage invitation(Cluster c, ReplicaId member) {
+    private BootstrapMessage invitation(Cluster c, ReplicaId member) {
         Entry genesis = c.genesis;
-        return genesis != null && Birth.lists(genesis, member)
+        return genesis != null && Bootstrap.lists(genesis, member)
                 ? new Born(self, options.address(), c.id, genesis)
                 : new Admitted(self, options.address(), c.id, member);
     }
@@ -329,20 +329,20 @@ public final class Node {
         }
     }
 
-    private void receive(BirthMessage m) {
+    private void receive(BootstrapMessage m) {
         if (cluster == null) {
             birth.receive(m);
         } else if (m instanceof Greeting g && g.cluster() == null) {
             Entry genesis = cluster.genesis;
-            boolean listed = genesis != null && Birth.lists(genesis, g.from());
-            BirthMessage answer = listed && genesis != null
+            boolean listed = genesis != null && Bootstrap.lists(genesis, g.from());
+            BootstrapMessage answer = listed && genesis != null
                     ? new Born(self, options.address(), cluster.id, genesis)
                     : new Greeting(self, options.address(), cluster.id, List.of(), List.of());
             ports.transport().send(g.address(), answer);
         }
     }
 
-    private void form(Birth.Found found) {
+    private void form(Bootstrap.Found found) {
         forming = true;
         Entry genesis = found.genesis();
         disk.run(() -> {
@@ -351,7 +351,7 @@ public final class Node {
                 LogSummary log = genesis == null
                         ? LogSummary.empty(Entry.chainSeed(found.cluster()))
                         : LogSummary.of(genesis);
-                Raft raft = enter(found.cluster(), new Stored(HardState.NONE, null, log));
+                Raft raft = enter(found.cluster(), new StoredState(HardState.NONE, null, log));
                 if (genesis != null) {
                     ports.events()
                             .accept(new Event.ConfigurationChanged(

@@ -1,7 +1,6 @@
 package io.raftd.node;
 
 import io.raftd.raft.Settings;
-
 import java.util.List;
 
 /**
@@ -22,7 +21,7 @@ public record NodeOptions(
         Settings settings,
         long inboxBytes,
         SnapshotPolicy snapshots,
-        PeerTraits traits,
+        PeerCapabilities traits,
         StateBudget state) {
     /** A node of the bootstrap list. */
     public record Listed(String node, String address) {

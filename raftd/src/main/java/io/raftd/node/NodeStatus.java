@@ -49,7 +49,7 @@ public record NodeStatus(
         boolean diverged,
         @Nullable String hint,
         InHand inHand,
-        Map<ReplicaId, PeerTraits> traits,
+        Map<ReplicaId, PeerCapabilities> traits,
         StateSize size) {
     /** Where the node stands between birth and removal. */
     public enum State {

@@ -1,7 +1,6 @@
 package io.raftd.node;
 
 import io.raftd.raft.Event;
-
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -20,7 +19,7 @@ import java.util.function.Supplier;
  */
 public record Ports(
         Storage storage,
-        Snapshots snapshots,
+        SnapshotStore snapshots,
         Transport transport,
         StateMachine machine,
         Executor disk,

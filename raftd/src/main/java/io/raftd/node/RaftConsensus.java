@@ -1,11 +1,11 @@
 package io.raftd.node;
 
-import io.raftd.raft.Change;
+import io.raftd.raft.ChangeOutcome;
 import io.raftd.raft.Configuration;
 import io.raftd.raft.Configuration.Half;
-import io.raftd.raft.Lease;
 import io.raftd.raft.PeerView;
 import io.raftd.raft.Raft;
+import io.raftd.raft.ReadLease;
 import io.raftd.raft.ReplicaId;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 /** The core itself. */
 record RaftConsensus(Raft raft) implements Consensus {
     @Override
-    public Change change(Half next, @Nullable Lease lease) {
+    public ChangeOutcome change(Half next, @Nullable ReadLease lease) {
         return raft.changeMembership(next, lease, configuration().featureLevel());
     }
 
     @Override
-    public Change raise(int featureLevel) {
+    public ChangeOutcome raise(int featureLevel) {
         return raft.changeMembership(
                 configuration().current(), configuration().lease(), featureLevel);
     }

@@ -26,12 +26,12 @@ final class StateLimit {
     private static final int WRITE_BYTES = 384;
 
     private final Raft raft;
-    private final Machine machine;
+    private final AppliedState machine;
     private final StateBudget own;
     private final LongSupplier others;
 
     /** {@code others}: the smallest limit that another member has said. */
-    StateLimit(Raft raft, Machine machine, StateBudget own, LongSupplier others) {
+    StateLimit(Raft raft, AppliedState machine, StateBudget own, LongSupplier others) {
         this.raft = raft;
         this.machine = machine;
         this.own = own;

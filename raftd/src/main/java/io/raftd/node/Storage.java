@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The log and the hard state of one node. Every method but {@link #isFull} and {@link #close} runs
- * on the disk executor, one call at a time, and may block. A failed write or force is final: it
+ * on the disk executor, one call at a time, and may block. A failed write or fsync is final: it
  * throws {@link StorageFailure}, and the storage is not used again.
  */
 public interface Storage extends AutoCloseable {
@@ -22,7 +22,7 @@ public interface Storage extends AutoCloseable {
     void form(UUID cluster, @Nullable Entry genesis);
 
     /**
-     * Makes all of it durable with one force of the log, in the order of ids, and last that the
+     * Makes all of it durable with one fsync of the log, in the order of ids, and last that the
      * replica is rebuilt, if one of them says so. When it returns, every write is on the disk.
      */
     void persist(List<Write> writes);

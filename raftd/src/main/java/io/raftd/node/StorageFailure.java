@@ -20,7 +20,7 @@ public final class StorageFailure extends RuntimeException {
         FOREIGN,
         /** The cluster has removed the replica whose directory it is. */
         REMOVED,
-        /** A write or force failed. */
+        /** A write or fsync failed. */
         FAILED
     }
 

@@ -2,7 +2,6 @@ package io.raftd.node;
 
 import io.raftd.raft.Member;
 import io.raftd.raft.Message;
-
 import java.util.List;
 
 /**
@@ -20,7 +19,7 @@ public interface Transport {
     void send(Message message);
 
     /** Sends to a listed address while the cluster is being born. */
-    void send(String address, BirthMessage message);
+    void send(String address, BootstrapMessage message);
 
     /** The end of a turn: everything sent in it leaves now. */
     void flush();

@@ -21,7 +21,7 @@ public record Configuration(
         Half current,
         @Nullable Half old,
         List<ReplicaId> removed,
-        @Nullable Lease lease,
+        @Nullable ReadLease lease,
         int featureLevel) {
     /** Where every cluster begins. The first release supports this level and no other. */
     public static final int FIRST_LEVEL = 1;
@@ -41,7 +41,7 @@ public record Configuration(
 
     /** Of the first feature level. */
     public Configuration(
-            Half current, @Nullable Half old, List<ReplicaId> removed, @Nullable Lease lease) {
+            Half current, @Nullable Half old, List<ReplicaId> removed, @Nullable ReadLease lease) {
         this(current, old, removed, lease, FIRST_LEVEL);
     }
 
@@ -67,7 +67,7 @@ public record Configuration(
      * The step to {@code next}: joint while the voters differ, else {@code next} itself; whoever is
      * not in it any more counts as removed from when it is in force alone.
      */
-    Configuration towards(Half next, @Nullable Lease nextLease) {
+    Configuration towards(Half next, @Nullable ReadLease nextLease) {
         return replicas(next.voters).equals(replicas(current.voters))
                 ? new Configuration(next, null, removedBy(current, next), nextLease, featureLevel)
                 : new Configuration(next, current, removed, nextLease, featureLevel);

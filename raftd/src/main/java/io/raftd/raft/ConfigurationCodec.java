@@ -36,7 +36,7 @@ public final class ConfigurationCodec {
 
     public static byte[] encode(Configuration c) {
         Binary.Writer w = new Binary.Writer();
-        Lease lease = c.lease();
+        ReadLease lease = c.lease();
         if (c.featureLevel() > Configuration.FIRST_LEVEL) {
             w.unsignedByte(WITH_LEVEL, "version")
                     .unsignedByte(c.featureLevel(), "feature level")
@@ -85,7 +85,7 @@ public final class ConfigurationCodec {
         Half current = half(r);
         @Nullable Half old = joint ? half(r) : null;
         List<ReplicaId> removed = version == 1 ? List.of() : r.replicas();
-        @Nullable Lease lease = leased ? lease(r) : null;
+        @Nullable ReadLease lease = leased ? lease(r) : null;
         r.end();
         return new Configuration(current, old, removed, lease, level);
     }
@@ -100,9 +100,9 @@ public final class ConfigurationCodec {
         return level;
     }
 
-    private static Lease lease(Binary.Reader r) {
+    private static ReadLease lease(Binary.Reader r) {
         long durationMs = r.number();
-        return new Lease(durationMs, r.number());
+        return new ReadLease(durationMs, r.number());
     }
 
     private static Half half(Binary.Reader r) {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The configurations that the log holds, by index, behind that of the snapshot. The newest is in
- * force from the moment that it is appended (4.1), and the one before it again when it is
+ * fsync from the moment that it is appended (4.1), and the one before it again when it is
  * truncated.
  */
 final class ConfigurationHistory {

@@ -61,6 +61,6 @@ public final class DiskSpace {
     /** The voters that have room, and answer this leader, are a quorum. */
     boolean isQuorumWithRoom() {
         return raft.role() instanceof Leader l
-                && Quorum.reached(raft.configuration(), r -> !isFull(r) && l.isPresent(r));
+                && Majority.reached(raft.configuration(), r -> !isFull(r) && l.isPresent(r));
     }
 }

@@ -128,7 +128,7 @@ final class Election {
     }
 
     private void countPreVotes(Tally tally) {
-        if (Quorum.reached(raft.configuration(), tally.granted::contains)) {
+        if (Majority.reached(raft.configuration(), tally.granted::contains)) {
             campaign(tally);
         }
     }
@@ -181,7 +181,7 @@ final class Election {
     }
 
     private void countVotes(Tally tally) {
-        if (Quorum.reached(raft.configuration(), tally.granted::contains)) {
+        if (Majority.reached(raft.configuration(), tally.granted::contains)) {
             raft.lead(tally);
         }
     }

@@ -3,9 +3,9 @@ package io.raftd.raft;
 import io.raftd.raft.Configuration.Half;
 import io.raftd.raft.Event.Resignation;
 import io.raftd.raft.Event.RoleName;
+import io.raftd.raft.LeaderReads.Reader;
 import io.raftd.raft.Message.AppendEntries;
 import io.raftd.raft.Progress.Installation;
-import io.raftd.raft.Reads.Reader;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class Leader implements Role {
     private final Raft raft;
     private final Map<ReplicaId, Progress> peers = new TreeMap<>();
-    private final Reads reads;
+    private final LeaderReads reads;
     private final SnapshotTransfers transfers;
     private final long since;
     private final long clusterTimeAtStart;
@@ -41,7 +41,7 @@ final class Leader implements Role {
 
     Leader(Raft raft, long clusterTimeMs) {
         this.raft = raft;
-        this.reads = new Reads(raft, this);
+        this.reads = new LeaderReads(raft, this);
         this.transfers = new SnapshotTransfers(raft, this, peers);
         this.since = raft.now();
         this.clusterTimeAtStart = clusterTimeMs;
@@ -117,7 +117,7 @@ final class Leader implements Role {
      * (6.2).
      */
     boolean hearsQuorum() {
-        return Quorum.reached(raft.configuration(), this::isPresent);
+        return Majority.reached(raft.configuration(), this::isPresent);
     }
 
     /** It is this leader, or has answered it within an election timeout. */
@@ -184,7 +184,7 @@ final class Leader implements Role {
     /** The disk here has stalled, and the others are a quorum without it. */
     private boolean isDiskStalled() {
         return raft.outbox().diskLag(raft.now()) > raft.settings().electionTimeout()
-                && Quorum.reached(raft.configuration(), this::isActive);
+                && Majority.reached(raft.configuration(), this::isActive);
     }
 
     @Override
@@ -374,7 +374,7 @@ final class Leader implements Role {
      * follow (3.6.2, figure 3.7).
      */
     void advanceCommit() {
-        long agreed = Quorum.agreed(raft.configuration(), this::durable);
+        long agreed = Majority.agreed(raft.configuration(), this::durable);
         if (agreed > raft.commit() && raft.log().term(agreed) == raft.term()) {
             raft.commitTo(agreed);
             if (noticeAt == null) {
@@ -425,27 +425,27 @@ final class Leader implements Role {
      * {@code lease}; null: a quorum is asked. Every member, old or new, supports
      * {@code featureLevel}, which is never less than the one in force.
      */
-    Change reconfigure(Half next, @Nullable Lease lease, int featureLevel) {
+    ChangeOutcome reconfigure(Half next, @Nullable ReadLease lease, int featureLevel) {
         Configuration present = raft.configuration();
         if (next.voters().isEmpty()) {
             throw new IllegalArgumentException("a configuration without voters");
         }
         if (isHandingOver()) {
-            return Change.HANDING_OVER;
+            return ChangeOutcome.HANDING_OVER;
         }
         if (!hasCommittedOwn()) {
-            return Change.NO_OWN_COMMIT;
+            return ChangeOutcome.NO_OWN_COMMIT;
         }
         if (raft.configurationIndex() > raft.commit() || present.isJoint()) {
-            return Change.IN_PROGRESS;
+            return ChangeOutcome.IN_PROGRESS;
         }
         for (Member m : next.voters()) {
             if (!present.isVoter(m.replica()) && !hasMembers(m.replica())) {
-                return Change.LISTED_IN_VAIN;
+                return ChangeOutcome.LISTED_IN_VAIN;
             }
         }
         reconfigure(present.towards(next, lease).atLevel(featureLevel));
-        return Change.STARTED;
+        return ChangeOutcome.STARTED;
     }
 
     private void reconfigure(Configuration next) {

@@ -3,11 +3,11 @@ package io.raftd.raft;
 import io.raftd.raft.Configuration.Half;
 import io.raftd.raft.Event.Resignation;
 import io.raftd.raft.Event.RoleName;
+import io.raftd.raft.LeaderReads.Reader;
 import io.raftd.raft.Message.AppendEntries;
 import io.raftd.raft.Message.InstallSnapshot;
 import io.raftd.raft.Message.PreVote;
 import io.raftd.raft.Message.RequestVote;
-import io.raftd.raft.Reads.Reader;
 import io.raftd.raft.Ready.ReadGrant;
 import io.raftd.raft.Role.Candidate;
 import io.raftd.raft.Role.Follower;
@@ -36,9 +36,9 @@ public final class Raft {
     private final Replication replication = new Replication(this);
     private final DiskSpace diskSpace = new DiskSpace(this);
     private final Rebuilding rebuilding;
-    private final Dispatch dispatch = new Dispatch(this);
-    private final Chronicle chronicle;
-    private final Application application;
+    private final MessageDispatcher dispatch = new MessageDispatcher(this);
+    private final EventRecorder chronicle;
+    private final ApplyQueue application;
     private long now;
     private long wallTimeMs;
     private long term;
@@ -65,7 +65,7 @@ public final class Raft {
             ReplicaId self,
             Settings settings,
             LongUnaryOperator randomness,
-            Stored stored,
+            StoredState stored,
             long now) {
         this.self = self;
         this.settings = settings;
@@ -84,10 +84,10 @@ public final class Raft {
             throw new IllegalStateException("lastTerm " + log.lastTerm() + " > term " + term);
         }
         this.rebuilding = new Rebuilding(this, stored.rebuilding(), randomness);
-        this.chronicle = new Chronicle(this, now);
+        this.chronicle = new EventRecorder(this, now);
         long applied = snapshot == null ? 0 : snapshot.index();
         long commit = Math.max(applied, stored.log().committed());
-        this.application = new Application(self, log, settings.applyBytes(), commit, applied);
+        this.application = new ApplyQueue(self, log, settings.applyBytes(), commit, applied);
         this.role = new Follower(null, election.deadline());
         this.firstContext = randomness.applyAsLong(Integer.MAX_VALUE) << 32;
         this.nextContext = firstContext;
@@ -162,10 +162,10 @@ public final class Raft {
     }
 
     /** Makes {@code next} the configuration, see {@link Leader#reconfigure}. */
-    public Change changeMembership(Half next, @Nullable Lease lease, int featureLevel) {
+    public ChangeOutcome changeMembership(Half next, @Nullable ReadLease lease, int featureLevel) {
         return role instanceof Leader l
                 ? l.reconfigure(next, lease, featureLevel)
-                : Change.NOT_LEADER;
+                : ChangeOutcome.NOT_LEADER;
     }
 
     /** Asks at which index the read of this number is linearizable; {@link Ready#reads} answers. */
@@ -183,25 +183,25 @@ public final class Raft {
      * Hands leadership to {@code target}, null for the best follower (3.10). Until that is settled
      * nothing can be proposed.
      */
-    public Transfer transferLeadership(@Nullable ReplicaId target) {
+    public TransferOutcome transferLeadership(@Nullable ReplicaId target) {
         if (!(role instanceof Leader l)) {
-            return Transfer.NOT_LEADER;
+            return TransferOutcome.NOT_LEADER;
         }
         if (l.isHandingOver()) {
-            return Transfer.IN_PROGRESS;
+            return TransferOutcome.IN_PROGRESS;
         }
         if (self.equals(target)) {
-            return Transfer.ALREADY_LEADER;
+            return TransferOutcome.ALREADY_LEADER;
         }
         ReplicaId successor = target == null ? l.bestSuccessor() : target;
         if (successor == null) {
-            return Transfer.NO_SUCCESSOR;
+            return TransferOutcome.NO_SUCCESSOR;
         }
         if (!configuration().isLastingVoter(successor)) {
-            return Transfer.NOT_A_VOTER;
+            return TransferOutcome.NOT_A_VOTER;
         }
         l.handOverTo(successor);
-        return Transfer.STARTED;
+        return TransferOutcome.STARTED;
     }
 
     /** The disk has done all writes up to the one of this id. */
@@ -260,10 +260,10 @@ public final class Raft {
     }
 
     /** Sends the newest snapshot to a peer that has not acknowledged all that is in it. */
-    public SnapshotSending sendSnapshot(ReplicaId peer) {
+    public SnapshotSendOutcome sendSnapshot(ReplicaId peer) {
         return role instanceof Leader l
                 ? l.transfers().sendSnapshot(peer)
-                : SnapshotSending.NOT_LEADER;
+                : SnapshotSendOutcome.NOT_LEADER;
     }
 
     /**
@@ -450,7 +450,7 @@ public final class Raft {
         return rebuilding.isUnderWay();
     }
 
-    /** See {@link Divergence}. */
+    /** See {@link DivergenceDetector}. */
     public boolean hasDiverged() {
         return replication.divergence().isPresent();
     }
@@ -478,7 +478,7 @@ public final class Raft {
 
     /** A leader that was heard is not given up for so long, in ns. */
     long patience() {
-        Lease lease = configuration().lease();
+        ReadLease lease = configuration().lease();
         long timeout = settings.electionTimeout();
         return lease == null ? timeout : Math.max(timeout, lease.promised());
     }
@@ -583,7 +583,7 @@ public final class Raft {
         return replication;
     }
 
-    Chronicle chronicle() {
+    EventRecorder chronicle() {
         return chronicle;
     }
 

@@ -5,7 +5,6 @@ import io.raftd.raft.Message.AppendRejected;
 import io.raftd.raft.Message.AppendReply;
 import io.raftd.raft.Message.InstallSnapshot;
 import io.raftd.raft.Role.Follower;
-
 import java.util.List;
 
 /**
@@ -15,17 +14,17 @@ import java.util.List;
 final class Replication {
     private final Raft raft;
 
-    private final Divergence divergence;
+    private final DivergenceDetector divergence;
 
     /** A chunk of a snapshot is being staged, or the whole read. */
     private boolean staging;
 
     Replication(Raft raft) {
         this.raft = raft;
-        this.divergence = new Divergence(raft);
+        this.divergence = new DivergenceDetector(raft);
     }
 
-    Divergence divergence() {
+    DivergenceDetector divergence() {
         return divergence;
     }
 

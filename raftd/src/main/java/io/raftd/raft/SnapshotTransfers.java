@@ -37,17 +37,17 @@ final class SnapshotTransfers {
     }
 
     /** An operator wants the peer to have the newest snapshot, and all that is in it, now. */
-    SnapshotSending sendSnapshot(ReplicaId peer) {
+    SnapshotSendOutcome sendSnapshot(ReplicaId peer) {
         Progress p = peers.get(peer);
         Snapshot snapshot = raft.snapshot();
         if (p == null) {
-            return SnapshotSending.NO_PEER;
+            return SnapshotSendOutcome.NO_PEER;
         } else if (snapshot == null) {
-            return SnapshotSending.NO_SNAPSHOT;
+            return SnapshotSendOutcome.NO_SNAPSHOT;
         } else if (p.match() >= snapshot.index()) {
-            return SnapshotSending.UNCHANGED;
+            return SnapshotSendOutcome.UNCHANGED;
         } else if (!leader.isActive(p)) {
-            return SnapshotSending.SILENT;
+            return SnapshotSendOutcome.SILENT;
         }
         if (p.installation() == null) {
             p.install(new Installation(snapshot, true));
@@ -55,7 +55,7 @@ final class SnapshotTransfers {
                 ask(peer, snapshot);
             }
         }
-        return SnapshotSending.UNDER_WAY;
+        return SnapshotSendOutcome.UNDER_WAY;
     }
 
     /** Ends the transfer to a peer that can go on from the log. */

@@ -11,7 +11,7 @@ import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameException;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.wire.Request;
-import io.raftd.server.Pending.Arrival;
+import io.raftd.server.ClientRequest.Arrival;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,11 +25,11 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
 
     static final long MAX_WAITING_BYTES = 8 << 20;
 
-    private static final Answer CROWDED =
-            Answer.failed(ErrorCode.BUSY, "too many answers wait to be taken");
+    private static final ClientResponse CROWDED =
+            ClientResponse.failed(ErrorCode.BUSY, "too many answers wait to be taken");
 
     private final ClientService service;
-    private final LongObjectMap<Pending<?>> waiting = new LongObjectHashMap<>();
+    private final LongObjectMap<ClientRequest<?>> waiting = new LongObjectHashMap<>();
     private @Nullable ChannelHandlerContext context;
     private long waitingBytes;
     private long earliest;
@@ -71,7 +71,9 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
         try {
             request = Request.parseFrom(frame.header());
         } catch (InvalidProtocolBufferException e) {
-            answer(frame.id(), Answer.failed(ErrorCode.INVALID, "request: " + e.getMessage()));
+            answer(
+                    frame.id(),
+                    ClientResponse.failed(ErrorCode.INVALID, "request: " + e.getMessage()));
             return;
         }
         Arrival arrival = new Arrival(
@@ -86,7 +88,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
     }
 
     /** From here on {@link #settle} answers the request; false when the service takes no more. */
-    boolean await(Pending<?> pending) {
+    boolean await(ClientRequest<?> pending) {
         if (!service.begin(pending.bytes())) {
             return false;
         }
@@ -100,12 +102,12 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
     }
 
     /** The node is done with it, though the client may have gone or been answered before. */
-    void ended(Pending<?> pending) {
+    void ended(ClientRequest<?> pending) {
         service.end(pending.bytes());
     }
 
     /** The request's outcome; only the first one counts. */
-    void settle(Pending<?> pending, Answer answer) {
+    void settle(ClientRequest<?> pending, ClientResponse answer) {
         if (waiting.get(pending.id()) != pending) {
             return;
         }
@@ -119,7 +121,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
     }
 
     /** At once, for a request that never waited. */
-    void answer(long id, Answer answer) {
+    void answer(long id, ClientResponse answer) {
         write(answer.frame(id));
     }
 
@@ -186,9 +188,9 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
     /** Ends what has waited too long: requests, and a connection whose answers nobody takes. */
     void expire(long now, NodeStatus status) {
         if (!waiting.isEmpty() && earliest - now <= 0) {
-            List<Pending<?>> late = new ArrayList<>();
+            List<ClientRequest<?>> late = new ArrayList<>();
             earliest = now + ClientService.MAX_TIMEOUT_NS;
-            for (Pending<?> p : waiting.values()) {
+            for (ClientRequest<?> p : waiting.values()) {
                 if (p.deadline() - now <= 0) {
                     late.add(p);
                 } else if (p.deadline() - earliest < 0) {
@@ -205,7 +207,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
 
     int writesWaiting() {
         int writes = 0;
-        for (Pending<?> p : waiting.values()) {
+        for (ClientRequest<?> p : waiting.values()) {
             writes += p.isWrite() ? 1 : 0;
         }
         return writes;

@@ -5,7 +5,6 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import io.raftd.node.NodeStatus;
 import io.raftd.protocol.wire.Welcome;
-
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,7 +37,7 @@ public final class ClientService implements AutoCloseable {
 
     private final Supplier<NodeStatus> status;
     private final Supplier<Welcome> welcome;
-    private final Requests requests;
+    private final RequestDispatcher requests;
     private final Set<ClientConnection> connections = new LinkedHashSet<>();
     private final Future<?> sweeping;
     private List<ClientConnection> dirty = new ArrayList<>();
@@ -56,7 +55,7 @@ public final class ClientService implements AutoCloseable {
             EventLoop loop,
             Supplier<NodeStatus> status,
             Supplier<Welcome> welcome,
-            Requests requests,
+            RequestDispatcher requests,
             Consumer<Throwable> fatal) {
         this.status = status;
         this.welcome = welcome;
@@ -106,7 +105,7 @@ public final class ClientService implements AutoCloseable {
         }
     }
 
-    Requests requests() {
+    RequestDispatcher requests() {
         return requests;
     }
 

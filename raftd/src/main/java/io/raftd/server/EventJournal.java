@@ -34,7 +34,7 @@ public final class EventJournal implements Consumer<Event> {
     private final Journal journal;
     private final Executor writer;
     private final Executor loop;
-    private final Repeats repeats = new Repeats();
+    private final RepeatedEvents repeats = new RepeatedEvents();
     private final AtomicLong waiting = new AtomicLong();
     private final AtomicLong dropped = new AtomicLong();
     private final AtomicInteger reads = new AtomicInteger();

@@ -1,7 +1,6 @@
 package io.raftd.server;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-
 import io.raftd.node.journal.JournalPage;
 import io.raftd.protocol.wire.EventsPage;
 import io.raftd.protocol.wire.EventsRead;
@@ -29,7 +28,7 @@ final class EventRequests {
         return asked < 0 ? MAX_PAGE_BYTES : Math.min(asked, MAX_PAGE_BYTES);
     }
 
-    static Answer page(JournalPage page, String node) {
+    static ClientResponse page(JournalPage page, String node) {
         EventsPage.Builder wire = EventsPage.newBuilder()
                 .setNode(node)
                 .setMore(page.more())
@@ -42,6 +41,6 @@ final class EventRequests {
                 wire.addFlaws("event " + item.seq() + ": " + e.getMessage());
             }
         }
-        return Answer.of(Response.newBuilder().setEvents(wire));
+        return ClientResponse.of(Response.newBuilder().setEvents(wire));
     }
 }

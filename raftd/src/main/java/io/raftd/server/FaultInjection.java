@@ -7,7 +7,7 @@ import java.util.TreeMap;
 /** Where faults are put into this node on purpose. On the loop only. */
 public interface FaultInjection {
     /** Those that are there now. */
-    Faults inForce();
+    Faults active();
 
     /** In place of those in force. */
     void put(Faults faults);
@@ -16,9 +16,9 @@ public interface FaultInjection {
      * What goes wrong.
      *
      * @param links by the names of peers
-     * @param forceDelayMs by which forces take longer
+     * @param fsyncDelayMs by which fsyncs take longer
      */
-    record Faults(Map<String, Link> links, long forceDelayMs) {
+    record Faults(Map<String, Link> links, long fsyncDelayMs) {
         public Faults {
             links = Map.copyOf(links);
         }
@@ -27,8 +27,8 @@ public interface FaultInjection {
         public String toString() {
             StringJoiner text = new StringJoiner("; ").setEmptyValue("none");
             new TreeMap<>(links).forEach((peer, link) -> text.add(peer + ": " + link));
-            if (forceDelayMs > 0) {
-                text.add("forces take " + forceDelayMs + "ms longer");
+            if (fsyncDelayMs > 0) {
+                text.add("forces take " + fsyncDelayMs + "ms longer");
             }
             return text.toString();
         }

@@ -20,15 +20,15 @@ final class FaultRequests {
      * Puts them into the node, unless it takes none. Throws IllegalArgumentException when they
      * can't be.
      */
-    static Answer put(
+    static ClientResponse put(
             io.raftd.protocol.wire.Faults wire, @Nullable FaultInjection injection, String self) {
         if (injection == null) {
-            return Answer.failed(
+            return ClientResponse.failed(
                     ErrorCode.REFUSED,
                     self + " takes no faults: it was started without --enable-fault-injection");
         }
         injection.put(faults(wire, self));
-        return Answer.of(Response.newBuilder());
+        return ClientResponse.of(Response.newBuilder());
     }
 
     private static Faults faults(io.raftd.protocol.wire.Faults wire, String self) {
@@ -60,7 +60,7 @@ final class FaultRequests {
 
     static io.raftd.protocol.wire.Faults.Builder wire(Faults faults) {
         io.raftd.protocol.wire.Faults.Builder wire = io.raftd.protocol.wire.Faults.newBuilder()
-                .setForceDelayMs((int) faults.forceDelayMs());
+                .setForceDelayMs((int) faults.fsyncDelayMs());
         faults.links().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .forEach(link -> wire.addLinksBuilder()

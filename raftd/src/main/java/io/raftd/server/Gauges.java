@@ -14,9 +14,9 @@ public interface Gauges {
 
     long diskFreeBytes();
 
-    /** The 99th percentile of the last forces' durations in us; null when there was none. */
+    /** The 99th percentile of the last fsyncs' durations in us; null when there was none. */
     @Nullable
-    Long forceP99Us();
+    Long fsyncP99Us();
 
     /** Reads and writes of the store carried out per second, over the last few seconds. */
     double opsPerSecond();

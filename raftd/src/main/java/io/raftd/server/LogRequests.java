@@ -9,9 +9,8 @@ import io.raftd.protocol.wire.LogVerified;
 import io.raftd.protocol.wire.LogVerify;
 import io.raftd.protocol.wire.Response;
 import io.raftd.raft.Entry;
-import io.raftd.server.Pending.Arrival;
-import io.raftd.server.Pending.Kind;
-
+import io.raftd.server.ClientRequest.Arrival;
+import io.raftd.server.ClientRequest.Kind;
 import java.util.List;
 import java.util.function.BiConsumer;
 
@@ -27,24 +26,26 @@ final class LogRequests {
         this.report = report;
     }
 
-    void read(Arrival arrival, LogRead wire, BiConsumer<Pending<?>, Input> submit) {
+    void read(Arrival arrival, LogRead wire, BiConsumer<ClientRequest<?>, Input> submit) {
         int asked = wire.getMaxBytes() == 0 ? READ_BYTES : wire.getMaxBytes();
         int maxBytes = asked < 0 ? MAX_READ_BYTES : Math.min(asked, MAX_READ_BYTES);
-        Pending<List<Entry>> pending = new Pending<>(arrival, Kind.LOCAL, this::records);
+        ClientRequest<List<Entry>> pending =
+                new ClientRequest<>(arrival, Kind.LOCAL, this::records);
         submit.accept(pending, new Input.ReadLog(wire.getFrom(), maxBytes, pending));
     }
 
-    private Answer records(List<Entry> entries) {
-        return Answer.records(entries, report.node().log().commitIndex());
+    private ClientResponse records(List<Entry> entries) {
+        return ClientResponse.records(entries, report.node().log().commitIndex());
     }
 
-    void verify(Arrival arrival, LogVerify wire, BiConsumer<Pending<?>, Input> submit) {
-        Pending<List<Entry>> pending = new Pending<>(arrival, Kind.LOCAL, this::verified);
+    void verify(Arrival arrival, LogVerify wire, BiConsumer<ClientRequest<?>, Input> submit) {
+        ClientRequest<List<Entry>> pending =
+                new ClientRequest<>(arrival, Kind.LOCAL, this::verified);
         long from = Math.max(wire.getFrom(), report.node().log().firstIndex());
         submit.accept(pending, new Input.ReadLog(from, VERIFY_BYTES, pending));
     }
 
-    private Answer verified(List<Entry> entries) {
+    private ClientResponse verified(List<Entry> entries) {
         Entry previous = null;
         for (Entry e : entries) {
             String defect = Entry.defect(e.buffer(), e.offset(), e.length());
@@ -52,20 +53,20 @@ final class LogRequests {
                 defect = "does not chain to the one before it";
             }
             if (defect != null) {
-                return Answer.failed(
+                return ClientResponse.failed(
                         ErrorCode.CORRUPT,
                         report.node().self().node() + ", entry " + e.index() + ": " + defect);
             }
             previous = e;
         }
         long next = entries.get(entries.size() - 1).index() + 1;
-        return Answer.of(Response.newBuilder()
+        return ClientResponse.of(Response.newBuilder()
                 .setLogVerified(LogVerified.newBuilder()
                         .setNext(next)
                         .setDone(next > report.node().log().durableIndex())));
     }
 
-    Answer stats() {
+    ClientResponse stats() {
         NodeStatus.LogPosition log = report.node().log();
         LogStatsResult.Builder stats = LogStatsResult.newBuilder()
                 .setFirstIndex(log.firstIndex())
@@ -81,6 +82,6 @@ final class LogRequests {
                     .setBytes(file.bytes())
                     .setSealed(file.sealed());
         }
-        return Answer.of(Response.newBuilder().setLogStats(stats));
+        return ClientResponse.of(Response.newBuilder().setLogStats(stats));
     }
 }

@@ -16,11 +16,11 @@ import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.protocol.wire.Response;
-import io.raftd.raft.Lease;
 import io.raftd.raft.Member;
+import io.raftd.raft.ReadLease;
 import io.raftd.raft.ReplicaId;
-import io.raftd.server.Pending.Arrival;
-import io.raftd.server.Pending.Kind;
+import io.raftd.server.ClientRequest.Arrival;
+import io.raftd.server.ClientRequest.Kind;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -32,10 +32,11 @@ final class MembershipRequests {
     private MembershipRequests() {}
 
     /** Throws IllegalArgumentException when the request names what no member can be. */
-    static void change(Arrival arrival, ChangeMembers wire, BiConsumer<Pending<?>, Input> submit) {
+    static void change(
+            Arrival arrival, ChangeMembers wire, BiConsumer<ClientRequest<?>, Input> submit) {
         MembershipChange change = change(wire);
-        Pending<MembershipOutcome> pending =
-                new Pending<>(arrival, Kind.WRITE, MembershipRequests::answer);
+        ClientRequest<MembershipOutcome> pending =
+                new ClientRequest<>(arrival, Kind.WRITE, MembershipRequests::answer);
         submit.accept(
                 pending,
                 new Input.ChangeMembers(
@@ -50,7 +51,7 @@ final class MembershipRequests {
      * A member is elsewhere. While there is a leader, that one writes the new address down, and
      * this is refused.
      */
-    static Answer moved(MemberInfo wire, NodeStatus now, Whereabouts whereabouts) {
+    static ClientResponse moved(MemberInfo wire, NodeStatus now, PeerAddresses whereabouts) {
         ReplicaId replica = new ReplicaId(NodeId.parse(wire.getNode()), Uuids.uuid(wire.getDisk()));
         String address = address(wire.getAddress());
         ReplicaId leader = now.leader();
@@ -58,8 +59,8 @@ final class MembershipRequests {
                 ? whereabouts.moved(replica, address)
                 : leader.node() + " leads: raftctl member update " + replica.node() + " " + address;
         return refusal == null
-                ? Answer.of(Response.newBuilder())
-                : Answer.failed(ErrorCode.REFUSED, refusal);
+                ? ClientResponse.of(Response.newBuilder())
+                : ClientResponse.failed(ErrorCode.REFUSED, refusal);
     }
 
     private static MembershipChange change(ChangeMembers wire) {
@@ -97,8 +98,8 @@ final class MembershipRequests {
         };
     }
 
-    private static Lease lease(ChangeMembers.SetLease wire) {
-        return new Lease(wire.getLease().getDurationMs(), wire.getLease().getMaxDriftPpm());
+    private static ReadLease lease(ChangeMembers.SetLease wire) {
+        return new ReadLease(wire.getLease().getDurationMs(), wire.getLease().getMaxDriftPpm());
     }
 
     private static Name name(ChangeMembers.Name wire) {
@@ -118,7 +119,7 @@ final class MembershipRequests {
         return text;
     }
 
-    private static Answer answer(MembershipOutcome outcome) {
+    private static ClientResponse answer(MembershipOutcome outcome) {
         MembersChanged.Builder changed = MembersChanged.newBuilder()
                 .setUnchanged(outcome.unchanged())
                 .setConfigIndex(outcome.index())
@@ -126,16 +127,16 @@ final class MembershipRequests {
                 .setAfter(quorum(outcome.after()))
                 .addAllChecks(outcome.checks());
         for (Member voter : outcome.configuration().current().voters()) {
-            changed.addVoters(Answer.member(voter, true));
+            changed.addVoters(ClientResponse.member(voter, true));
         }
         for (Member learner : outcome.configuration().current().learners()) {
-            changed.addLearners(Answer.member(learner, false));
+            changed.addLearners(ClientResponse.member(learner, false));
         }
-        Lease lease = outcome.configuration().lease();
+        ReadLease lease = outcome.configuration().lease();
         if (lease != null) {
-            changed.setLease(Answer.lease(lease));
+            changed.setLease(ClientResponse.lease(lease));
         }
-        return Answer.of(Response.newBuilder().setMembersChanged(changed));
+        return ClientResponse.of(Response.newBuilder().setMembersChanged(changed));
     }
 
     private static MembersChanged.Quorum quorum(LiveQuorum quorum) {

@@ -1,7 +1,7 @@
 package io.raftd.server;
 
 import com.google.protobuf.ByteString;
-import io.raftd.kv.Restore;
+import io.raftd.kv.RestoreStep;
 import io.raftd.node.NodeStatus.StateSize;
 import io.raftd.node.StateBudget;
 import io.raftd.protocol.Uuids;
@@ -16,19 +16,20 @@ final class RestoreRequests {
     private RestoreRequests() {}
 
     /** Throws IllegalArgumentException when it can't be one. */
-    static Restore step(io.raftd.protocol.wire.Restore wire, byte[] body) {
+    static RestoreStep step(io.raftd.protocol.wire.Restore wire, byte[] body) {
         UUID id = Uuids.uuid(wire.getId());
         return switch (wire.getStepCase()) {
             case BEGIN ->
-                new Restore.Begin(
+                new RestoreStep.Begin(
                         id,
                         wire.getBegin().getItems(),
                         wire.getBegin().getBytes(),
                         wire.getBegin().getDigest());
             case BATCH ->
-                new Restore.Batch(id, wire.getBatch().getNumber(), pairs(wire.getBatch(), body));
-            case COMMIT -> new Restore.Commit(id);
-            case ABORT -> new Restore.Abort(id);
+                new RestoreStep.Batch(
+                        id, wire.getBatch().getNumber(), pairs(wire.getBatch(), body));
+            case COMMIT -> new RestoreStep.Commit(id);
+            case ABORT -> new RestoreStep.Abort(id);
             case STEP_NOT_SET ->
                 throw new IllegalArgumentException(
                         "a step of a restore that is not known to this version");
@@ -51,13 +52,13 @@ final class RestoreRequests {
                 + "m, and with a larger --max-state if that is set";
     }
 
-    private static List<Restore.Pair> pairs(
+    private static List<RestoreStep.Pair> pairs(
             io.raftd.protocol.wire.Restore.Batch batch, byte[] body) {
         if (batch.getKeysCount() != batch.getValueBytesCount()) {
             throw new IllegalArgumentException(
                     batch.getKeysCount() + " keys, " + batch.getValueBytesCount() + " values");
         }
-        List<Restore.Pair> pairs = new ArrayList<>(batch.getKeysCount());
+        List<RestoreStep.Pair> pairs = new ArrayList<>(batch.getKeysCount());
         int at = 0;
         for (int i = 0; i < batch.getKeysCount(); i++) {
             ByteString key = batch.getKeys(i);
@@ -65,8 +66,8 @@ final class RestoreRequests {
             if (length < 0 || length > body.length - at) {
                 throw new IllegalArgumentException("the values are cut off");
             }
-            pairs.add(
-                    new Restore.Pair(key.toByteArray(), Arrays.copyOfRange(body, at, at + length)));
+            pairs.add(new RestoreStep.Pair(
+                    key.toByteArray(), Arrays.copyOfRange(body, at, at + length)));
             at += length;
         }
         if (at < body.length) {

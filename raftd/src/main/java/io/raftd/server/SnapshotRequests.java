@@ -2,7 +2,7 @@ package io.raftd.server;
 
 import io.raftd.node.Input;
 import io.raftd.node.SnapshotPart;
-import io.raftd.node.SnapshotSent;
+import io.raftd.node.SnapshotSendResult;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.SnapshotInfo;
@@ -11,8 +11,8 @@ import io.raftd.protocol.wire.SnapshotSend;
 import io.raftd.protocol.wire.SnapshotTake;
 import io.raftd.protocol.wire.SnapshotsListed;
 import io.raftd.raft.Snapshot;
-import io.raftd.server.Pending.Arrival;
-import io.raftd.server.Pending.Kind;
+import io.raftd.server.ClientRequest.Arrival;
+import io.raftd.server.ClientRequest.Kind;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -24,11 +24,12 @@ final class SnapshotRequests {
 
     private SnapshotRequests() {}
 
-    static void take(Arrival arrival, SnapshotTake wire, BiConsumer<Pending<?>, Input> submit) {
-        Pending<Snapshot> pending = new Pending<>(
+    static void take(
+            Arrival arrival, SnapshotTake wire, BiConsumer<ClientRequest<?>, Input> submit) {
+        ClientRequest<Snapshot> pending = new ClientRequest<>(
                 arrival,
                 Kind.SNAPSHOT,
-                taken -> Answer.of(Response.newBuilder().setSnapshotTaken(info(taken))));
+                taken -> ClientResponse.of(Response.newBuilder().setSnapshotTaken(info(taken))));
         long enough = wire.getEnough();
         submit.accept(
                 pending,
@@ -38,39 +39,41 @@ final class SnapshotRequests {
     }
 
     /** {@code newest}: all that a client may count on. */
-    static Answer list(@Nullable Snapshot newest) {
+    static ClientResponse list(@Nullable Snapshot newest) {
         SnapshotsListed.Builder listed = SnapshotsListed.newBuilder();
         if (newest != null) {
             listed.addSnapshots(info(newest));
         }
-        return Answer.of(Response.newBuilder().setSnapshotsListed(listed));
+        return ClientResponse.of(Response.newBuilder().setSnapshotsListed(listed));
     }
 
-    static void read(Arrival arrival, SnapshotRead wire, BiConsumer<Pending<?>, Input> submit) {
+    static void read(
+            Arrival arrival, SnapshotRead wire, BiConsumer<ClientRequest<?>, Input> submit) {
         int asked = wire.getMaxBytes() == 0 ? READ_BYTES : wire.getMaxBytes();
         int maxBytes = asked < 0 ? MAX_READ_BYTES : Math.min(asked, MAX_READ_BYTES);
-        Pending<SnapshotPart> pending =
-                new Pending<>(arrival, Kind.SNAPSHOT, SnapshotRequests::part);
+        ClientRequest<SnapshotPart> pending =
+                new ClientRequest<>(arrival, Kind.SNAPSHOT, SnapshotRequests::part);
         submit.accept(
                 pending,
                 new Input.ReadSnapshot(
                         wire.getIndex(), wire.getTerm(), wire.getOffset(), maxBytes, pending));
     }
 
-    static void send(Arrival arrival, SnapshotSend wire, BiConsumer<Pending<?>, Input> submit) {
+    static void send(
+            Arrival arrival, SnapshotSend wire, BiConsumer<ClientRequest<?>, Input> submit) {
         UUID disk = wire.getDisk().isEmpty() ? null : Uuids.uuid(wire.getDisk());
-        Pending<SnapshotSent> pending = new Pending<>(
+        ClientRequest<SnapshotSendResult> pending = new ClientRequest<>(
                 arrival,
                 Kind.LOCAL,
-                sent -> Answer.of(Response.newBuilder()
+                sent -> ClientResponse.of(Response.newBuilder()
                         .setSnapshotSent(io.raftd.protocol.wire.SnapshotSent.newBuilder()
                                 .setUnchanged(sent.unchanged())
                                 .setSnapshot(info(sent.snapshot())))));
         submit.accept(pending, new Input.SendSnapshot(wire.getNode(), disk, pending));
     }
 
-    private static Answer part(SnapshotPart part) {
-        return new Answer(
+    private static ClientResponse part(SnapshotPart part) {
+        return new ClientResponse(
                 Response.newBuilder().setSnapshotRead(info(part.snapshot())), part.bytes());
     }
 

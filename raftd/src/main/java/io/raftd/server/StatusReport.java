@@ -1,8 +1,8 @@
 package io.raftd.server;
 
-import io.raftd.node.LevelOutlook;
+import io.raftd.node.FeatureLevelSupport;
 import io.raftd.node.NodeStatus;
-import io.raftd.node.PeerTraits;
+import io.raftd.node.PeerCapabilities;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.PeerStatus;
@@ -52,7 +52,7 @@ public final class StatusReport {
         return faults;
     }
 
-    Answer answer() {
+    ClientResponse answer() {
         NodeStatus now = node.get();
         NodeStatus.LogPosition log = now.log();
         Status.Builder status = Status.newBuilder()
@@ -90,7 +90,7 @@ public final class StatusReport {
         }
         measure(status);
         if (faults != null) {
-            status.setFaults(FaultRequests.wire(faults.inForce()));
+            status.setFaults(FaultRequests.wire(faults.active()));
         }
         if (now.full()) {
             status.addAlarms("NO_SPACE");
@@ -102,8 +102,9 @@ public final class StatusReport {
         if (hint != null) {
             status.setHint(hint);
         }
-        gauges.elsewhere().forEach(m -> status.addElsewhere(Answer.member(m, isVoter(now, m))));
-        return Answer.of(
+        gauges.elsewhere()
+                .forEach(m -> status.addElsewhere(ClientResponse.member(m, isVoter(now, m))));
+        return ClientResponse.of(
                 Response.newBuilder().setStatus(status).setClusterTimeMs(now.clusterTimeMs()));
     }
 
@@ -146,14 +147,14 @@ public final class StatusReport {
         }
         status.setJoint(c.isJoint());
         if (c.lease() != null) {
-            status.setLease(Answer.lease(c.lease()));
+            status.setLease(ClientResponse.lease(c.lease()));
         }
         List<Member> members = c.members();
         for (Member m : members) {
             if (c.isVoter(m.replica())) {
-                status.addVoters(Answer.member(m, true));
+                status.addVoters(ClientResponse.member(m, true));
             } else {
-                status.addLearners(Answer.member(m, false));
+                status.addLearners(ClientResponse.member(m, false));
             }
         }
         for (ReplicaId gone : c.removed()) {
@@ -165,18 +166,18 @@ public final class StatusReport {
     private static void addLevel(Status.Builder status, NodeStatus now) {
         Configuration c = now.configuration();
         if (c == null) {
-            PeerTraits own = now.traits().get(now.self());
+            PeerCapabilities own = now.traits().get(now.self());
             status.setMaxFeatureLevel(own == null ? 0 : own.featureLevel());
             return;
         }
-        LevelOutlook outlook = LevelOutlook.of(c, now.traits());
+        FeatureLevelSupport outlook = FeatureLevelSupport.of(c, now.traits());
         status.setFeatureLevel(c.featureLevel()).setMaxFeatureLevel(outlook.highest());
-        for (LevelOutlook.Laggard by : outlook.heldBackBy()) {
+        for (FeatureLevelSupport.Laggard by : outlook.heldBackBy()) {
             status.addHeldBackByBuilder().setNode(by.node()).setFeatureLevel(by.featureLevel());
         }
     }
 
-    private static PeerStatus peer(NodeStatus.Peer p, @Nullable PeerTraits traits) {
+    private static PeerStatus peer(NodeStatus.Peer p, @Nullable PeerCapabilities traits) {
         PeerStatus.Builder peer = PeerStatus.newBuilder()
                 .setNode(p.replica().node())
                 .setDisk(Uuids.bytes(p.replica().disk()))
@@ -213,9 +214,9 @@ public final class StatusReport {
                 .setUptimeMs(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedAt))
                 .setVersion(version)
                 .addAllProblems(gauges.problems());
-        Long forceP99Us = gauges.forceP99Us();
-        if (forceP99Us != null) {
-            status.setForceP99Us(forceP99Us);
+        Long fsyncP99Us = gauges.fsyncP99Us();
+        if (fsyncP99Us != null) {
+            status.setForceP99Us(fsyncP99Us);
         }
     }
 }

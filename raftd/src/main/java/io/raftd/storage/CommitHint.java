@@ -1,7 +1,6 @@
 package io.raftd.storage;
 
 import io.raftd.raft.Entry;
-
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
@@ -9,7 +8,7 @@ import java.util.zip.CRC32C;
  * Up to where the log is committed, as far as this node knew: the file {@code commit}. With it a
  * start applies what is stored without waiting for a leader to say how far that may go.
  *
- * <p>It is only a hint. It is never forced, and lags behind; after a crash it may be old, torn or
+ * <p>It is only a hint. It is never fsynced, and lags behind; after a crash it may be old, torn or
  * gone. What it says of the commit index counts only when the log holds the very entry that it
  * names: in a cluster index and term name one entry, and all before it (3.5); the checksum, which
  * chains to the cluster's id, says of which cluster; and what was committed once stays so.
@@ -35,7 +34,7 @@ final class CommitHint {
 
     private static final int MAGIC = 0x7264636D;
 
-    private final Disk disk;
+    private final FailStopFiles disk;
     private boolean there;
 
     /** What it said at the start. */
@@ -53,13 +52,13 @@ final class CommitHint {
         }
     }
 
-    private CommitHint(Disk disk) {
+    private CommitHint(FailStopFiles disk) {
         this.disk = disk;
         this.there = disk.list("").contains(FILE);
     }
 
     /** As it was left; one that says nothing when it is not there, or unsound. */
-    static CommitHint open(Disk disk) {
+    static CommitHint open(FailStopFiles disk) {
         CommitHint hint = new CommitHint(disk);
         if (hint.there) {
             byte[] bytes = disk.readAll(FILE, BYTES);

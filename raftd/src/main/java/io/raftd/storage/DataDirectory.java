@@ -1,7 +1,7 @@
 package io.raftd.storage;
 
-import io.raftd.node.Recovered;
-import io.raftd.node.Snapshots;
+import io.raftd.node.RecoveredState;
+import io.raftd.node.SnapshotStore;
 import io.raftd.node.StateMachine;
 import io.raftd.node.Storage;
 import io.raftd.node.StorageFailure;
@@ -30,10 +30,10 @@ import org.jspecify.annotations.Nullable;
 public final class DataDirectory implements Storage {
     private static final String ROOT = "";
     private static final String NO_CLUSTER = "names no cluster, though a snapshot is there";
-    private static final long MARKS = 32 * Mark.BYTES;
+    private static final long MARKS = 32 * FsyncMark.BYTES;
     private static final String IDENTITY_ASIDE = Identity.FILE + SegmentedLog.ASIDE;
 
-    private final Disk disk;
+    private final FailStopFiles disk;
     private final SnapshotDirectory snapshots;
     private final Options options;
     private final Supplier<UUID> uuids;
@@ -44,7 +44,7 @@ public final class DataDirectory implements Storage {
     private @Nullable HardStateFile hardState;
 
     private @Nullable SegmentedLog log;
-    private volatile @Nullable LogStats stats;
+    private volatile @Nullable LogUsage stats;
 
     /** {@code segmentSize}: bytes at which the log goes on in a new file, 64 KiB to 1 GiB. */
     public record Options(long segmentSize) {
@@ -62,7 +62,7 @@ public final class DataDirectory implements Storage {
      * An open directory, what was in it, and what its opening had to mend, in words for the
      * operator.
      */
-    public record Opened(DataDirectory storage, Recovered recovered, List<String> notes) {
+    public record Opened(DataDirectory storage, RecoveredState recovered, List<String> notes) {
         /**
          * The state of the snapshot that was found, or {@code empty} when there is none; to be
          * called before anything else is asked of the storage. Throws StorageFailure when it cannot
@@ -87,7 +87,7 @@ public final class DataDirectory implements Storage {
             List<StoredSnapshot> snapshots) {}
 
     private DataDirectory(
-            Disk disk,
+            FailStopFiles disk,
             SnapshotDirectory snapshots,
             Options options,
             Supplier<UUID> uuids,
@@ -108,7 +108,7 @@ public final class DataDirectory implements Storage {
      * @param uuids random ones, for the disk and for segments
      */
     public static Opened open(Files files, String node, Options options, Supplier<UUID> uuids) {
-        Disk disk = new Disk(files);
+        FailStopFiles disk = new FailStopFiles(files);
         List<String> notes = new ArrayList<>();
         Identity identity = identify(disk, node, uuids);
         IdentityFile identityFile = new IdentityFile(identity);
@@ -131,7 +131,7 @@ public final class DataDirectory implements Storage {
         HardState hardState =
                 directory.hardState == null ? HardState.NONE : directory.hardState.state();
         ReplicaId self = new ReplicaId(node, identity.disk());
-        Recovered recovered = new Recovered(
+        RecoveredState recovered = new RecoveredState(
                 self,
                 cluster,
                 hardState,
@@ -143,10 +143,10 @@ public final class DataDirectory implements Storage {
 
     /** Whether the directory holds nothing of a node, so that a new one can begin in it. */
     public static boolean isEmpty(Files files) {
-        return isEmpty(new Disk(files));
+        return isEmpty(new FailStopFiles(files));
     }
 
-    private static boolean isEmpty(Disk disk) {
+    private static boolean isEmpty(FailStopFiles disk) {
         List<String> names = disk.list(ROOT);
         return !names.contains(Identity.FILE)
                 && !names.contains(HardStateFile.NAME)
@@ -154,7 +154,7 @@ public final class DataDirectory implements Storage {
                 && disk.list(SnapshotDirectory.DIRECTORY).isEmpty();
     }
 
-    private static Identity identify(Disk disk, String node, Supplier<UUID> uuids) {
+    private static Identity identify(FailStopFiles disk, String node, Supplier<UUID> uuids) {
         List<String> names = disk.list(ROOT);
         if (!names.contains(Identity.FILE)) {
             if (!isEmpty(disk)) {
@@ -185,8 +185,8 @@ public final class DataDirectory implements Storage {
             throw removed(identity);
         }
         disk.createDirectory(SnapshotDirectory.DIRECTORY);
-        disk.force(Identity.FILE);
-        disk.forceDirectory(ROOT);
+        disk.fsync(Identity.FILE);
+        disk.fsyncDirectory(ROOT);
         return identity;
     }
 
@@ -200,15 +200,15 @@ public final class DataDirectory implements Storage {
     }
 
     /**
-     * Written aside, forced, renamed, and the name forced: a crash leaves the old identity or the
+     * Written aside, fsynced, renamed, and the name fsynced: a crash leaves the old identity or the
      * new one.
      */
-    static void replaceIdentity(Disk disk, Identity next) {
+    static void replaceIdentity(FailStopFiles disk, Identity next) {
         disk.create(IDENTITY_ASIDE);
         disk.write(IDENTITY_ASIDE, 0, ByteBuffer.wrap(next.encode()));
-        disk.force(IDENTITY_ASIDE);
+        disk.fsync(IDENTITY_ASIDE);
         disk.rename(IDENTITY_ASIDE, Identity.FILE);
-        disk.forceDirectory(ROOT);
+        disk.fsyncDirectory(ROOT);
     }
 
     /** Of a snapshot that a crash cut short; nobody relies on it. */
@@ -218,7 +218,7 @@ public final class DataDirectory implements Storage {
             disk.delete(file);
             notes.add(SnapshotScan.leftover(file) + "; removed");
         }
-        disk.forceDirectory(SnapshotDirectory.DIRECTORY);
+        disk.fsyncDirectory(SnapshotDirectory.DIRECTORY);
     }
 
     private LogSummary recover(UUID cluster, @Nullable Snapshot snapshot, List<String> notes) {
@@ -237,7 +237,7 @@ public final class DataDirectory implements Storage {
                 : LogRecovery.read(disk, cluster, point, hint);
         if (recovery == null) {
             SegmentedLog.create(disk, cluster, null, options.segmentSize, uuids);
-            disk.forceDirectory(ROOT);
+            disk.fsyncDirectory(ROOT);
             recovery = LogRecovery.read(disk, cluster, point, hint);
         }
         HardStateFile file = HardStateFile.open(disk, identity.get(), notes);
@@ -312,7 +312,7 @@ public final class DataDirectory implements Storage {
 
     /**
      * Removes what the birth of a cluster left that was cut short before the identity named it. Not
-     * forced: what comes back after a power loss is removed again, and the next birth forces the
+     * fsynced: what comes back after a power loss is removed again, and the next birth fsyncs the
      * directories.
      */
     private void clear(@Nullable Snapshot snapshot, List<String> notes) {
@@ -337,7 +337,7 @@ public final class DataDirectory implements Storage {
      * Throws StorageFailure only when the disk cannot be read.
      */
     public static Inspected inspect(Files files, LogVisitor visitor) {
-        Disk disk = new Disk(files);
+        FailStopFiles disk = new FailStopFiles(files);
         List<String> names = disk.list(ROOT);
         Identity identity = null;
         HardState hardState = null;
@@ -368,15 +368,15 @@ public final class DataDirectory implements Storage {
         return new Inspected(identity, hardState, snapshots);
     }
 
-    private static Origin origin(@Nullable UUID cluster, List<StoredSnapshot> snapshots) {
+    private static LogStart origin(@Nullable UUID cluster, List<StoredSnapshot> snapshots) {
         if (cluster == null) {
-            return Origin.unknown(null);
+            return LogStart.unknown(null);
         }
         if (snapshots.isEmpty()) {
-            return Origin.of(cluster, null);
+            return LogStart.of(cluster, null);
         }
         Snapshot newest = snapshots.get(snapshots.size() - 1).snapshot();
-        return newest == null ? Origin.unknown(cluster) : Origin.of(cluster, newest.point());
+        return newest == null ? LogStart.unknown(cluster) : LogStart.of(cluster, newest.point());
     }
 
     @Override
@@ -390,7 +390,7 @@ public final class DataDirectory implements Storage {
                 SegmentedLog.create(disk, cluster, genesis, options.segmentSize, uuids);
         HardStateFile newHardState =
                 HardStateFile.create(disk, identity.get().withCluster(cluster));
-        disk.forceDirectory(ROOT);
+        disk.fsyncDirectory(ROOT);
         identity.change(disk, old -> old.withCluster(cluster));
         snapshots.belong(cluster, null);
         hardState = newHardState;
@@ -535,28 +535,28 @@ public final class DataDirectory implements Storage {
     }
 
     /** For the background executor, while the other methods run on the disk's. */
-    public Snapshots snapshots() {
+    public SnapshotStore snapshots() {
         return snapshots;
     }
 
     /** For any thread. */
     @Override
     public boolean isFull() {
-        LogStats last = stats;
+        LogUsage last = stats;
         return last != null && last.full();
     }
 
     /** For any thread. Of the reserved room, the marks of the next batches take a little. */
     @Override
     public long room() {
-        LogStats last = stats;
+        LogUsage last = stats;
         return last == null || !last.full() ? Long.MAX_VALUE : last.reserved() - MARKS;
     }
 
     /**
      * As of the last write or idle time; null while the node belongs to no cluster. For any thread.
      */
-    public @Nullable LogStats stats() {
+    public @Nullable LogUsage stats() {
         return stats;
     }
 

@@ -58,13 +58,13 @@ public final class DiskFiles implements Files {
     private final boolean guest;
 
     private final @Nullable DirectoryLock lock;
-    private final LongConsumer forced;
+    private final LongConsumer fsynced;
 
     /** By name, the least recently used one first. */
     private final Map<String, OpenFile> open = new LinkedHashMap<>(16, 0.75f, true);
 
     /**
-     * A file with writes that are not forced stays open, so that no error of their write-back is
+     * A file with writes that are not fsynced stays open, so that no error of their write-back is
      * missed.
      */
     private static final class OpenFile {
@@ -83,24 +83,24 @@ public final class DiskFiles implements Files {
             boolean readOnly,
             boolean guest,
             @Nullable DirectoryLock lock,
-            LongConsumer forced) {
+            LongConsumer fsynced) {
         this.root = root;
         this.store = store;
         this.readOnly = readOnly;
         this.guest = guest;
         this.lock = lock;
-        this.forced = forced;
+        this.fsynced = fsynced;
     }
 
     /**
      * Opens a directory, which is created durably when it is missing. Throws StorageFailure when it
      * is in use, IOException when it cannot be created or written.
      *
-     * @param forced is told the ns that each force of a file took
+     * @param fsynced is told the ns that each fsync of a file took
      */
-    public static DiskFiles open(Path directory, LongConsumer forced) throws IOException {
+    public static DiskFiles open(Path directory, LongConsumer fsynced) throws IOException {
         createDirectories(directory.toAbsolutePath(), OwnerOnly.DIRECTORY);
-        return open(directory, false, forced);
+        return open(directory, false, fsynced);
     }
 
     /**
@@ -121,7 +121,7 @@ public final class DiskFiles implements Files {
         return new DiskFiles(root, store, true, true, null, nanos -> {});
     }
 
-    private static DiskFiles open(Path directory, boolean readOnly, LongConsumer forced)
+    private static DiskFiles open(Path directory, boolean readOnly, LongConsumer fsynced)
             throws IOException {
         Path root = directory.toRealPath();
         if (!HELD.add(root)) {
@@ -131,7 +131,7 @@ public final class DiskFiles implements Files {
             FileStore store = java.nio.file.Files.getFileStore(root);
             DirectoryLock lock =
                     readOnly ? DirectoryLock.shared(root) : DirectoryLock.exclusive(root);
-            return new DiskFiles(root, store, readOnly, false, lock, forced);
+            return new DiskFiles(root, store, readOnly, false, lock, fsynced);
         } catch (IOException | RuntimeException e) {
             HELD.remove(root);
             throw e;
@@ -222,11 +222,11 @@ public final class DiskFiles implements Files {
     }
 
     @Override
-    public void force(String file) throws IOException {
+    public void fsync(String file) throws IOException {
         OpenFile f = opened(file);
         long start = System.nanoTime();
         taking(0, file, () -> f.channel.force(f.resized));
-        forced.accept(System.nanoTime() - start);
+        fsynced.accept(System.nanoTime() - start);
         f.written = false;
         f.resized = false;
     }
@@ -266,7 +266,7 @@ public final class DiskFiles implements Files {
     }
 
     @Override
-    public void forceDirectory(String directory) throws IOException {
+    public void fsyncDirectory(String directory) throws IOException {
         Path path = path(directory);
         try (FileChannel channel = opening(() -> FileChannel.open(path, READ))) {
             taking(0, directory, () -> channel.force(true));
@@ -285,7 +285,7 @@ public final class DiskFiles implements Files {
         return !UNRESERVED.contains(type) && !type.startsWith("nfs") && !type.startsWith("fuse");
     }
 
-    /** Its forces are told to nobody. */
+    /** Its fsyncs are told to nobody. */
     @Override
     public Files forAnotherThread() {
         return new DiskFiles(root, store, readOnly, true, null, nanos -> {});
@@ -349,7 +349,7 @@ public final class DiskFiles implements Files {
         }
     }
 
-    /** Closes the least recently used file without writes that are not forced; false: none. */
+    /** Closes the least recently used file without writes that are not fsynced; false: none. */
     private boolean closeOne() throws IOException {
         for (Iterator<OpenFile> i = open.values().iterator(); i.hasNext(); ) {
             OpenFile f = i.next();

@@ -14,16 +14,16 @@ import java.util.List;
  * <p>Every call is visible to later calls at once. What a power loss leaves is another matter:
  *
  * <ul>
- *   <li>Of a file: all that was written and truncated before its last {@link #force}. Of later
+ *   <li>Of a file: all that was written and truncated before its last {@link #fsync}. Of later
  *       writes any sectors (512 bytes) may be there, in any order, one of them torn; what is
  *       missing shows the old bytes, or zeros where there were none; of later changes of size any
  *       may have happened.
- *   <li>Of a directory: all names as they were at its last {@link #forceDirectory}. Of later
+ *   <li>Of a directory: all names as they were at its last {@link #fsyncDirectory}. Of later
  *       creations, renames and deletions in it any may have happened, each wholly or not at all. A
- *       name is as durable as its directory, whatever was forced in the file.
+ *       name is as durable as its directory, whatever was fsynced in the file.
  * </ul>
  *
- * <p>A process that is killed loses nothing of either. A failed force is never repeated: the next
+ * <p>A process that is killed loses nothing of either. A failed fsync is never repeated: the next
  * one may succeed although the data is gone.
  */
 public interface Files extends Closeable {
@@ -62,7 +62,7 @@ public interface Files extends Closeable {
     void write(String file, long position, ByteBuffer from) throws IOException;
 
     /** Makes the content and the size of a file durable. */
-    void force(String file) throws IOException;
+    void fsync(String file) throws IOException;
 
     /** Cuts a file to {@code size} bytes, at most its present size. */
     void truncate(String file, long size) throws IOException;
@@ -79,7 +79,7 @@ public interface Files extends Closeable {
     void createDirectory(String directory) throws IOException;
 
     /** Makes the names in a directory durable. */
-    void forceDirectory(String directory) throws IOException;
+    void fsyncDirectory(String directory) throws IOException;
 
     /** Bytes that may still be written to this disk. */
     long freeBytes() throws IOException;

@@ -12,7 +12,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Term and vote: the file {@code hardstate}, two copies, each written and forced before the other
+ * Term and vote: the file {@code hardstate}, two copies, each written and fsynced before the other
  * is touched, and both before anyone relies on them. So one of them is sound at any time, and when
  * one rots, the other does not remember an older vote.
  *
@@ -35,11 +35,11 @@ final class HardStateFile {
 
     private static final int MAGIC = 0x72646873;
 
-    private final Disk disk;
+    private final FailStopFiles disk;
     private final Identity identity;
     private Copy current;
 
-    private HardStateFile(Disk disk, Identity identity, Copy current) {
+    private HardStateFile(FailStopFiles disk, Identity identity, Copy current) {
         this.disk = disk;
         this.identity = identity;
         this.current = current;
@@ -48,7 +48,7 @@ final class HardStateFile {
     private record Copy(long sequence, HardState state) {}
 
     /** Writes the file of a new member of a cluster. Its name is not durable yet. */
-    static HardStateFile create(Disk disk, Identity identity) {
+    static HardStateFile create(FailStopFiles disk, Identity identity) {
         HardStateFile file = new HardStateFile(disk, identity, new Copy(0, HardState.NONE));
         disk.create(NAME);
         file.write(HardState.NONE);
@@ -60,7 +60,7 @@ final class HardStateFile {
      * the page cache alone is durable then. Adds to {@code notes} when a copy was bad. Throws
      * StorageFailure when both are.
      */
-    static HardStateFile open(Disk disk, Identity identity, List<String> notes) {
+    static HardStateFile open(FailStopFiles disk, Identity identity, List<String> notes) {
         byte[] bytes = disk.readAll(NAME, 2 * COPY);
         @Nullable Copy first = decode(identity, bytes, 0);
         @Nullable Copy second = decode(identity, bytes, 1);
@@ -114,7 +114,7 @@ final class HardStateFile {
 
     private void put(int which, Copy copy) {
         disk.write(NAME, (long) which * COPY, ByteBuffer.wrap(encode(identity, copy)));
-        disk.force(NAME);
+        disk.fsync(NAME);
     }
 
     private static byte[] encode(Identity identity, Copy copy) {

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *     word is "removed"
  * @param rebuilding the log was given up, and what is there of it may lack what this replica
  *     acknowledged: it does not vote; the word is "rebuilding"
- * @param parent null unless the directory was founded, see {@link Founding}
+ * @param parent null unless the directory was founded, see {@link RestoredCluster}
  */
 public record Identity(
         int format,
@@ -84,7 +84,7 @@ public record Identity(
      * sound.
      */
     public static @Nullable Identity read(Files files) {
-        Disk disk = new Disk(files);
+        FailStopFiles disk = new FailStopFiles(files);
         if (!disk.list("").contains(FILE)) {
             return null;
         }

@@ -19,7 +19,7 @@ final class IdentityFile {
     }
 
     /** Durable on return. */
-    synchronized void change(Disk disk, UnaryOperator<Identity> change) {
+    synchronized void change(FailStopFiles disk, UnaryOperator<Identity> change) {
         Identity next = change.apply(identity);
         if (!next.equals(identity)) {
             DataDirectory.replaceIdentity(disk, next);
@@ -32,7 +32,7 @@ final class IdentityFile {
      * ever opens the directory. A crash after this leaves a directory that only says more than it
      * has to.
      */
-    synchronized void admit(Disk disk, int level) {
+    synchronized void admit(FailStopFiles disk, int level) {
         change(disk, old -> old.format() < level ? old.ofFormat(level) : old);
     }
 }

@@ -51,7 +51,7 @@ public record LogRebuild(
 
     /** Looks, and changes nothing. Throws StorageFailure when the disk cannot be read. */
     public static LogRebuild find(Files files) {
-        Findings findings = new Findings();
+        LogDiagnosis findings = new LogDiagnosis();
         Inspected found = DataDirectory.inspect(files, findings);
         List<Defect> damage = findings.refusals();
         Snapshot basis = null;
@@ -66,7 +66,7 @@ public record LogRebuild(
             }
         }
         Identity identity = found.identity();
-        Disk disk = new Disk(files);
+        FailStopFiles disk = new FailStopFiles(files);
         List<String> dropped = new ArrayList<>(segments(disk));
         dropped.addAll(unsound);
         Verdict verdict = Verdict.READY;
@@ -91,7 +91,7 @@ public record LogRebuild(
 
     /** What besides the log is lost; null when nothing is. */
     private static @Nullable String lost(
-            @Nullable Identity identity, @Nullable HardState hardState, Findings findings) {
+            @Nullable Identity identity, @Nullable HardState hardState, LogDiagnosis findings) {
         for (Defect d : findings.refusals()) {
             if (!d.canBeRebuilt()) {
                 return d + REPLACE;
@@ -108,7 +108,7 @@ public record LogRebuild(
     }
 
     private static @Nullable String refusal(
-            Identity identity, List<Defect> damage, Findings findings) {
+            Identity identity, List<Defect> damage, LogDiagnosis findings) {
         ReplicaId self = new ReplicaId(identity.node(), identity.disk());
         if (identity.cluster() == null) {
             return "the node belongs to no cluster, and has no log to rebuild";
@@ -157,7 +157,7 @@ public record LogRebuild(
     }
 
     /** The files of the log, the newest first. */
-    private static List<String> segments(Disk disk) {
+    private static List<String> segments(FailStopFiles disk) {
         List<String> files = new ArrayList<>();
         for (String name : disk.list(SegmentedLog.DIRECTORY)) {
             files.add(0, SegmentedLog.DIRECTORY + "/" + name);
@@ -174,7 +174,7 @@ public record LogRebuild(
         if (verdict != Verdict.READY) {
             throw new IllegalStateException("a log that is not to be dropped: " + reason);
         }
-        Disk disk = new Disk(files);
+        FailStopFiles disk = new FailStopFiles(files);
         byte[] bytes = disk.readAll(Identity.FILE, Identity.MAX_BYTES);
         DataDirectory.replaceIdentity(disk, Identity.decode(bytes).withoutLog());
         for (String file : dropped) {
@@ -182,16 +182,16 @@ public record LogRebuild(
         }
     }
 
-    private static void delete(Disk disk, String file) {
+    private static void delete(FailStopFiles disk, String file) {
         disk.delete(file);
-        disk.forceDirectory(file.substring(0, file.indexOf('/')));
+        disk.fsyncDirectory(file.substring(0, file.indexOf('/')));
     }
 
     /**
      * The newest snapshot that is sound, null when none is. Those that are not are deleted: this is
      * for the directory of a replica that is being rebuilt.
      */
-    static @Nullable Snapshot newestSound(Disk disk, UUID cluster, List<String> notes) {
+    static @Nullable Snapshot newestSound(FailStopFiles disk, UUID cluster, List<String> notes) {
         SnapshotScan scan = new SnapshotScan(disk, cluster);
         List<String> files = SnapshotScan.files(disk.list(SnapshotDirectory.DIRECTORY));
         for (int i = files.size() - 1; i >= 0; i--) {
@@ -214,7 +214,7 @@ public record LogRebuild(
      * for the directory of a replica that is being rebuilt, which may lack anything.
      */
     static @Nullable LogRecovery usable(
-            Disk disk,
+            FailStopFiles disk,
             UUID cluster,
             @Nullable SnapshotPoint snapshot,
             CommitHint hint,

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class LogRecovery implements LogVisitor {
     private static final int COPY_BYTES = 256 << 10;
 
-    private final Disk disk;
+    private final FailStopFiles disk;
     private final @Nullable SnapshotPoint snapshot;
     private final CommitHint hint;
     private final List<Segment> segments = new ArrayList<>();
@@ -42,7 +42,7 @@ final class LogRecovery implements LogVisitor {
     /** All up to here is committed, as far as the hint is right about an entry that is here. */
     private long committed;
 
-    private LogRecovery(Disk disk, @Nullable SnapshotPoint snapshot, CommitHint hint) {
+    private LogRecovery(FailStopFiles disk, @Nullable SnapshotPoint snapshot, CommitHint hint) {
         this.disk = disk;
         this.snapshot = snapshot;
         this.hint = hint;
@@ -55,9 +55,9 @@ final class LogRecovery implements LogVisitor {
      * @param snapshot the newest one, null when there is none
      */
     static LogRecovery read(
-            Disk disk, UUID cluster, @Nullable SnapshotPoint snapshot, CommitHint hint) {
+            FailStopFiles disk, UUID cluster, @Nullable SnapshotPoint snapshot, CommitHint hint) {
         LogRecovery recovery = new LogRecovery(disk, snapshot, hint);
-        LogScan.run(disk, Origin.of(cluster, snapshot), recovery);
+        LogScan.run(disk, LogStart.of(cluster, snapshot), recovery);
         if (recovery.segments.isEmpty()) {
             throw Defect.damage(SegmentedLog.DIRECTORY, 0, "the log has no segment")
                     .failure();
@@ -134,7 +134,7 @@ final class LogRecovery implements LogVisitor {
      * marked clean. Names become durable before others are taken away for them.
      */
     List<Segment> repair(List<String> notes) {
-        disk.forceDirectory(SegmentedLog.DIRECTORY);
+        disk.fsyncDirectory(SegmentedLog.DIRECTORY);
         for (Defect defect : unfinished) {
             notes.add(defect + "; removed");
             if (defect.kind() == Kind.LEFTOVER) {
@@ -152,8 +152,8 @@ final class LogRecovery implements LogVisitor {
             disk.read(newest.file(), at, copy);
             disk.write(newest.file(), at, copy.flip());
         }
-        disk.force(newest.file());
-        disk.forceDirectory(SegmentedLog.DIRECTORY);
+        disk.fsync(newest.file());
+        disk.fsyncDirectory(SegmentedLog.DIRECTORY);
         return segments;
     }
 
@@ -204,7 +204,7 @@ final class LogRecovery implements LogVisitor {
     }
 
     @Override
-    public void mark(Mark mark, long position) {
+    public void mark(FsyncMark mark, long position) {
         vouchedTo = position;
     }
 

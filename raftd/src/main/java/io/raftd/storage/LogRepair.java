@@ -20,7 +20,7 @@ public record LogRepair(
         long firstLost) {
     /** Looks, and changes nothing. Throws StorageFailure when the disk cannot be read. */
     public static LogRepair find(Files files) {
-        Findings findings = new Findings();
+        LogDiagnosis findings = new LogDiagnosis();
         Identity identity = DataDirectory.inspect(files, findings).identity();
         List<Defect> damage = findings.refusals();
         return new LogRepair(
@@ -38,10 +38,10 @@ public record LogRepair(
     /** Cuts the torn end off, durably; {@code files} are those that it was found in. */
     public void run(Files files) {
         if (torn != null) {
-            Disk disk = new Disk(files);
-            disk.forceDirectory(SegmentedLog.DIRECTORY);
+            FailStopFiles disk = new FailStopFiles(files);
+            disk.fsyncDirectory(SegmentedLog.DIRECTORY);
             disk.truncate(torn.file(), torn.offset());
-            disk.force(torn.file());
+            disk.fsync(torn.file());
         }
     }
 }

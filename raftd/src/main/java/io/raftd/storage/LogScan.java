@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * nothing.
  */
 final class LogScan {
-    private final Disk disk;
-    private final Origin origin;
+    private final FailStopFiles disk;
+    private final LogStart origin;
     private final @Nullable UUID cluster;
     private final @Nullable SnapshotPoint snapshot;
     private final LogVisitor visitor;
@@ -29,7 +29,7 @@ final class LogScan {
 
     private long term;
 
-    private LogScan(Disk disk, Origin origin, LogVisitor visitor) {
+    private LogScan(FailStopFiles disk, LogStart origin, LogVisitor visitor) {
         this.disk = disk;
         this.origin = origin;
         this.cluster = origin.cluster();
@@ -41,7 +41,7 @@ final class LogScan {
      * Shows the visitor the log of a cluster, or of whichever cluster its headers name when the
      * origin does not say.
      */
-    static void run(Disk disk, Origin origin, LogVisitor visitor) {
+    static void run(FailStopFiles disk, LogStart origin, LogVisitor visitor) {
         new LogScan(disk, origin, visitor).run();
     }
 
@@ -179,7 +179,7 @@ final class LogScan {
     private void records(String file, SegmentScanner scanner) {
         for (Found found = scanner.next(); found != Found.NOTHING; found = scanner.next()) {
             if (found == Found.MARK) {
-                visitor.mark(scanner.mark(), scanner.position() - Mark.BYTES);
+                visitor.mark(scanner.mark(), scanner.position() - FsyncMark.BYTES);
                 continue;
             }
             Entry entry = scanner.entry();
@@ -212,7 +212,7 @@ final class LogScan {
     }
 
     /**
-     * A segment is complete and forced before the next one is created, so a break in any but the
+     * A segment is complete and fsynced before the next one is created, so a break in any but the
      * newest is damage; that the next one begins where it ends is looked at there. In the newest a
      * break is damage when a mark behind it vouches for what is gone, and a torn write otherwise.
      */

@@ -14,7 +14,7 @@ public interface LogVisitor {
     void record(Entry entry, long position);
 
     /** A sound mark of the segment. */
-    void mark(Mark mark, long position);
+    void mark(FsyncMark mark, long position);
 
     /** Behind {@code position} there is no record or mark of the segment that could be read. */
     void end(long position);

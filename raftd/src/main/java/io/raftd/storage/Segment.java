@@ -1,7 +1,6 @@
 package io.raftd.storage;
 
 import io.raftd.raft.Entry;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -129,7 +128,7 @@ final class Segment {
         return nextIndex == header.firstIndex();
     }
 
-    LogStats.Segment stats() {
-        return new LogStats.Segment(file, header.firstIndex(), nextIndex - 1, allocated);
+    LogUsage.Segment stats() {
+        return new LogUsage.Segment(file, header.firstIndex(), nextIndex - 1, allocated);
     }
 }

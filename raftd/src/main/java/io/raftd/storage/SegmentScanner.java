@@ -16,7 +16,7 @@ final class SegmentScanner {
     private static final int BUFFER = 256 << 10;
     private static final byte[] ZEROS = new byte[BUFFER];
 
-    private final Disk disk;
+    private final FailStopFiles disk;
     private final String file;
     private final long nonce;
     private final long end;
@@ -31,7 +31,7 @@ final class SegmentScanner {
     private int at;
     private int limit;
     private @Nullable Entry entry;
-    private @Nullable Mark mark;
+    private @Nullable FsyncMark mark;
     private @Nullable String defect;
 
     /** What came next. */
@@ -48,7 +48,7 @@ final class SegmentScanner {
      */
     record Rest(boolean zeros, long vouchedAt) {}
 
-    SegmentScanner(Disk disk, SegmentHeader header, Slot start, long end) {
+    SegmentScanner(FailStopFiles disk, SegmentHeader header, Slot start, long end) {
         this.disk = disk;
         this.file = header.file();
         this.nonce = header.nonce();
@@ -57,7 +57,7 @@ final class SegmentScanner {
         this.position = start.position();
         this.chain = start.chain();
         this.term = start.term();
-        this.buffer = new byte[(int) Math.min(BUFFER, Math.max(end - position, Mark.BYTES))];
+        this.buffer = new byte[(int) Math.min(BUFFER, Math.max(end - position, FsyncMark.BYTES))];
     }
 
     Found next() {
@@ -68,17 +68,20 @@ final class SegmentScanner {
         if (first == 0) {
             return Found.NOTHING;
         }
-        return first == Mark.MAGIC ? nextMark() : nextRecord(first);
+        return first == FsyncMark.MAGIC ? nextMark() : nextRecord(first);
     }
 
     private Found nextMark() {
-        @Nullable Mark m = fill(Mark.BYTES) < Mark.BYTES ? null : Mark.decode(buffer, at, position);
-        if (m == null || !m.equals(new Mark(nonce, index - 1, chain))) {
+        @Nullable
+        FsyncMark m = fill(FsyncMark.BYTES) < FsyncMark.BYTES
+                ? null
+                : FsyncMark.decode(buffer, at, position);
+        if (m == null || !m.equals(new FsyncMark(nonce, index - 1, chain))) {
             defect = "mark is not sound";
             return Found.NOTHING;
         }
         mark = m;
-        advance(Mark.BYTES);
+        advance(FsyncMark.BYTES);
         return Found.MARK;
     }
 
@@ -134,14 +137,14 @@ final class SegmentScanner {
     Rest rest() {
         boolean zeros = true;
         byte[] b = new byte[(int) Math.min(BUFFER, end - position)];
-        for (long from = position; from < end; from += BUFFER - Mark.BYTES) {
+        for (long from = position; from < end; from += BUFFER - FsyncMark.BYTES) {
             int n = disk.read(
                     file, from, ByteBuffer.wrap(b, 0, (int) Math.min(BUFFER, end - from)));
             for (int i = nonZero(b, 0, n); i < n; i = nonZero(b, i + 1, n)) {
                 zeros = false;
-                if (b[i] == Mark.MAGIC >>> 24
-                        && n - i >= Mark.BYTES
-                        && isOurs(Mark.decode(b, i, from + i))) {
+                if (b[i] == FsyncMark.MAGIC >>> 24
+                        && n - i >= FsyncMark.BYTES
+                        && isOurs(FsyncMark.decode(b, i, from + i))) {
                     return new Rest(false, from + i);
                 }
             }
@@ -155,7 +158,7 @@ final class SegmentScanner {
         return at < 0 ? end : from + at;
     }
 
-    private boolean isOurs(@Nullable Mark m) {
+    private boolean isOurs(@Nullable FsyncMark m) {
         return m != null && m.nonce() == nonce;
     }
 
@@ -170,7 +173,7 @@ final class SegmentScanner {
     }
 
     /** The mark found last. */
-    Mark mark() {
+    FsyncMark mark() {
         return Objects.requireNonNull(mark);
     }
 

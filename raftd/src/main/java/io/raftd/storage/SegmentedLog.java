@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The log as a row of segments, the last of which is appended to. A batch is one write, [mark]
- * record..., and one force into space that was zeroed before, so that the force has no metadata to
+ * record..., and one fsync into space that was zeroed before, so that the fsync has no metadata to
  * write. Zeros are kept ahead by steps; when the disk has no room for a step the log is full, and
  * what is ahead is there for the writes in hand.
  */
@@ -28,7 +28,7 @@ final class SegmentedLog {
     private static final int BATCH = 256 << 10;
     private static final int MAX_AHEAD = 4 << 20;
 
-    private final Disk disk;
+    private final FailStopFiles disk;
     private final UUID cluster;
     private final long segmentSize;
     private final Supplier<UUID> uuids;
@@ -47,10 +47,10 @@ final class SegmentedLog {
 
     private boolean full;
     private long freeBytes;
-    private List<LogStats.Segment> sealed = List.of();
+    private List<LogUsage.Segment> sealed = List.of();
 
     SegmentedLog(
-            Disk disk,
+            FailStopFiles disk,
             UUID cluster,
             long segmentSize,
             Supplier<UUID> uuids,
@@ -71,7 +71,7 @@ final class SegmentedLog {
      * The directory's name is not durable yet.
      */
     static SegmentedLog create(
-            Disk disk,
+            FailStopFiles disk,
             UUID cluster,
             @Nullable Entry genesis,
             long segmentSize,
@@ -87,16 +87,18 @@ final class SegmentedLog {
         return log;
     }
 
-    /** The empty log of a directory that is founded with a snapshot, see {@link Founding}. */
+    /**
+     * The empty log of a directory that is founded with a snapshot, see {@link RestoredCluster}.
+     */
     static void createBehind(
-            Disk disk,
+            FailStopFiles disk,
             UUID cluster,
             SnapshotPoint snapshot,
             long segmentSize,
             Supplier<UUID> uuids) {
         disk.createDirectory(DIRECTORY);
         SegmentedLog log = new SegmentedLog(disk, cluster, segmentSize, uuids, new ArrayList<>());
-        log.begin(log.createSegment(Origin.behind(snapshot), true));
+        log.begin(log.createSegment(LogStart.behind(snapshot), true));
     }
 
     private void begin(@Nullable Segment first) {
@@ -146,7 +148,7 @@ final class SegmentedLog {
             bytes += entry.length();
         }
         flush();
-        disk.force(active().file());
+        disk.fsync(active().file());
         vouched = false;
         if (bytes < step / 16) {
             keepAhead(ahead / 2);
@@ -169,7 +171,8 @@ final class SegmentedLog {
 
     private void putMark() {
         Segment segment = active();
-        Mark mark = new Mark(segment.header().nonce(), segment.nextIndex() - 1, segment.chain());
+        FsyncMark mark =
+                new FsyncMark(segment.header().nonce(), segment.nextIndex() - 1, segment.chain());
         byte[] bytes = mark.encode(segment.tail());
         segment.extendTail(segment.tail() + bytes.length);
         put(bytes, 0, bytes.length);
@@ -198,7 +201,7 @@ final class SegmentedLog {
     private Segment roll() {
         flush();
         Segment last = active();
-        disk.force(last.file());
+        disk.fsync(last.file());
         @Nullable Segment next = createSegment(last.end(), false);
         if (next == null) {
             full = true;
@@ -227,9 +230,9 @@ final class SegmentedLog {
             disk.delete(aside);
             return null;
         }
-        disk.force(aside);
+        disk.fsync(aside);
         disk.rename(aside, header.file());
-        disk.forceDirectory(DIRECTORY);
+        disk.fsyncDirectory(DIRECTORY);
         return new Segment(header, bytes);
     }
 
@@ -247,7 +250,7 @@ final class SegmentedLog {
         Segment segment = active();
         Slot place = scanTo(segment, from).place();
         disk.truncate(segment.file(), place.position());
-        disk.force(segment.file());
+        disk.fsync(segment.file());
         segment.cut(place);
         segmentsChanged();
         vouched = false;
@@ -257,7 +260,7 @@ final class SegmentedLog {
     private void deleteBehind(long index) {
         while (active().firstIndex() > index) {
             disk.delete(active().file());
-            disk.forceDirectory(DIRECTORY);
+            disk.fsyncDirectory(DIRECTORY);
             segments.remove(segments.size() - 1);
         }
     }
@@ -269,7 +272,7 @@ final class SegmentedLog {
     void compact(long firstIndex) {
         while (segments.size() > 1 && segments.get(1).firstIndex() <= firstIndex) {
             disk.delete(segments.get(0).file());
-            disk.forceDirectory(DIRECTORY);
+            disk.fsyncDirectory(DIRECTORY);
             segments.remove(0);
         }
         segmentsChanged();
@@ -283,7 +286,7 @@ final class SegmentedLog {
      * the snapshot; from then on it is the new one, whatever else there is.
      */
     void reset(SnapshotPoint snapshot) {
-        Slot start = Origin.behind(snapshot);
+        Slot start = LogStart.behind(snapshot);
         if (start.index() < segments.get(0).firstIndex()) {
             throw new IllegalStateException("a log that begins with index "
                     + segments.get(0).firstIndex() + " cannot begin anew with " + start.index());
@@ -297,7 +300,7 @@ final class SegmentedLog {
                 disk.delete(segment.file());
             }
         }
-        disk.forceDirectory(DIRECTORY);
+        disk.fsyncDirectory(DIRECTORY);
     }
 
     /** See {@link io.raftd.node.Storage#read}. */
@@ -364,14 +367,14 @@ final class SegmentedLog {
         boolean zeroed = keepAhead(ahead);
         freeBytes = disk.freeBytes();
         if (marked || zeroed) {
-            disk.force(active().file());
+            disk.fsync(active().file());
         }
     }
 
     /** Vouches for the last batch, durably. */
     void seal() {
         if (leaveMark()) {
-            disk.force(active().file());
+            disk.fsync(active().file());
         }
     }
 
@@ -404,7 +407,7 @@ final class SegmentedLog {
 
     /**
      * Large batches need no zeros: writing everything twice would cost more than what it saves
-     * their forces.
+     * their fsyncs.
      */
     private void lookForRoom() {
         freeBytes = disk.freeBytes();
@@ -416,8 +419,8 @@ final class SegmentedLog {
         return disk.reservesRoom() ? active().allocated() - active().tail() : 0;
     }
 
-    LogStats stats() {
-        return new LogStats(sealed, active().stats(), freeBytes, full, reserved());
+    LogUsage stats() {
+        return new LogUsage(sealed, active().stats(), freeBytes, full, reserved());
     }
 
     private Segment active() {

@@ -9,22 +9,22 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 
 /**
- * Files on a disk whose forces take longer on purpose. Those of {@link #forAnotherThread} are as
+ * Files on a disk whose fsyncs take longer on purpose. Those of {@link #forAnotherThread} are as
  * fast as ever.
  *
- * @param delayMs of each force of a file, to be set from any thread
- * @param forced is told the ns that each force of a file took, the delay included
+ * @param delayMs of each fsync of a file, to be set from any thread
+ * @param fsynced is told the ns that each fsync of a file took, the delay included
  */
-public record SlowFiles(Files files, AtomicLong delayMs, LongConsumer forced) implements Files {
+public record SlowFiles(Files files, AtomicLong delayMs, LongConsumer fsynced) implements Files {
     @Override
-    public void force(String file) throws IOException {
+    public void fsync(String file) throws IOException {
         long start = System.nanoTime();
         long end = start + TimeUnit.MILLISECONDS.toNanos(delayMs.get());
-        files.force(file);
+        files.fsync(file);
         for (long left = end - System.nanoTime(); left > 0; left = end - System.nanoTime()) {
             LockSupport.parkNanos(left);
         }
-        forced.accept(System.nanoTime() - start);
+        fsynced.accept(System.nanoTime() - start);
     }
 
     @Override
@@ -73,8 +73,8 @@ public record SlowFiles(Files files, AtomicLong delayMs, LongConsumer forced) im
     }
 
     @Override
-    public void forceDirectory(String directory) throws IOException {
-        files.forceDirectory(directory);
+    public void fsyncDirectory(String directory) throws IOException {
+        files.fsyncDirectory(directory);
     }
 
     @Override

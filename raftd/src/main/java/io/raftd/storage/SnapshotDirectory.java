@@ -1,6 +1,6 @@
 package io.raftd.storage;
 
-import io.raftd.node.Snapshots;
+import io.raftd.node.SnapshotStore;
 import io.raftd.node.StateMachine;
 import io.raftd.raft.Snapshot;
 import io.raftd.raft.SnapshotPoint;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The snapshots in a data directory, beside a log that goes on. A file that is not finished, or of
- * which a force has failed, never bears the name of a snapshot.
+ * which a fsync has failed, never bears the name of a snapshot.
  *
  * <pre>
  *   00000000000000070030-4.snap                       a snapshot
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *   00000000000000081250-5-9f86d081884c7d65.part      one that is coming in: how far is its size
  * </pre>
  */
-final class SnapshotDirectory implements Snapshots, AutoCloseable {
+final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     static final String DIRECTORY = "snapshots";
 
     /** How the name of a file ends that is not yet a snapshot. */
@@ -38,7 +38,7 @@ final class SnapshotDirectory implements Snapshots, AutoCloseable {
     private static final String PART = ".part";
     private static final Pattern PART_NAME = Pattern.compile("\\d{20}-\\d+-[0-9a-f]{16}\\" + PART);
 
-    /** Bytes between two forces: the log's own, on the same disk, are not to wait for many more. */
+    /** Bytes between two fsyncs: the log's own, on the same disk, are not to wait for many more. */
     private static final int STEP = 8 << 20;
 
     private static final Pattern SHA_256 = Pattern.compile("[0-9a-f]{64}");
@@ -96,11 +96,11 @@ final class SnapshotDirectory implements Snapshots, AutoCloseable {
         return written;
     }
 
-    /** Writes a file from its beginning, and forces it in steps. */
+    /** Writes a file from its beginning, and fsyncs it in steps. */
     private final class Output extends OutputStream {
         private final String file;
         private long position;
-        private long forced;
+        private long fsynced;
 
         Output(String file) {
             this.file = file;
@@ -116,22 +116,22 @@ final class SnapshotDirectory implements Snapshots, AutoCloseable {
             checkOpen();
             files.write(file, position, ByteBuffer.wrap(b, offset, length));
             position += length;
-            if (position - forced >= STEP) {
-                files.force(file);
-                forced = position;
+            if (position - fsynced >= STEP) {
+                files.fsync(file);
+                fsynced = position;
             }
         }
     }
 
     /** Gives a finished file the name of a snapshot; the name is not durable yet. */
     private void publish(String aside, String file) throws IOException {
-        files.force(aside);
+        files.fsync(aside);
         files.rename(aside, file);
     }
 
     /** Makes the name of a snapshot durable; only from here on it counts. */
     private void keep(Snapshot snapshot) throws IOException {
-        files.forceDirectory(DIRECTORY);
+        files.fsyncDirectory(DIRECTORY);
         if (snapshot.index() >= newestIndex()) {
             newest = snapshot;
         }
@@ -236,8 +236,8 @@ final class SnapshotDirectory implements Snapshots, AutoCloseable {
     }
 
     /**
-     * {@inheritDoc} It is renamed away from its staging before it is forced: when that fails, no
-     * later force may take it for sound.
+     * {@inheritDoc} It is renamed away from its staging before it is fsynced: when that fails, no
+     * later fsync may take it for sound.
      */
     @Override
     public synchronized @Nullable StateMachine install(Snapshot snapshot, StateMachine reader)
@@ -251,7 +251,8 @@ final class SnapshotDirectory implements Snapshots, AutoCloseable {
         StateMachine machine = new SnapshotReader(input(part)).load(reader);
         String file = SnapshotHeader.file(snapshot.index(), snapshot.term());
         String aside = file + ASIDE;
-        identity.admit(new Disk(files), snapshot.point().configuration().featureLevel());
+        identity.admit(
+                new FailStopFiles(files), snapshot.point().configuration().featureLevel());
         files.rename(part, aside);
         try {
             publish(aside, file);
@@ -299,7 +300,7 @@ final class SnapshotDirectory implements Snapshots, AutoCloseable {
             files.delete(file);
         }
         if (!gone.isEmpty()) {
-            files.forceDirectory(DIRECTORY);
+            files.fsyncDirectory(DIRECTORY);
         }
     }
 

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the snapshots of a data directory that is being opened or inspected; changes nothing. */
 final class SnapshotScan {
-    private final Disk disk;
+    private final FailStopFiles disk;
     private final @Nullable UUID cluster;
 
     /** Of a cluster, or of whichever cluster the snapshots name when null. */
-    SnapshotScan(Disk disk, @Nullable UUID cluster) {
+    SnapshotScan(FailStopFiles disk, @Nullable UUID cluster) {
         this.disk = disk;
         this.cluster = cluster;
     }

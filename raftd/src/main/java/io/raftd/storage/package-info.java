@@ -37,7 +37,7 @@
  *   *.tmp                           a file on its way to its name; without it, it is nothing
  * </pre>
  *
- * A new file is written aside, forced, renamed, and its directory forced; only then does anything
+ * A new file is written aside, fsynced, renamed, and its directory fsynced; only then does anything
  * rely on it. The identity makes the rest valid: while it names no cluster, log and hard state are
  * what a birth that was cut short left, and are removed; once it names one, they must be there, for
  * a node that forgot its vote or its log could help to elect a leader that lacks committed entries.
@@ -65,26 +65,26 @@
  * record at the wrong place, in the wrong file or of the wrong cluster is found out, and equal logs
  * of two nodes are equal records.
  *
- * <p>A batch is all that waited for the disk: one write and one force, into space that was zeroed
- * and forced before, so that the force has no metadata to write. The zeros are written, not
- * reserved, for a force would have to convert reserved space. They also keep some megabytes for the
+ * <p>A batch is all that waited for the disk: one write and one fsync, into space that was zeroed
+ * and fsynced before, so that the fsync has no metadata to write. The zeros are written, not
+ * reserved, for a fsync would have to convert reserved space. They also keep some megabytes for the
  * writes in hand when the disk turns out to be full. Copy-on-write and network file systems look
  * for new room at every write; there the log counts as full while that much room is still free.
  * Batches so large that writing them twice would cost more than it saves go without.
  *
- * <p>A segment that has reached its size is forced before the next one is created; of two segments
+ * <p>A segment that has reached its size is fsynced before the next one is created; of two segments
  * the older one is therefore complete. A cut of the log deletes files from the newest on, the
- * directory forced after each, then shortens the one that holds the place and forces it; only then
+ * directory fsynced after each, then shortens the one that holds the place and fsyncs it; only then
  * is anything appended. No record is ever overwritten by another.
  *
  * <h2>Torn or damaged</h2>
  *
  * After a crash the last batch may be there in part, and its sectors in any order. Nobody was told
  * that it is durable, so its sound beginning is kept and the rest cut off. A break in anything that
- * was forced is damage: cutting there would lose what the node has acknowledged, and with it,
+ * was fsynced is damage: cutting there would lose what the node has acknowledged, and with it,
  * perhaps, what the cluster has committed. The bytes of a record cannot say which of the two they
- * are, so marks do. Each batch begins with a {@link Mark}: all before me was forced before I was
- * written; an idle or stopping node leaves one too. Hence, at the first break:
+ * are, so marks do. Each batch begins with a {@link FsyncMark}: all before me was fsynced before I
+ * was written; an idle or stopping node leaves one too. Hence, at the first break:
  *
  * <ul>
  *   <li>in any segment but the newest: damage;
@@ -101,7 +101,7 @@
  * {@link io.raftd.storage.LogRepair} can cut off before the node does. What was read is made
  * durable before it counts as recovered: the last mark, the records after it, and both copies of
  * the hard state, are written again as they are, since a process before this one may have died of a
- * failed force, after which the page cache shows what the disk does not have.
+ * failed fsync, after which the page cache shows what the disk does not have.
  *
  * <h2>Older copies</h2>
  *
@@ -134,9 +134,9 @@
  *   first index of the log <= S + 1 <= its last index + 1
  * </pre>
  *
- * While the node runs it keeps this by order: a snapshot is written aside, forced, renamed, its
- * directory forced; only then are segments deleted that it covers, the oldest first, the directory
- * forced after each; and only when a newer one is there, the older ones. The header of the oldest
+ * While the node runs it keeps this by order: a snapshot is written aside, fsynced, renamed, its
+ * directory fsynced; only then are segments deleted that it covers, the oldest first, the directory
+ * fsynced after each; and only when a newer one is there, the older ones. The header of the oldest
  * segment is then believed about the entry before it, but for what the snapshot knows better.
  *
  * <p>A snapshot that comes from another node is durable before the log has followed, and one of
@@ -147,11 +147,11 @@
  * leave what looks like damage, or damage that looks like one of them:
  *
  * <ol>
- *   <li>the segments that begin behind S + 1 are deleted, the newest first, the directory forced
+ *   <li>the segments that begin behind S + 1 are deleted, the newest first, the directory fsynced
  *       after each: a beginning of the old log, which reaches up to S and is still of no use;
  *   <li>a segment that begins with S + 1, and says in its header that the log begins anew with it,
- *       is written aside, forced, renamed, the directory forced: now it is the newest;
- *   <li>the others are deleted, and the directory forced; only then is anything appended.
+ *       is written aside, fsynced, renamed, the directory fsynced: now it is the newest;
+ *   <li>the others are deleted, and the directory fsynced; only then is anything appended.
  * </ol>
  *
  * An opening that finds such a segment as the newest counts all others as leftovers, having made
@@ -161,30 +161,30 @@
  * <h2>A directory that is founded</h2>
  *
  * When a quorum is lost for good, or a saved snapshot is to live again, a new cluster begins with a
- * state instead of with index 1: {@link Founding}. Its first directory is that of its only voter: a
- * snapshot of the state, an empty log behind it that begins anew, the term of the state's last
- * entry, and last, by rename, the identity, which names the cluster that the state comes from. The
- * cluster has an id of its own, so the chain begins again with its seed, and no record, snapshot or
- * member of the other cluster is taken for one of its own. Without its identity such a directory
- * has never counted: it is empty, or refused like any other that has lost its identity.
+ * state instead of with index 1: {@link RestoredCluster}. Its first directory is that of its only
+ * voter: a snapshot of the state, an empty log behind it that begins anew, the term of the state's
+ * last entry, and last, by rename, the identity, which names the cluster that the state comes from.
+ * The cluster has an id of its own, so the chain begins again with its seed, and no record,
+ * snapshot or member of the other cluster is taken for one of its own. Without its identity such a
+ * directory has never counted: it is empty, or refused like any other that has lost its identity.
  *
- * <p>{@link Remains} reads an old directory up to its last entry, or to the first damage in its
- * log, and replays all of that into a state machine. It goes by the same rules as an opening: what
- * is torn is not there; a log that ends before the newest snapshot, or has another entry there,
- * counts for nothing; with damage there is no state. What is committed of the last entries a
+ * <p>{@link OfflineReplica} reads an old directory up to its last entry, or to the first damage in
+ * its log, and replays all of that into a state machine. It goes by the same rules as an opening:
+ * what is torn is not there; a log that ends before the newest snapshot, or has another entry
+ * there, counts for nothing; with damage there is no state. What is committed of the last entries a
  * directory can't tell, so all are replayed, and what was acknowledged is among them.
  *
  * <h2>Failures</h2>
  *
- * A failed write or force is final, on any file but those of snapshots:
+ * A failed write or fsync is final, on any file but those of snapshots:
  * {@link io.raftd.node.StorageFailure}, again and again. Only where nothing is lost by it a full
  * disk is no failure: when zeros are written ahead and when a next segment would be begun. The log
  * is then full until there is room.
  *
  * <p>Snapshots have another thread and {@link io.raftd.storage.Files} of their own. A failure there
  * ends the attempt, and the log goes on: what was written of a snapshot is deleted, what has come
- * in stays, unless the disk is full. What was not forced without an error is never given the name
- * of a snapshot, and a name that was not forced is not relied upon.
+ * in stays, unless the disk is full. What was not fsynced without an error is never given the name
+ * of a snapshot, and a name that was not fsynced is not relied upon.
  */
 @NullMarked
 package io.raftd.storage;

@@ -78,7 +78,7 @@ public final class AddressClaim {
         }
         try {
             UUID cluster = Uuids.uuid(hello.getCluster());
-            ReplicaId target = Ids.replica(hello.getTargetNode(), hello.getTargetDisk());
+            ReplicaId target = ReplicaIdCodec.replica(hello.getTargetNode(), hello.getTargetDisk());
             Endpoint.parse(hello.getAddress());
             boolean other = !cluster.equals(self.cluster()) && !cluster.equals(parent);
             return other && !target.equals(self.self()) ? cluster : null;

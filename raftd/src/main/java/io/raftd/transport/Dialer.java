@@ -32,10 +32,10 @@ final class Dialer {
 
     private final Sockets sockets;
     private final Executor background;
-    private final Local local;
+    private final HandshakeInfo local;
     private final long maxDelayMs;
     private final PeerLinks.News news;
-    private final Budget budget = new Budget(BYTES);
+    private final ByteBudget budget = new ByteBudget(BYTES);
     private @Nullable LinkFaults faults;
 
     /**
@@ -45,7 +45,7 @@ final class Dialer {
     Dialer(
             Sockets sockets,
             Executor background,
-            Local local,
+            HandshakeInfo local,
             long maxDelayMs,
             PeerLinks.News news) {
         this.sockets = sockets;
@@ -55,7 +55,7 @@ final class Dialer {
         this.news = news;
     }
 
-    Local local() {
+    HandshakeInfo local() {
         return local;
     }
 
@@ -78,7 +78,7 @@ final class Dialer {
     }
 
     /** For incomplete frames that come back on links. */
-    Budget budget() {
+    ByteBudget budget() {
         return budget;
     }
 

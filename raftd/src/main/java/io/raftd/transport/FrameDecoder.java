@@ -8,7 +8,6 @@ import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameException;
 import io.raftd.protocol.FrameLimits;
 import io.raftd.protocol.FramePrefix;
-
 import java.util.List;
 
 /**
@@ -24,17 +23,17 @@ final class FrameDecoder extends ByteToMessageDecoder {
     private static final int SMALL = 64 << 10;
 
     private FrameLimits limits;
-    private Budget budget;
+    private ByteBudget budget;
     private int charged;
 
     /** {@code budget}: for incomplete frames of all connections together. */
-    FrameDecoder(FrameLimits limits, Budget budget) {
+    FrameDecoder(FrameLimits limits, ByteBudget budget) {
         this.limits = limits;
         this.budget = budget;
     }
 
     /** What holds from the next frame on, now that it is known who sends them. */
-    void admit(FrameLimits nextLimits, Budget nextBudget) {
+    void admit(FrameLimits nextLimits, ByteBudget nextBudget) {
         limits = nextLimits;
         budget.take(-charged);
         charged = 0;

@@ -6,7 +6,6 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.raftd.protocol.Frame;
 import io.raftd.raft.Message;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +22,7 @@ final class FrameEncoder extends ChannelOutboundHandlerAdapter {
     @Override
     public void write(ChannelHandlerContext ctx, Object msg, ChannelPromise promise) {
         if (msg instanceof Frame frame) {
-            Frames.write(room(ctx, Frames.length(frame)), frame);
+            FrameBuffers.write(room(ctx, FrameBuffers.length(frame)), frame);
         } else if (msg instanceof Message message) {
             MessageCodec.Encoded encoded = MessageCodec.encode(message);
             encoded.write(room(ctx, encoded.length()));

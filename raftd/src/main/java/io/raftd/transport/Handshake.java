@@ -6,7 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.timeout.ReadTimeoutHandler;
-import io.raftd.node.PeerTraits;
+import io.raftd.node.PeerCapabilities;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
@@ -142,7 +142,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
             throws IOException {
         ReplicaId from;
         try {
-            from = Ids.replica(hello.getNode(), hello.getDisk());
+            from = ReplicaIdCodec.replica(hello.getNode(), hello.getDisk());
             if (hello.getAddress().length() > MAX_ADDRESS) {
                 throw new IllegalArgumentException(
                         "address of more than " + MAX_ADDRESS + " characters");
@@ -167,7 +167,8 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
             throw outdated;
         }
         if (kind == FrameKind.MESSAGE) {
-            PeerTraits traits = new PeerTraits(hello.getFeatureLevel(), hello.getMaxStateBytes());
+            PeerCapabilities traits =
+                    new PeerCapabilities(hello.getFeatureLevel(), hello.getMaxStateBytes());
             listener.links.met(from, hello.getAddress(), traits);
         }
         ctx.pipeline()
@@ -184,7 +185,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
     }
 
     private void admit(
-            ChannelHandlerContext ctx, FrameLimits limits, Budget budget, ChannelHandler next) {
+            ChannelHandlerContext ctx, FrameLimits limits, ByteBudget budget, ChannelHandler next) {
         ChannelPipeline pipeline = ctx.pipeline();
         pipeline.get(FrameDecoder.class).admit(limits, budget);
         pipeline.addAfter(ctx.name(), null, next);

@@ -38,7 +38,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<Frame> {
         if (event == FrameDecoder.UNFINISHED
                 && kind == FrameKind.MESSAGE
                 && unfinished.pass(System.nanoTime()) >= 0) {
-            ctx.writeAndFlush(Frames.SIGN_OF_LIFE, ctx.voidPromise());
+            ctx.writeAndFlush(FrameBuffers.SIGN_OF_LIFE, ctx.voidPromise());
             listener.inbox.offer(new Input.Receiving(from));
         }
         ctx.fireUserEventTriggered(event);
@@ -46,7 +46,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<Frame> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext ctx, Frame frame) throws FrameException {
-        if (Frames.isSignOfLife(frame)) {
+        if (FrameBuffers.isSignOfLife(frame)) {
             checkMembership();
             ctx.writeAndFlush(frame, ctx.voidPromise());
             return;
@@ -68,7 +68,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<Frame> {
     private Input input(Frame frame) throws FrameException {
         try {
             return kind == FrameKind.BIRTH
-                    ? new Input.ReceivedBirth(BirthCodec.decode(frame, from, address))
+                    ? new Input.ReceivedBirth(BootstrapCodec.decode(frame, from, address))
                     : new Input.Received(MessageCodec.decode(frame, from, listener.local.self()));
         } catch (IllegalArgumentException e) {
             throw new FrameException(

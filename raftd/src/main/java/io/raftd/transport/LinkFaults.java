@@ -6,7 +6,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
-
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -46,7 +45,7 @@ public final class LinkFaults {
         faults = Map.copyOf(next);
     }
 
-    public Map<String, Fault> inForce() {
+    public Map<String, Fault> active() {
         return faults;
     }
 
@@ -138,7 +137,7 @@ public final class LinkFaults {
 
         private boolean isRaft(Object message) {
             return !(message instanceof Frame frame)
-                    || !isHandshake(frame) && !Frames.isSignOfLife(frame);
+                    || !isHandshake(frame) && !FrameBuffers.isSignOfLife(frame);
         }
     }
 

@@ -58,14 +58,14 @@ public final class Listener {
             FrameLimits requestLimits,
             long silenceMs) {}
 
-    final Local local;
+    final HandshakeInfo local;
     final PeerLinks links;
     final Inbox inbox;
     final Admission admission;
     final AddressClaim claim;
-    final Farewell farewell = new Farewell();
-    final Budget clientBudget = new Budget(CLIENT_BYTES);
-    final Budget peerBudget = new Budget(PEER_BYTES);
+    final RejectHandler farewell = new RejectHandler();
+    final ByteBudget clientBudget = new ByteBudget(CLIENT_BYTES);
+    final ByteBudget peerBudget = new ByteBudget(PEER_BYTES);
 
     private final Sockets sockets;
     private final Set<Channel> strangers = new LinkedHashSet<>();
@@ -81,7 +81,7 @@ public final class Listener {
     /** {@code links} are told of the replicas that come in, to answer them. */
     public Listener(
             Sockets sockets,
-            Local local,
+            HandshakeInfo local,
             PeerLinks links,
             Inbox inbox,
             Admission admission,

@@ -45,7 +45,8 @@ final class MessageCodec {
         }
 
         void write(ByteBuf out) {
-            Frames.write(out, new FramePrefix(FrameKind.MESSAGE, header.length, bodyLength, 0));
+            FrameBuffers.write(
+                    out, new FramePrefix(FrameKind.MESSAGE, header.length, bodyLength, 0));
             out.writeBytes(header);
             for (Entry e : entries) {
                 out.writeBytes(e.buffer(), e.offset(), e.length());
@@ -286,7 +287,7 @@ final class MessageCodec {
             @Nullable Entry previous = null;
             long lastTerm = prevTerm;
             for (int at = 0; at < body.length; ) {
-                Entry e = Records.at(body, at);
+                Entry e = RecordCodec.at(body, at);
                 long expected = prevIndex + 1 + entries.size();
                 if (e.index() != expected) {
                     throw new IllegalArgumentException(

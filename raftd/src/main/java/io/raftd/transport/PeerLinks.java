@@ -1,8 +1,8 @@
 package io.raftd.transport;
 
 import io.netty.util.concurrent.Future;
-import io.raftd.node.BirthMessage;
-import io.raftd.node.PeerTraits;
+import io.raftd.node.BootstrapMessage;
+import io.raftd.node.PeerCapabilities;
 import io.raftd.node.Transport;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Frame;
@@ -34,7 +34,7 @@ public final class PeerLinks implements Transport, AutoCloseable {
         void gone(ReplicaId peer);
 
         /** A replica of this cluster has said this of itself in a handshake. */
-        void met(ReplicaId peer, PeerTraits traits);
+        void met(ReplicaId peer, PeerCapabilities traits);
     }
 
     private static final Logger log = LoggerFactory.getLogger(PeerLinks.class);
@@ -47,7 +47,7 @@ public final class PeerLinks implements Transport, AutoCloseable {
     private static final int IDLE_TICKS = 40;
 
     private final Dialer dialer;
-    private final Map<ReplicaId, Link> peers = new HashMap<>();
+    private final Map<ReplicaId, PeerLink> peers = new HashMap<>();
     private final Map<String, PassingLink> births = new HashMap<>();
 
     /** To those who came without being members here, so that they are answered. */
@@ -68,10 +68,10 @@ public final class PeerLinks implements Transport, AutoCloseable {
 
     /** A link that lasts while somebody writes to it. */
     private static final class PassingLink {
-        private final Link link;
+        private final PeerLink link;
         private int idle;
 
-        PassingLink(Link link) {
+        PassingLink(PeerLink link) {
             this.link = link;
         }
 
@@ -93,7 +93,7 @@ public final class PeerLinks implements Transport, AutoCloseable {
     public PeerLinks(
             Sockets sockets,
             Executor background,
-            Local local,
+            HandshakeInfo local,
             long electionTimeoutMs,
             News news,
             Consumer<Throwable> fatal) {
@@ -115,7 +115,7 @@ public final class PeerLinks implements Transport, AutoCloseable {
      */
     public void open() {
         open = true;
-        peers.values().forEach(Link::dial);
+        peers.values().forEach(PeerLink::dial);
     }
 
     /** Faults will be put between this node and others; before the first of them is met. */
@@ -137,7 +137,7 @@ public final class PeerLinks implements Transport, AutoCloseable {
     public void connect(List<Member> members) {
         Set<ReplicaId> kept = new HashSet<>();
         for (Member m : members) {
-            Link link = peers.get(m.replica());
+            PeerLink link = peers.get(m.replica());
             String address = address(m);
             Member caller = elsewhere.get(m.replica());
             if (caller != null) {
@@ -147,7 +147,7 @@ public final class PeerLinks implements Transport, AutoCloseable {
                 if (link != null) {
                     link.close();
                 }
-                Link made = new Link(dialer, Purpose.PEER, address, m.replica());
+                PeerLink made = new PeerLink(dialer, Purpose.PEER, address, m.replica());
                 peers.put(m.replica(), open ? dialled(made) : made);
             }
             PassingLink stranger = strangers.remove(m.replica());
@@ -183,7 +183,7 @@ public final class PeerLinks implements Transport, AutoCloseable {
      * @return why not, or null when it is called there
      */
     public @Nullable String moved(ReplicaId replica, String address) {
-        Link link = peers.get(replica);
+        PeerLink link = peers.get(replica);
         if (link == null) {
             return replica + " is no other member";
         }
@@ -196,7 +196,7 @@ public final class PeerLinks implements Transport, AutoCloseable {
         Move last = moves.get(replica);
         moves.put(replica, new Move(last == null ? link.address() : last.from, address));
         link.close();
-        peers.put(replica, dialled(new Link(dialer, Purpose.PEER, address, replica)));
+        peers.put(replica, dialled(new PeerLink(dialer, Purpose.PEER, address, replica)));
         return null;
     }
 
@@ -222,7 +222,7 @@ public final class PeerLinks implements Transport, AutoCloseable {
         }
     }
 
-    private static Link dialled(Link link) {
+    private static PeerLink dialled(PeerLink link) {
         link.dial();
         return link;
     }
@@ -231,9 +231,9 @@ public final class PeerLinks implements Transport, AutoCloseable {
      * A replica has come from {@code address} with messages of this cluster, and is called back. It
      * may be a member by a configuration that is not known here yet.
      */
-    void met(ReplicaId replica, String address, PeerTraits traits) {
+    void met(ReplicaId replica, String address, PeerCapabilities traits) {
         dialer.news().met(replica, traits);
-        Link peer = peers.get(replica);
+        PeerLink peer = peers.get(replica);
         PassingLink stranger = strangers.get(replica);
         if (peer != null) {
             Move move = moves.get(replica);
@@ -242,14 +242,14 @@ public final class PeerLinks implements Transport, AutoCloseable {
         } else if (stranger != null) {
             stranger.link.called();
         } else if (strangers.size() < MAX_PASSING) {
-            Link link = new Link(dialer, Purpose.PEER, address, replica);
+            PeerLink link = new PeerLink(dialer, Purpose.PEER, address, replica);
             strangers.put(replica, new PassingLink(dialled(link)));
         }
     }
 
     @Override
     public void send(Message message) {
-        Link link = peers.get(message.to());
+        PeerLink link = peers.get(message.to());
         PassingLink stranger = link == null ? strangers.get(message.to()) : null;
         if (stranger != null) {
             stranger.idle = 0;
@@ -261,23 +261,23 @@ public final class PeerLinks implements Transport, AutoCloseable {
     }
 
     @Override
-    public void send(String address, BirthMessage message) {
+    public void send(String address, BootstrapMessage message) {
         PassingLink birth = births.get(address);
         if (birth == null) {
             if (births.size() >= MAX_PASSING) {
                 return;
             }
-            birth = new PassingLink(dialled(new Link(dialer, Purpose.BIRTH, address, null)));
+            birth = new PassingLink(dialled(new PeerLink(dialer, Purpose.BIRTH, address, null)));
             births.put(address, birth);
         }
         birth.idle = 0;
-        Frame frame = BirthCodec.encode(message);
+        Frame frame = BootstrapCodec.encode(message);
         birth.link.send(frame);
     }
 
     @Override
     public void flush() {
-        peers.values().forEach(Link::flush);
+        peers.values().forEach(PeerLink::flush);
         births.values().forEach(b -> b.link.flush());
         strangers.values().forEach(s -> s.link.flush());
     }
@@ -295,7 +295,7 @@ public final class PeerLinks implements Transport, AutoCloseable {
     }
 
     private void tick() {
-        peers.values().forEach(Link::tick);
+        peers.values().forEach(PeerLink::tick);
         births.values().removeIf(birth -> !birth.tick());
         strangers.values().removeIf(stranger -> !stranger.tick());
     }
@@ -303,7 +303,7 @@ public final class PeerLinks implements Transport, AutoCloseable {
     @Override
     public void close() {
         ticking.cancel(false);
-        peers.values().forEach(Link::close);
+        peers.values().forEach(PeerLink::close);
         births.values().forEach(b -> b.link.close());
         strangers.values().forEach(s -> s.link.close());
     }

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 
 /** The system calls of a process as {@code strace -f -ttt -T} has written them down. */
 final class CallTrace {
-    private static final Set<String> FORCES = Set.of("fsync", "fdatasync");
+    private static final Set<String> FSYNCS = Set.of("fsync", "fdatasync");
     private static final Set<String> WRITES = Set.of("write", "writev", "pwrite64", "pwritev");
     private static final Set<String> SENDS =
             Set.of("write", "writev", "sendto", "sendmsg", "sendmmsg");
@@ -93,15 +93,15 @@ final class CallTrace {
         return calls.size();
     }
 
-    /** When the text was forced to the file that it was written to, in s; empty when never. */
-    OptionalDouble forced(String text) {
+    /** When the text was fsynced to the file that it was written to, in s; empty when never. */
+    OptionalDouble fsynced(String text) {
         return calls.stream()
                 .filter(write -> WRITES.contains(write.name) && write.text.contains(text))
                 .flatMap(write -> calls.stream()
-                        .filter(force -> FORCES.contains(force.name)
-                                && force.good
-                                && force.file.equals(write.file)
-                                && force.start >= write.end))
+                        .filter(fsync -> FSYNCS.contains(fsync.name)
+                                && fsync.good
+                                && fsync.file.equals(write.file)
+                                && fsync.start >= write.end))
                 .mapToDouble(Call::end)
                 .min();
     }

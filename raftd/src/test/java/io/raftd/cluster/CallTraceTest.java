@@ -25,12 +25,12 @@ class CallTraceTest {
 
     @Test
     void aForceCountsThatBeganAfterTheWriteAndOnItsFile() {
-        assertThat(trace.forced("put-1")).hasValue(100.0007);
+        assertThat(trace.fsynced("put-1")).hasValue(100.0007);
     }
 
     @Test
     void aForceThatFailedIsNone() {
-        assertThat(trace.forced("put-2")).isEmpty();
+        assertThat(trace.fsynced("put-2")).isEmpty();
     }
 
     @Test

@@ -20,21 +20,21 @@ class FailingDiskIT {
     private static final int CLIENTS = 4;
 
     private interface Harm {
-        void to(LiveCluster cluster, Load load) throws Exception;
+        void to(LiveCluster cluster, ConcurrentClients load) throws Exception;
     }
 
     @BeforeAll
     static void needs() {
-        Machine.needsStrace();
+        TestHost.needsStrace();
     }
 
     /** Three nodes under load; what is done to them costs nobody anything acknowledged. */
-    private static void under(Run run, Harm harm) throws Exception {
+    private static void under(SeededRun run, Harm harm) throws Exception {
         try (LiveCluster cluster = new LiveCluster(run.directory(), 3)) {
             cluster.startAll();
             cluster.awaitReady();
             cluster.awaitWritable(SERVED_WITHIN);
-            try (Load load = new Load(cluster, CLIENTS, run.seed())) {
+            try (ConcurrentClients load = new ConcurrentClients(cluster, CLIENTS, run.seed())) {
                 harm.to(cluster, load);
                 cluster.awaitWritable(SERVED_WITHIN);
                 load.awaitMore(100);
@@ -44,12 +44,12 @@ class FailingDiskIT {
         }
     }
 
-    /** A force that failed once may never succeed again, though the system would say so. */
+    /** A fsync that failed once may never succeed again, though the system would say so. */
     @Case("S41/process")
     @Test
     void aNodeWhoseForceFailsStopsAndSaysWhy() throws IOException {
-        Run.of(
-                "force-fails",
+        SeededRun.of(
+                "fsync-fails",
                 run -> under(run, (cluster, load) -> {
                     String leader = cluster.leader();
                     Map<String, String> errors =
@@ -66,7 +66,7 @@ class FailingDiskIT {
                                 .contains(
                                         error.equals("EIO") ? "check the disk" : "free some space");
                         load.awaitMore(50);
-                        Replicas.checkSound(cluster.data(node));
+                        StoppedReplicas.checkSound(cluster.data(node));
                         cluster.start(node);
                         cluster.process(node).awaitReady();
                     }
@@ -76,8 +76,8 @@ class FailingDiskIT {
     /** The leader counts itself when its disk is done; two others are a quorum without it. */
     @Test
     void aLeaderWithASlowDiskHoldsNobodyUp() throws IOException {
-        Run.of(
-                "slow-force",
+        SeededRun.of(
+                "slow-fsync",
                 run -> under(run, (cluster, load) -> {
                     load.awaitMore(100);
                     with("delay_enter=3s", cluster, cluster.leader(), () -> load.awaitMore(500));
@@ -87,15 +87,16 @@ class FailingDiskIT {
     @Case("S42/process")
     @Test
     void fullDisksRefuseWritesUntilThereIsRoomAgain() throws IOException {
-        Machine.needsMounts();
-        Run.of("full-disk", run -> {
+        TestHost.needsMounts();
+        SeededRun.of("full-disk", run -> {
             try (Volumes volumes = Volumes.tmpfs(run.directory(), 3, 4 << 20)) {
                 under(run, (cluster, load) -> fill(volumes, cluster, load));
             }
         });
     }
 
-    private static void fill(Volumes volumes, LiveCluster cluster, Load load) throws IOException {
+    private static void fill(Volumes volumes, LiveCluster cluster, ConcurrentClients load)
+            throws IOException {
         load.awaitMore(100);
         volumes.fill();
         try (ClusterClient client = cluster.client(Duration.ofMillis(500))) {
@@ -125,7 +126,7 @@ class FailingDiskIT {
         Strace.during(
                 cluster.process(node),
                 cluster.directory().resolve(node + ".strace"),
-                Strace.FORCES,
+                Strace.FSYNCS,
                 tampering,
                 act);
     }

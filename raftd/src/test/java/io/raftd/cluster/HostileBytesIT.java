@@ -36,17 +36,17 @@ class HostileBytesIT {
     @Case("S44/process")
     @Test
     void goodClientsAreServed() throws IOException {
-        Run.of("hostile-bytes", run -> attack(run, 4));
+        SeededRun.of("hostile-bytes", run -> attack(run, 4));
     }
 
     @Case("S44/process")
     @Test
     @Tag("gate")
     void goodClientsAreServedForAMinute() throws IOException {
-        Run.of("hostile-bytes-long", run -> attack(run, 60));
+        SeededRun.of("hostile-bytes-long", run -> attack(run, 60));
     }
 
-    private static void attack(Run run, int seconds) throws Exception {
+    private static void attack(SeededRun run, int seconds) throws Exception {
         try (LiveCluster cluster = new LiveCluster(run.directory(), 3)) {
             cluster.startAll();
             cluster.awaitReady();

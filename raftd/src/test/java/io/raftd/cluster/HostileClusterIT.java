@@ -25,20 +25,20 @@ class HostileClusterIT {
 
     @Test
     void threeNodes() throws IOException {
-        Run.of("hostile-3", run -> harm(run, 3));
+        SeededRun.of("hostile-3", run -> harm(run, 3));
     }
 
     @Test
     void fiveNodes() throws IOException {
-        Run.of("hostile-5", run -> harm(run, 5));
+        SeededRun.of("hostile-5", run -> harm(run, 5));
     }
 
-    private static void harm(Run run, int size) throws Exception {
+    private static void harm(SeededRun run, int size) throws Exception {
         try (LiveCluster cluster = new LiveCluster(run.directory(), size)) {
             cluster.startAll();
             cluster.awaitReady();
             cluster.awaitWritable(BORN_WITHIN);
-            try (Load load = new Load(cluster, CLIENTS, run.seed())) {
+            try (ConcurrentClients load = new ConcurrentClients(cluster, CLIENTS, run.seed())) {
                 Nemesis nemesis = new Nemesis(cluster, run.seed());
                 long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS) / 2;
                 while (System.nanoTime() - end < 0) {

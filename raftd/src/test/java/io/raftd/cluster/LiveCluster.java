@@ -27,9 +27,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Daemons that are the nodes of one cluster, each behind a relay of the {@link Network}; all gone
- * when closed. The directory holds, of each node, what it wrote to its streams, and under its name
- * its data.
+ * Daemons that are the nodes of one cluster, each behind a relay of the {@link RelayNetwork}; all
+ * gone when closed. The directory holds, of each node, what it wrote to its streams, and under its
+ * name its data.
  */
 final class LiveCluster implements AutoCloseable {
     static final Duration ELECTION_TIMEOUT = Duration.ofMillis(400);
@@ -43,7 +43,7 @@ final class LiveCluster implements AutoCloseable {
     static final ByteString PROBE = ByteString.copyFromUtf8("probe");
 
     private final Path directory;
-    private final Network network = new Network();
+    private final RelayNetwork network = new RelayNetwork();
     private final List<String> nodes;
     private final Map<String, Endpoint> ports = new HashMap<>();
     private final Map<String, DaemonProcess> processes = new HashMap<>();
@@ -63,7 +63,7 @@ final class LiveCluster implements AutoCloseable {
         return nodes;
     }
 
-    Network network() {
+    RelayNetwork network() {
         return network;
     }
 
@@ -138,7 +138,7 @@ final class LiveCluster implements AutoCloseable {
     /** Gone on return, and its data directory is sound. */
     void kill(String node) {
         process(node).close();
-        Replicas.checkSound(data(node));
+        StoppedReplicas.checkSound(data(node));
     }
 
     /** As an operator does, once the node is ready. */
@@ -240,7 +240,7 @@ final class LiveCluster implements AutoCloseable {
     void stopAll(long upTo) {
         nodes.forEach(node -> signal(node, "TERM"));
         nodes.forEach(node -> awaitEnd(node, 0));
-        Replicas.checkEqual(nodes.stream().map(this::data).toList(), upTo);
+        StoppedReplicas.checkEqual(nodes.stream().map(this::data).toList(), upTo);
     }
 
     @Override

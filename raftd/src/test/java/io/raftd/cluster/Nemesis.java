@@ -2,7 +2,7 @@ package io.raftd.cluster;
 
 import static java.util.stream.Collectors.toList;
 
-import io.raftd.cluster.Network.Quality;
+import io.raftd.cluster.RelayNetwork.Quality;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -27,13 +27,13 @@ final class Nemesis {
     private static final int AT_ONCE = 3;
 
     private final LiveCluster cluster;
-    private final Network network;
+    private final RelayNetwork network;
     private final Random random;
     private final Map<Fault, Integer> done = new EnumMap<>(Fault.class);
     private final Deque<Fault> coming = new ArrayDeque<>();
     private final Set<String> down = new HashSet<>();
     private final Set<String> paused = new HashSet<>();
-    private int inForce;
+    private int active;
 
     /** What can happen to a cluster. */
     enum Fault {
@@ -73,7 +73,7 @@ final class Nemesis {
 
     /** Does the next harm, or ends all that is in force. */
     void step() {
-        if (inForce == AT_ONCE || inForce > 0 && random.nextBoolean()) {
+        if (active == AT_ONCE || active > 0 && random.nextBoolean()) {
             heal();
             return;
         }
@@ -84,7 +84,7 @@ final class Nemesis {
         }
         Fault fault = coming.remove();
         done.merge(fault, 1, Integer::sum);
-        inForce++;
+        active++;
         String node = any(cluster.nodes());
         note(fault + " " + node);
         inject(fault, node);
@@ -93,7 +93,7 @@ final class Nemesis {
     /** Ends all faults: every node runs, and every way is good. */
     void heal() {
         note("heal");
-        inForce = 0;
+        active = 0;
         network.heal();
         paused.forEach(node -> cluster.signal(node, "CONT"));
         paused.clear();
@@ -130,7 +130,7 @@ final class Nemesis {
             case SPLIT -> split();
             case ONE_WAY -> network.set(node, other, Quality.STALLED);
             case DEAF -> others(node).forEach(o -> network.set(o, node, Quality.STALLED));
-            case NO_CLIENTS -> network.set(Network.CLIENTS, node, Quality.STALLED);
+            case NO_CLIENTS -> network.set(RelayNetwork.CLIENTS, node, Quality.STALLED);
             case DELAY -> everyWay(Quality.delayed(1 + random.nextInt(100)));
             case NARROW -> everyWay(Quality.narrow(10_000 + random.nextInt(1_000_000)));
             case CUT -> ends(node).forEach(end -> network.cut(node, end));
@@ -186,7 +186,7 @@ final class Nemesis {
     /** The clients, and all nodes but this one. */
     private List<String> ends(String node) {
         List<String> ends = others(node);
-        ends.add(Network.CLIENTS);
+        ends.add(RelayNetwork.CLIENTS);
         return ends;
     }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * When all nodes lose their power at once, what they had not forced is gone, and nothing that was
+ * When all nodes lose their power at once, what they had not fsynced is gone, and nothing that was
  * acknowledged. Each node has a file system of its own.
  */
 class PowerLossIT {
@@ -20,14 +20,14 @@ class PowerLossIT {
 
     @BeforeAll
     static void needs() throws IOException {
-        Machine.needsMounts();
-        Machine.needsStrace();
+        TestHost.needsMounts();
+        TestHost.needsStrace();
     }
 
     @Case("S40/process")
     @Test
     void nothingAcknowledgedIsLost() throws IOException {
-        Run.of("power-loss", run -> losePower(run, 2));
+        SeededRun.of("power-loss", run -> losePower(run, 2));
     }
 
     @Case("S40/process")
@@ -35,16 +35,16 @@ class PowerLossIT {
     @Tag("gate")
     @Timeout(1800)
     void nothingAcknowledgedIsLostAgainAndAgain() throws IOException {
-        Run.of("power-losses", run -> losePower(run, 50));
+        SeededRun.of("power-losses", run -> losePower(run, 50));
     }
 
-    private static void losePower(Run run, int times) throws Exception {
+    private static void losePower(SeededRun run, int times) throws Exception {
         try (Volumes volumes = Volumes.ext4(run.directory(), NODES);
                 LiveCluster cluster = new LiveCluster(run.directory(), NODES)) {
             cluster.startAll();
             cluster.awaitReady();
             cluster.awaitWritable(SERVED_WITHIN);
-            try (Load load = new Load(cluster, 6, run.seed())) {
+            try (ConcurrentClients load = new ConcurrentClients(cluster, 6, run.seed())) {
                 for (int i = 0; i < times; i++) {
                     load.awaitMore(700);
                     volumes.losePower(cluster);
@@ -58,10 +58,10 @@ class PowerLossIT {
         }
     }
 
-    /** What the tests above rest on: they see it when a node acknowledges what it did not force. */
+    /** What the tests above rest on: they see it when a node acknowledges what it did not fsync. */
     @Test
     void aForceThatDoesNothingIsFoundOut() throws IOException {
-        Run.of("power-loss-unforced", run -> {
+        SeededRun.of("power-loss-unsynced", run -> {
             try (Volumes volumes = Volumes.ext4(run.directory(), NODES);
                     LiveCluster cluster = new LiveCluster(run.directory(), NODES)) {
                 cluster.startAll();
@@ -69,10 +69,10 @@ class PowerLossIT {
                 cluster.awaitWritable(SERVED_WITHIN);
                 for (String node : cluster.nodes()) {
                     cluster.stop(node);
-                    cluster.start(node, Strace.from(Strace.FORCES, "retval=0"));
+                    cluster.start(node, Strace.from(Strace.FSYNCS, "retval=0"));
                 }
                 cluster.awaitReady();
-                try (Load load = new Load(cluster, 2, run.seed())) {
+                try (ConcurrentClients load = new ConcurrentClients(cluster, 2, run.seed())) {
                     load.awaitMore(100);
                     volumes.losePower(cluster);
                     cluster.startAll();

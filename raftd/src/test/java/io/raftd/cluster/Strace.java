@@ -14,7 +14,7 @@ import java.util.List;
  * itself, and of each call.
  */
 final class Strace {
-    static final String FORCES = "fsync,fdatasync";
+    static final String FSYNCS = "fsync,fdatasync";
 
     private static final Duration BOUND = Duration.ofSeconds(20);
 

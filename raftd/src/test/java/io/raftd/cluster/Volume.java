@@ -40,8 +40,8 @@ final class Volume implements AutoCloseable {
     /** An empty ext4. */
     static Volume ext4(Path mountPoint) throws IOException, InterruptedException {
         Volume volume = new Volume(mountPoint);
-        Machine.run("truncate", "-s", BYTES, volume.image.toString());
-        Machine.run("mkfs.ext4", "-q", "-F", volume.image.toString());
+        TestHost.run("truncate", "-s", BYTES, volume.image.toString());
+        TestHost.run("mkfs.ext4", "-q", "-F", volume.image.toString());
         volume.mountImage();
         return volume;
     }
@@ -59,7 +59,7 @@ final class Volume implements AutoCloseable {
 
     private void mount(String kind, String type, String dashO, String options, String what)
             throws IOException, InterruptedException {
-        Machine.run("mount", kind, type, dashO, options, what, mountPoint.toString());
+        TestHost.run("mount", kind, type, dashO, options, what, mountPoint.toString());
         mounted = true;
     }
 
@@ -115,7 +115,7 @@ final class Volume implements AutoCloseable {
     }
 
     private void unmount() throws IOException, InterruptedException {
-        Machine.run("umount", mountPoint.toString());
+        TestHost.run("umount", mountPoint.toString());
         mounted = false;
     }
 

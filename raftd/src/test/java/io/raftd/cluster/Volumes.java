@@ -34,7 +34,7 @@ final class Volumes implements AutoCloseable {
         }
     }
 
-    /** That keep, when the power goes, what was forced. */
+    /** That keep, when the power goes, what was fsynced. */
     static Volumes ext4(Path directory, int nodes) throws IOException, InterruptedException {
         return new Volumes(directory, nodes, Volume::ext4);
     }

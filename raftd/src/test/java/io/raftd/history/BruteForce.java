@@ -1,13 +1,12 @@
 package io.raftd.history;
 
-import io.raftd.history.Outcome.Failed;
-import io.raftd.history.Outcome.Found;
-import io.raftd.history.Outcome.Page;
-import io.raftd.history.Outcome.Pair;
-import io.raftd.history.Outcome.Restored;
-import io.raftd.history.Outcome.Sum;
-import io.raftd.history.Outcome.Written;
-
+import io.raftd.history.CallResult.Failed;
+import io.raftd.history.CallResult.Found;
+import io.raftd.history.CallResult.Page;
+import io.raftd.history.CallResult.Pair;
+import io.raftd.history.CallResult.Restored;
+import io.raftd.history.CallResult.Sum;
+import io.raftd.history.CallResult.Written;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +35,7 @@ final class BruteForce {
             rest.remove(next);
             boolean inTime = rest.stream().allMatch(o -> o.returned() >= next.invoked());
             NavigableMap<String, String> after = new TreeMap<>(store);
-            Outcome outcome = execute(next.call(), after);
+            CallResult outcome = execute(next.call(), after);
             boolean asTold = next.outcome() == null || next.outcome().equals(outcome);
             if (inTime && asTold && holds(rest, after)) {
                 return true;
@@ -46,7 +45,7 @@ final class BruteForce {
     }
 
     /** Carries out a call on a store. */
-    static Outcome execute(Call call, NavigableMap<String, String> store) {
+    static CallResult execute(Call call, NavigableMap<String, String> store) {
         String key = call.key();
         String value = store.get(key);
         boolean existed = store.containsKey(key);
@@ -90,7 +89,7 @@ final class BruteForce {
         };
     }
 
-    private static Outcome increment(Call call, NavigableMap<String, String> store) {
+    private static CallResult increment(Call call, NavigableMap<String, String> store) {
         String value = store.get(call.key());
         if (value != null && !value.matches("0|-?[1-9][0-9]*")) {
             return new Failed();

@@ -23,7 +23,7 @@ public final class History {
     }
 
     /** The client has the outcome of its call. */
-    public synchronized void returned(int id, Outcome outcome, long nanos) {
+    public synchronized void returned(int id, CallResult outcome, long nanos) {
         Operation asked = Objects.requireNonNull(operations.get(id));
         operations.set(
                 id, new Operation(asked.client(), asked.call(), outcome, asked.invoked(), nanos));

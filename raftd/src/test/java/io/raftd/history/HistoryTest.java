@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.raftd.history.Outcome.Found;
-import io.raftd.history.Outcome.Sum;
-import io.raftd.history.Outcome.Written;
+import io.raftd.history.CallResult.Found;
+import io.raftd.history.CallResult.Sum;
+import io.raftd.history.CallResult.Written;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;

@@ -30,16 +30,16 @@ public final class Linearizability {
      */
     public static @Nullable String flaw(List<Operation> history) {
         for (List<Operation> part : independent(history)) {
-            Model empty = empty(part);
-            if (!new Search(empty, part, MAX_STATES).succeeds()) {
+            SequentialModel empty = empty(part);
+            if (!new LinearizationSearch(empty, part, MAX_STATES).succeeds()) {
                 return explain(empty, part);
             }
         }
         return null;
     }
 
-    private static Model empty(List<Operation> part) {
-        return Model.of(part.stream()
+    private static SequentialModel empty(List<Operation> part) {
+        return SequentialModel.of(part.stream()
                 .map(Operation::call)
                 .filter(call -> call.kind() != Call.Kind.SCAN)
                 .map(Call::key)
@@ -93,7 +93,7 @@ public final class Linearizability {
         return root;
     }
 
-    private static String explain(Model empty, List<Operation> history) {
+    private static String explain(SequentialModel empty, List<Operation> history) {
         List<Operation> known = history.stream()
                 .filter(Operation::isKnown)
                 .sorted(Comparator.comparingLong(Operation::returned))
@@ -103,14 +103,14 @@ public final class Linearizability {
         while (returned - ordered > 1) {
             int half = (ordered + returned) >>> 1;
             List<Operation> some = beginning(history, known, half);
-            if (new Search(empty, some, MAX_STATES).succeeds()) {
+            if (new LinearizationSearch(empty, some, MAX_STATES).succeeds()) {
                 ordered = half;
             } else {
                 returned = half;
             }
         }
         List<Operation> shortest = beginning(history, known, returned);
-        Search search = new Search(empty, shortest, MAX_STATES);
+        LinearizationSearch search = new LinearizationSearch(empty, shortest, MAX_STATES);
         if (search.succeeds()) {
             throw new IllegalStateException("an order of the whole is none of its beginning");
         }

@@ -9,12 +9,12 @@ import static io.raftd.history.Call.scan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.raftd.history.Outcome.Failed;
-import io.raftd.history.Outcome.Found;
-import io.raftd.history.Outcome.Page;
-import io.raftd.history.Outcome.Pair;
-import io.raftd.history.Outcome.Sum;
-import io.raftd.history.Outcome.Written;
+import io.raftd.history.CallResult.Failed;
+import io.raftd.history.CallResult.Found;
+import io.raftd.history.CallResult.Page;
+import io.raftd.history.CallResult.Pair;
+import io.raftd.history.CallResult.Sum;
+import io.raftd.history.CallResult.Written;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -23,12 +23,12 @@ import org.junit.jupiter.api.Test;
 
 /** The judge is judged: by histories made by hand, and by trying every order of small ones. */
 class LinearizabilityTest {
-    private static final Outcome NEW = new Written(false);
-    private static final Outcome OVER = new Written(true);
+    private static final CallResult NEW = new Written(false);
+    private static final CallResult OVER = new Written(true);
 
     private final List<Operation> history = new ArrayList<>();
 
-    private LinearizabilityTest told(Call call, Outcome outcome, long invoked, long returned) {
+    private LinearizabilityTest told(Call call, CallResult outcome, long invoked, long returned) {
         history.add(new Operation(history.size(), call, outcome, invoked, returned));
         return this;
     }
@@ -38,11 +38,11 @@ class LinearizabilityTest {
         return this;
     }
 
-    private static Outcome found(@Nullable String value) {
+    private static CallResult found(@Nullable String value) {
         return new Found(value);
     }
 
-    private static Outcome page(String... values) {
+    private static CallResult page(String... values) {
         List<Pair> pairs = new ArrayList<>();
         for (int i = 0; i < values.length; i += 2) {
             pairs.add(new Pair(values[i], values[i + 1]));
@@ -241,8 +241,8 @@ class LinearizabilityTest {
             told(put("k", "v" + i), i == 0 ? NEW : OVER, 0, 100 + i);
             told(get("k"), found("v" + i), 1000 + i, 2000);
         }
-        Model empty = Model.of(List.of("k"));
-        assertThatThrownBy(() -> new Search(empty, history, 10_000).succeeds())
+        SequentialModel empty = SequentialModel.of(List.of("k"));
+        assertThatThrownBy(() -> new LinearizationSearch(empty, history, 10_000).succeeds())
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("undecided after 10,000 states, at 9 of 40 operations");
     }

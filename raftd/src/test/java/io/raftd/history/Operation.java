@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param returned in ns, after its outcome was known; Long.MAX_VALUE when it never was
  */
 public record Operation(
-        int client, Call call, @Nullable Outcome outcome, long invoked, long returned) {
+        int client, Call call, @Nullable CallResult outcome, long invoked, long returned) {
     /** One whose outcome nobody knows. */
     public static Operation unknown(int client, Call call, long invoked) {
         return new Operation(client, call, null, invoked, Long.MAX_VALUE);

@@ -52,7 +52,7 @@ final class RandomHistory {
                 history.add(Operation.unknown(p.client, p.call, p.invoked));
             }
             if (!lost || chance.nextBoolean()) {
-                Outcome outcome = BruteForce.execute(p.call, store);
+                CallResult outcome = BruteForce.execute(p.call, store);
                 if (!lost) {
                     history.add(new Operation(p.client, p.call, outcome, p.invoked, p.returned));
                 }
@@ -99,7 +99,7 @@ final class RandomHistory {
             for (int n = chance.nextInt(4); n > 0; n--) {
                 BruteForce.execute(call(), store);
             }
-            Outcome outcome = BruteForce.execute(o.call(), store);
+            CallResult outcome = BruteForce.execute(o.call(), store);
             other.set(i, new Operation(o.client(), o.call(), outcome, o.invoked(), o.returned()));
         }
         return other;

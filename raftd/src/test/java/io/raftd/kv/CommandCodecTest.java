@@ -25,7 +25,8 @@ class CommandCodecTest {
     private static final UUID SESSION = new UUID(0x0123456789abcdefL, 0xfedcba9876543210L);
     private static final UUID RESTORE = new UUID(0x1122334455667788L, 0x99aabbccddeeff00L);
     private static final String RESTORE_HEX = "112233445566778899aabbccddeeff00";
-    private static final Stamp STAMP = new Stamp(SESSION, 0x105, 0x102, 0x1_0000_0007L);
+    private static final SessionStamp STAMP =
+            new SessionStamp(SESSION, 0x105, 0x102, 0x1_0000_0007L);
     private static final String STAMP_HEX =
             "0123456789abcdeffedcba987654321000000000000001050000000000000102" + "0000000100000007";
 
@@ -49,20 +50,20 @@ class CommandCodecTest {
                 golden("04", new Increment(bytes("k"), -2), "0001 6b fffffffffffffffe"),
                 golden(
                         "05",
-                        new Restore.Begin(RESTORE, 3, 0x180, -2),
+                        new RestoreStep.Begin(RESTORE, 3, 0x180, -2),
                         RESTORE_HEX + "0000000000000003 0000000000000180 fffffffffffffffe"),
                 golden(
                         "06",
-                        new Restore.Batch(
+                        new RestoreStep.Batch(
                                 RESTORE,
                                 9,
                                 List.of(
-                                        new Restore.Pair(bytes("k"), bytes("vw")),
-                                        new Restore.Pair(bytes("lm"), bytes("")))),
+                                        new RestoreStep.Pair(bytes("k"), bytes("vw")),
+                                        new RestoreStep.Pair(bytes("lm"), bytes("")))),
                         RESTORE_HEX + "0000000000000009 00000002"
                                 + "0001 6b 00000002 7677 0002 6c6d 00000000"),
-                golden("07", new Restore.Commit(RESTORE), RESTORE_HEX),
-                golden("08", new Restore.Abort(RESTORE), RESTORE_HEX));
+                golden("07", new RestoreStep.Commit(RESTORE), RESTORE_HEX),
+                golden("08", new RestoreStep.Abort(RESTORE), RESTORE_HEX));
     }
 
     private static Arguments golden(String kind, Command command, String keyAndBody) {
@@ -175,11 +176,15 @@ class CommandCodecTest {
         assertThatThrownBy(() -> new Put(new byte[0], bytes("v"))).hasMessageContaining("0 bytes");
         assertThatThrownBy(() -> new Delete(new byte[4097])).hasMessageContaining("4097 bytes");
         assertThatThrownBy(() -> new Expect.Revision(-1)).hasMessageContaining("-1 < 0");
-        assertThatThrownBy(() -> new Stamp(SESSION, 0, 0, 0)).hasMessageContaining("within 1 to");
-        assertThatThrownBy(() -> new Stamp(SESSION, 1, 2, 0)).hasMessageContaining("sequence 1");
-        assertThatThrownBy(() -> new Stamp(SESSION, 1025, 1, 0)).hasMessageContaining("1024");
-        assertThatThrownBy(() -> new Stamp(SESSION, 1, 1, -1)).hasMessageContaining("-1 ms < 0");
-        assertThat(new Stamp(SESSION, 1024, 1, 0).sequence()).isEqualTo(1024);
+        assertThatThrownBy(() -> new SessionStamp(SESSION, 0, 0, 0))
+                .hasMessageContaining("within 1 to");
+        assertThatThrownBy(() -> new SessionStamp(SESSION, 1, 2, 0))
+                .hasMessageContaining("sequence 1");
+        assertThatThrownBy(() -> new SessionStamp(SESSION, 1025, 1, 0))
+                .hasMessageContaining("1024");
+        assertThatThrownBy(() -> new SessionStamp(SESSION, 1, 1, -1))
+                .hasMessageContaining("-1 ms < 0");
+        assertThat(new SessionStamp(SESSION, 1024, 1, 0).sequence()).isEqualTo(1024);
         assertThat(new Put(new byte[4096], new byte[0]).key()).hasSize(4096);
     }
 

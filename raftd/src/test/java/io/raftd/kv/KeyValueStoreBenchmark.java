@@ -2,7 +2,6 @@ package io.raftd.kv;
 
 import io.raftd.kv.Command.Put;
 import io.raftd.raft.Entry;
-
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.SplittableRandom;
@@ -45,7 +44,8 @@ final class KeyValueStoreBenchmark {
                 Entry[] entries = new Entry[BATCH];
                 for (int i = 0; i < BATCH; i++, n++) {
                     long sequence = n / SESSIONS + 1;
-                    Stamp stamp = new Stamp(TestLog.session(n % SESSIONS), sequence, sequence, 0);
+                    SessionStamp stamp =
+                            new SessionStamp(TestLog.session(n % SESSIONS), sequence, sequence, 0);
                     log.timeMs = n / BATCH;
                     entries[i] = log.command(stamp, new Put(key(random.nextInt(keys)), value));
                 }

@@ -2,10 +2,10 @@ package io.raftd.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.kv.Answer.Got;
-import io.raftd.kv.Answer.Page;
 import io.raftd.kv.Query.Get;
 import io.raftd.kv.Query.Scan;
+import io.raftd.kv.QueryResult.Got;
+import io.raftd.kv.QueryResult.Page;
 import io.raftd.kv.RandomCommands.Sent;
 import io.raftd.raft.Entry;
 import java.util.ArrayList;
@@ -34,15 +34,15 @@ class KeyValueStoreModelTest {
     void behavesLikeTheModel(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         RandomCommands commands = new RandomCommands(random, log, model);
-        Map<Stamp, Long> executed = new HashMap<>();
-        Set<Result.Rejected> rejections = EnumSet.noneOf(Result.Rejected.class);
+        Map<SessionStamp, Long> executed = new HashMap<>();
+        Set<CommandResult.Rejected> rejections = EnumSet.noneOf(CommandResult.Rejected.class);
         for (int i = 0; i < COMMANDS; i++) {
             Sent next = commands.next();
             long before = model.revision;
-            Result expected = model.apply(log.timeMs, next.stamp(), next.command());
-            Result actual = store.apply(log.command(next.stamp(), next.command()));
+            CommandResult expected = model.apply(log.timeMs, next.stamp(), next.command());
+            CommandResult actual = store.apply(log.command(next.stamp(), next.command()));
             assertThat(actual).isEqualTo(expected);
-            if (actual instanceof Result.Rejected rejected) {
+            if (actual instanceof CommandResult.Rejected rejected) {
                 rejections.add(rejected);
             }
             if (model.revision > before) {
@@ -58,7 +58,7 @@ class KeyValueStoreModelTest {
                 assertSameItem(commands.key());
             }
         }
-        assertThat(rejections).isEqualTo(EnumSet.allOf(Result.Rejected.class));
+        assertThat(rejections).isEqualTo(EnumSet.allOf(CommandResult.Rejected.class));
         assertSameItems();
     }
 
@@ -89,7 +89,7 @@ class KeyValueStoreModelTest {
         List<KeyValueStore> forks = new ArrayList<>();
         Set<Long> digests = new HashSet<>();
         for (Entry entry : entries) {
-            if (store.apply(entry) instanceof Result.Written) {
+            if (store.apply(entry) instanceof CommandResult.Written) {
                 assertThat(digests.add(store.digest())).as("a new state").isTrue();
             }
             if (entry.index() % 500 == 0) {

@@ -5,19 +5,19 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.raftd.kv.Answer.Got;
-import io.raftd.kv.Answer.Page;
 import io.raftd.kv.Command.CompareAndSet;
 import io.raftd.kv.Command.Delete;
 import io.raftd.kv.Command.Expect;
 import io.raftd.kv.Command.Increment;
 import io.raftd.kv.Command.Put;
+import io.raftd.kv.CommandResult.CompareFailed;
+import io.raftd.kv.CommandResult.Nothing;
+import io.raftd.kv.CommandResult.Rejected;
+import io.raftd.kv.CommandResult.Written;
 import io.raftd.kv.Query.Get;
 import io.raftd.kv.Query.Scan;
-import io.raftd.kv.Result.CompareFailed;
-import io.raftd.kv.Result.Nothing;
-import io.raftd.kv.Result.Rejected;
-import io.raftd.kv.Result.Written;
+import io.raftd.kv.QueryResult.Got;
+import io.raftd.kv.QueryResult.Page;
 import io.raftd.node.StateMachine;
 import io.raftd.raft.Entry;
 import io.raftd.raft.EntryType;
@@ -34,13 +34,13 @@ class KeyValueStoreTest {
     private final KeyValueStore store = new KeyValueStore();
     private long sequence;
 
-    private Result apply(Command command) {
+    private CommandResult apply(Command command) {
         sequence++;
         return store.apply(
-                log.command(new Stamp(TestLog.session(1), sequence, sequence, 0), command));
+                log.command(new SessionStamp(TestLog.session(1), sequence, sequence, 0), command));
     }
 
-    private Result put(String key, String value) {
+    private CommandResult put(String key, String value) {
         return apply(new Put(bytes(key), bytes(value)));
     }
 

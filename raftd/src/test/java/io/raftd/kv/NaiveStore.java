@@ -5,10 +5,10 @@ import io.raftd.kv.Command.Delete;
 import io.raftd.kv.Command.Expect;
 import io.raftd.kv.Command.Increment;
 import io.raftd.kv.Command.Put;
-import io.raftd.kv.Result.CompareFailed;
-import io.raftd.kv.Result.NotRestored;
-import io.raftd.kv.Result.Rejected;
-import io.raftd.kv.Result.Written;
+import io.raftd.kv.CommandResult.CompareFailed;
+import io.raftd.kv.CommandResult.NotRestored;
+import io.raftd.kv.CommandResult.Rejected;
+import io.raftd.kv.CommandResult.Written;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * The store's rules once more, in the plainest way, and its digest and binary form made of nothing
  * but the state.
  */
-final class NaiveStore implements Command.Handler<Result> {
+final class NaiveStore implements Command.Handler<CommandResult> {
     private static final BigInteger MIN = BigInteger.valueOf(Long.MIN_VALUE);
     private static final BigInteger MAX = BigInteger.valueOf(Long.MAX_VALUE);
 
@@ -45,12 +45,12 @@ final class NaiveStore implements Command.Handler<Result> {
 
     /** A restore that is under way. */
     static final class Staged {
-        private final Restore.Begin begin;
+        private final RestoreStep.Begin begin;
         private final TreeMap<byte[], byte[]> items = new TreeMap<>(Arrays::compareUnsigned);
         private long next;
         private long expiresMs;
 
-        private Staged(Restore.Begin begin) {
+        private Staged(RestoreStep.Begin begin) {
             this.begin = begin;
         }
 
@@ -71,10 +71,10 @@ final class NaiveStore implements Command.Handler<Result> {
     static final class Session {
         private long expiresMs;
         private long firstIncomplete = 1;
-        private final TreeMap<Long, Result> answers = new TreeMap<>();
+        private final TreeMap<Long, CommandResult> answers = new TreeMap<>();
     }
 
-    Result apply(long nowMs, Stamp stamp, Command command) {
+    CommandResult apply(long nowMs, SessionStamp stamp, Command command) {
         advance(nowMs);
         Session session = sessions.get(stamp.session());
         if (session == null) {
@@ -94,7 +94,7 @@ final class NaiveStore implements Command.Handler<Result> {
         if (stamp.sequence() < session.firstIncomplete) {
             return Rejected.STALE;
         }
-        Result kept = session.answers.get(stamp.sequence());
+        CommandResult kept = session.answers.get(stamp.sequence());
         if (kept == null) {
             kept = command.accept(this);
             session.answers.put(stamp.sequence(), kept);
@@ -130,19 +130,19 @@ final class NaiveStore implements Command.Handler<Result> {
     }
 
     @Override
-    public Result put(Put c) {
+    public CommandResult put(Put c) {
         return write(c.key(), c.value(), 0);
     }
 
     @Override
-    public Result delete(Delete c) {
+    public CommandResult delete(Delete c) {
         boolean existed = items.remove(c.key()) != null;
         revision += existed ? 1 : 0;
         return new Written(revision, existed, 0);
     }
 
     @Override
-    public Result compareAndSet(CompareAndSet c) {
+    public CommandResult compareAndSet(CompareAndSet c) {
         Item item = items.get(c.key());
         boolean asExpected = c.expect() instanceof Expect.Absent
                 ? item == null
@@ -159,7 +159,7 @@ final class NaiveStore implements Command.Handler<Result> {
     }
 
     @Override
-    public Result increment(Increment c) {
+    public CommandResult increment(Increment c) {
         Item item = items.get(c.key());
         String text = item == null ? "0" : new String(item.value(), StandardCharsets.ISO_8859_1);
         if (!text.matches("0|-?[1-9][0-9]*") || isOutOfRange(new BigInteger(text))) {
@@ -173,13 +173,13 @@ final class NaiveStore implements Command.Handler<Result> {
     }
 
     @Override
-    public Result restore(Restore step) {
+    public CommandResult restore(RestoreStep step) {
         Staged known = staged != null && staged.begin.id().equals(step.id()) ? staged : null;
-        if (step instanceof Restore.Begin begin) {
+        if (step instanceof RestoreStep.Begin begin) {
             return begin(begin);
-        } else if (step instanceof Restore.Batch batch) {
+        } else if (step instanceof RestoreStep.Batch batch) {
             return known == null ? NotRestored.NO_STAGING : batch(known, batch);
-        } else if (step instanceof Restore.Abort) {
+        } else if (step instanceof RestoreStep.Abort) {
             staged = known == null ? staged : null;
             return new Written(revision, known != null, 0);
         } else if (step.id().equals(restored)) {
@@ -188,7 +188,7 @@ final class NaiveStore implements Command.Handler<Result> {
         return known == null ? NotRestored.NO_STAGING : commit(known);
     }
 
-    private Result begin(Restore.Begin begin) {
+    private CommandResult begin(RestoreStep.Begin begin) {
         if (begin.bytes() > 256 << 20) {
             return NotRestored.TOO_LARGE;
         }
@@ -200,20 +200,20 @@ final class NaiveStore implements Command.Handler<Result> {
         return new Written(revision, begun, 0);
     }
 
-    private Result batch(Staged to, Restore.Batch batch) {
+    private CommandResult batch(Staged to, RestoreStep.Batch batch) {
         if (batch.number() == to.next - 1) {
             return new Written(revision, true, 0);
         } else if (batch.number() != to.next) {
             return NotRestored.OUT_OF_SEQUENCE;
         }
         TreeMap<byte[], byte[]> all = new TreeMap<>(to.items);
-        for (Restore.Pair pair : batch.pairs()) {
+        for (RestoreStep.Pair pair : batch.pairs()) {
             if (!all.isEmpty() && Arrays.compareUnsigned(all.lastKey(), pair.key()) >= 0) {
                 return NotRestored.OUT_OF_ORDER;
             }
             all.put(pair.key(), pair.value());
         }
-        long bytes = batch.pairs().stream().mapToLong(Restore.Pair::bytes).sum();
+        long bytes = batch.pairs().stream().mapToLong(RestoreStep.Pair::bytes).sum();
         if (all.size() > to.begin.items() || to.bytes() + bytes > to.begin.bytes()) {
             return NotRestored.TOO_LARGE;
         }
@@ -223,7 +223,7 @@ final class NaiveStore implements Command.Handler<Result> {
         return new Written(revision, false, 0);
     }
 
-    private Result commit(Staged whole) {
+    private CommandResult commit(Staged whole) {
         if (whole.items.size() != whole.begin.items()
                 || whole.bytes() != whole.begin.bytes()
                 || whole.digest() != whole.begin.digest()) {
@@ -243,7 +243,7 @@ final class NaiveStore implements Command.Handler<Result> {
         return n.compareTo(MIN) < 0 || n.compareTo(MAX) > 0;
     }
 
-    private Result write(byte[] key, byte[] value, long number) {
+    private CommandResult write(byte[] key, byte[] value, long number) {
         @Nullable Item old = items.get(key);
         revision++;
         long created = old == null ? revision : old.createRevision();
@@ -254,16 +254,17 @@ final class NaiveStore implements Command.Handler<Result> {
 
     /** The digest that a store in this state must have. */
     long digest() {
-        long digest = new Hash(0x73746f7265L).add(revision).add(timeMs).end();
+        long digest = new StateHash(0x73746f7265L).add(revision).add(timeMs).end();
         for (Item i : items.values()) {
             digest += hash(i, before);
         }
         if (restored != null) {
-            digest += id(new Hash(0x726573746f726564L), restored).add(before).end();
+            digest +=
+                    id(new StateHash(0x726573746f726564L), restored).add(before).end();
         }
         if (staged != null) {
-            Restore.Begin b = staged.begin;
-            digest += id(new Hash(0x73746167696e67L), b.id())
+            RestoreStep.Begin b = staged.begin;
+            digest += id(new StateHash(0x73746167696e67L), b.id())
                     .add(b.items())
                     .add(b.bytes())
                     .add(b.digest())
@@ -275,28 +276,28 @@ final class NaiveStore implements Command.Handler<Result> {
         for (Map.Entry<UUID, Session> e : sessions.entrySet()) {
             Session s = e.getValue();
             long answers = 0;
-            for (Map.Entry<Long, Result> a : s.answers.entrySet()) {
+            for (Map.Entry<Long, CommandResult> a : s.answers.entrySet()) {
                 answers += hash(a.getKey(), a.getValue());
             }
-            Hash hash = new Hash(0x73657373696f6eL).add(idOf(e.getKey()));
+            StateHash hash = new StateHash(0x73657373696f6eL).add(idOf(e.getKey()));
             digest += hash.add(s.expiresMs).add(s.firstIncomplete).add(answers).end();
         }
         return digest;
     }
 
-    private static Hash id(Hash hash, UUID id) {
+    private static StateHash id(StateHash hash, UUID id) {
         return hash.add(id.getMostSignificantBits()).add(id.getLeastSignificantBits());
     }
 
     private static long hash(Item i, long before) {
-        Hash hash = new Hash(0x6974656dL).add(i.key()).add(i.value());
+        StateHash hash = new StateHash(0x6974656dL).add(i.key()).add(i.value());
         return hash.add(i.createRevision() - before)
                 .add(i.modRevision() - before)
                 .add(i.version())
                 .end();
     }
 
-    private static int number(Result rejected) {
+    private static int number(CommandResult rejected) {
         return rejected instanceof NotRestored r
                 ? switch (r) {
                     case NO_STAGING -> 5;
@@ -308,8 +309,8 @@ final class NaiveStore implements Command.Handler<Result> {
                 : rejected == Rejected.OVERFLOW ? 3 : 4;
     }
 
-    private static long hash(long sequence, Result answer) {
-        Hash hash = new Hash(0x616e73776572L).add(sequence);
+    private static long hash(long sequence, CommandResult answer) {
+        StateHash hash = new StateHash(0x616e73776572L).add(sequence);
         if (answer instanceof Written w) {
             return hash.add(1)
                     .add(w.revision())
@@ -353,7 +354,7 @@ final class NaiveStore implements Command.Handler<Result> {
             raw.int8(staged == null ? 0 : 1);
         }
         if (staged != null) {
-            Restore.Begin b = staged.begin;
+            RestoreStep.Begin b = staged.begin;
             raw.bytes(idOf(b.id())).int64(b.items(), b.bytes(), b.digest());
             raw.int64(staged.next, staged.expiresMs, staged.items.size());
             staged.items.forEach(

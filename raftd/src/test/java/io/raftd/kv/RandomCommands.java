@@ -5,7 +5,6 @@ import io.raftd.kv.Command.Delete;
 import io.raftd.kv.Command.Expect;
 import io.raftd.kv.Command.Increment;
 import io.raftd.kv.Command.Put;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -33,7 +32,7 @@ final class RandomCommands {
     }
 
     /** What a client sends, and may send again. */
-    record Sent(Stamp stamp, Command command) {}
+    record Sent(SessionStamp stamp, Command command) {}
 
     /** A client as the stamps describe it; some sequences are skipped, some complete late. */
     private static final class Client {
@@ -47,12 +46,12 @@ final class RandomCommands {
             this.clusterTimeMs = clusterTimeMs;
         }
 
-        Stamp next(SplittableRandom random) {
+        SessionStamp next(SplittableRandom random) {
             sequence += random.nextInt(20) == 0 ? 3 : 1;
             boolean lags = random.nextInt(4) > 0;
             firstIncomplete =
                     Math.max(firstIncomplete, sequence - (lags ? random.nextInt(100) : 0));
-            return new Stamp(id, sequence, firstIncomplete, clusterTimeMs);
+            return new SessionStamp(id, sequence, firstIncomplete, clusterTimeMs);
         }
     }
 

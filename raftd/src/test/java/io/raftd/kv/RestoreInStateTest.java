@@ -23,7 +23,7 @@ class RestoreInStateTest {
     private static final UUID FIRST = new UUID(1, 2);
     private static final UUID SECOND = new UUID(3, 4);
     private static final byte[] ID = new byte[16];
-    private static final long LIFETIME = Staging.LIFETIME_MS;
+    private static final long LIFETIME = StagedRestore.LIFETIME_MS;
 
     /** Two writes, a restore of one key, a write, half of another restore. */
     private static byte[] written() throws IOException {
@@ -31,21 +31,24 @@ class RestoreInStateTest {
         TestLog log = new TestLog();
         RestoreTotals totals = new RestoreTotals();
         totals.add(bytes("r"), bytes("1"));
-        Restore.Begin begin = totals.begin(FIRST);
+        RestoreStep.Begin begin = totals.begin(FIRST);
         List<Command> commands = List.of(
                 new Command.Put(bytes("a"), bytes("1")),
                 new Command.Put(bytes("b"), bytes("2")),
                 begin,
-                new Restore.Batch(FIRST, 0, List.of(new Restore.Pair(bytes("r"), bytes("1")))),
-                new Restore.Commit(FIRST),
+                new RestoreStep.Batch(
+                        FIRST, 0, List.of(new RestoreStep.Pair(bytes("r"), bytes("1")))),
+                new RestoreStep.Commit(FIRST),
                 new Command.Put(bytes("s"), bytes("")),
-                new Restore.Begin(SECOND, 5, 1_000, -1),
-                new Restore.Batch(SECOND, 7, List.of(new Restore.Pair(bytes("x"), bytes("")))),
-                new Restore.Batch(SECOND, 0, List.of(new Restore.Pair(bytes("x"), bytes("y")))));
+                new RestoreStep.Begin(SECOND, 5, 1_000, -1),
+                new RestoreStep.Batch(
+                        SECOND, 7, List.of(new RestoreStep.Pair(bytes("x"), bytes("")))),
+                new RestoreStep.Batch(
+                        SECOND, 0, List.of(new RestoreStep.Pair(bytes("x"), bytes("y")))));
         for (int i = 0; i < commands.size(); i++) {
             log.timeMs = i;
-            store.apply(
-                    log.command(new Stamp(session(1), i + 1, Math.max(1, i), 0), commands.get(i)));
+            store.apply(log.command(
+                    new SessionStamp(session(1), i + 1, Math.max(1, i), 0), commands.get(i)));
         }
         return StateCodecTest.written(store.view());
     }
@@ -131,10 +134,10 @@ class RestoreInStateTest {
                         59,
                         "number of items announced -1" + most),
                 refused(
-                        raw(0).int64(5, 0, 0).int8(1).bytes(ID).int64(1, Restore.MAX_BYTES + 1),
+                        raw(0).int64(5, 0, 0).int8(1).bytes(ID).int64(1, RestoreStep.MAX_BYTES + 1),
                         67,
-                        "bytes announced " + (Restore.MAX_BYTES + 1) + no + "0 to "
-                                + Restore.MAX_BYTES),
+                        "bytes announced " + (RestoreStep.MAX_BYTES + 1) + no + "0 to "
+                                + RestoreStep.MAX_BYTES),
                 refused(staging(-1), 83, "next batch -1" + most),
                 refused(staging(1).int64(10), 91, "expiry 10" + no + "11 to " + (10 + LIFETIME)),
                 refused(

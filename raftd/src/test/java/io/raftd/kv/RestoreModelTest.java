@@ -3,13 +3,13 @@ package io.raftd.kv;
 import static io.raftd.kv.TestLog.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.kv.CommandResult.NotRestored;
 import io.raftd.kv.RandomCommands.Sent;
-import io.raftd.kv.Restore.Abort;
-import io.raftd.kv.Restore.Batch;
-import io.raftd.kv.Restore.Begin;
-import io.raftd.kv.Restore.Commit;
-import io.raftd.kv.Restore.Pair;
-import io.raftd.kv.Result.NotRestored;
+import io.raftd.kv.RestoreStep.Abort;
+import io.raftd.kv.RestoreStep.Batch;
+import io.raftd.kv.RestoreStep.Begin;
+import io.raftd.kv.RestoreStep.Commit;
+import io.raftd.kv.RestoreStep.Pair;
 import io.raftd.raft.Entry;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ class RestoreModelTest {
             this.random = random;
         }
 
-        Restore next() {
+        RestoreStep next() {
             return switch (random.nextInt(20)) {
                 case 0 -> begin();
                 case 1 -> random.nextInt(8) == 0 ? new Abort(id) : new Commit(id);
@@ -63,7 +63,7 @@ class RestoreModelTest {
             return new Pair(bytes("k" + n), value);
         }
 
-        private Restore begin() {
+        private RestoreStep begin() {
             id = new UUID(random.nextLong(), random.nextLong());
             pairs.clear();
             for (int n = 10; n < 99; n += 1 + random.nextInt(30)) {
@@ -79,7 +79,7 @@ class RestoreModelTest {
                     : begin;
         }
 
-        private Restore batch() {
+        private RestoreStep batch() {
             int to = Math.min(pairs.size(), sent + 1 + random.nextInt(3));
             Batch batch = new Batch(id, number, pairs.subList(sent, to));
             if (random.nextInt(10) > 0) {
@@ -101,7 +101,7 @@ class RestoreModelTest {
             Command command = random.nextInt(3) > 0 ? operator.next() : sent.command();
             long before = model.revision;
             Entry entry = log.command(sent.stamp(), command);
-            Result expected = model.apply(log.timeMs, sent.stamp(), command);
+            CommandResult expected = model.apply(log.timeMs, sent.stamp(), command);
             for (KeyValueStore store : stores) {
                 assertThat(store.apply(entry)).isEqualTo(expected);
                 assertThat(store.digest()).isEqualTo(stores.get(0).digest());
@@ -119,10 +119,10 @@ class RestoreModelTest {
         assertThat(restores).as("restores").isGreaterThan(20);
     }
 
-    private void count(Result result, Command command) {
+    private void count(CommandResult result, Command command) {
         if (result instanceof NotRestored refused) {
             refusals.add(refused);
-        } else if (command instanceof Commit && result instanceof Result.Written w) {
+        } else if (command instanceof Commit && result instanceof CommandResult.Written w) {
             restores += w.existed() ? 0 : 1;
         }
     }

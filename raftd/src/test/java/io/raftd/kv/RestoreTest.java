@@ -5,20 +5,20 @@ import static io.raftd.kv.TestLog.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.raftd.kv.Answer.Got;
-import io.raftd.kv.Answer.Page;
 import io.raftd.kv.Command.CompareAndSet;
 import io.raftd.kv.Command.Expect;
 import io.raftd.kv.Command.Put;
+import io.raftd.kv.CommandResult.NotRestored;
+import io.raftd.kv.CommandResult.Written;
 import io.raftd.kv.Query.Get;
 import io.raftd.kv.Query.Scan;
-import io.raftd.kv.Restore.Abort;
-import io.raftd.kv.Restore.Batch;
-import io.raftd.kv.Restore.Begin;
-import io.raftd.kv.Restore.Commit;
-import io.raftd.kv.Restore.Pair;
-import io.raftd.kv.Result.NotRestored;
-import io.raftd.kv.Result.Written;
+import io.raftd.kv.QueryResult.Got;
+import io.raftd.kv.QueryResult.Page;
+import io.raftd.kv.RestoreStep.Abort;
+import io.raftd.kv.RestoreStep.Batch;
+import io.raftd.kv.RestoreStep.Begin;
+import io.raftd.kv.RestoreStep.Commit;
+import io.raftd.kv.RestoreStep.Pair;
 import io.raftd.raft.Entry;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -53,9 +53,10 @@ class RestoreTest {
         return new Batch(ID, number, PAIRS.subList(number, number + 1));
     }
 
-    private Result apply(Command command) {
+    private CommandResult apply(Command command) {
         sequence++;
-        return store.apply(log.command(new Stamp(session(1), sequence, sequence, 0), command));
+        return store.apply(
+                log.command(new SessionStamp(session(1), sequence, sequence, 0), command));
     }
 
     private void put(String key, String value) {
@@ -79,7 +80,7 @@ class RestoreTest {
     }
 
     /** The step changes nothing but the session that it is told to. */
-    private void assertRefused(Restore step, NotRestored why) {
+    private void assertRefused(RestoreStep step, NotRestored why) {
         long items = store.items().digest();
         assertThat(apply(step)).isEqualTo(why);
         assertThat(store.items().digest()).isEqualTo(items);
@@ -113,7 +114,7 @@ class RestoreTest {
         apply(new Commit(ID));
         for (long old = 0; old <= 10; old++) {
             assertThat(apply(new CompareAndSet(bytes("a"), new Expect.Revision(old), bytes("x"))))
-                    .isEqualTo(new Result.CompareFailed(11, 11, 1));
+                    .isEqualTo(new CommandResult.CompareFailed(11, 11, 1));
         }
         assertThat(apply(new CompareAndSet(bytes("a"), new Expect.Revision(11), bytes("x"))))
                 .isEqualTo(new Written(12, true, 0));
@@ -200,8 +201,8 @@ class RestoreTest {
 
     @Test
     void moreThanTheLimitIsNotBegun() {
-        assertRefused(new Begin(ID, 1, Restore.MAX_BYTES + 1, 0), NotRestored.TOO_LARGE);
-        assertThat(apply(new Begin(ID, 1, Restore.MAX_BYTES, 0))).isInstanceOf(Written.class);
+        assertRefused(new Begin(ID, 1, RestoreStep.MAX_BYTES + 1, 0), NotRestored.TOO_LARGE);
+        assertThat(apply(new Begin(ID, 1, RestoreStep.MAX_BYTES, 0))).isInstanceOf(Written.class);
     }
 
     @Test
@@ -242,21 +243,21 @@ class RestoreTest {
     @Test
     void whatIsIdleForTooLongIsGivenUp() {
         apply(BEGIN);
-        log.timeMs += Staging.LIFETIME_MS - 1;
+        log.timeMs += StagedRestore.LIFETIME_MS - 1;
         assertThat(apply(batch(0))).isInstanceOf(Written.class);
-        log.timeMs += Staging.LIFETIME_MS - 1;
+        log.timeMs += StagedRestore.LIFETIME_MS - 1;
         assertThat(apply(batch(1))).isInstanceOf(Written.class);
-        log.timeMs += Staging.LIFETIME_MS;
+        log.timeMs += StagedRestore.LIFETIME_MS;
         store.apply(log.noop());
         assertThat(store.items().digest()).isZero();
         sequence = 0;
-        Stamp later = new Stamp(session(2), 1, 1, log.timeMs);
+        SessionStamp later = new SessionStamp(session(2), 1, 1, log.timeMs);
         assertThat(store.apply(log.command(later, batch(2)))).isEqualTo(NotRestored.NO_STAGING);
     }
 
     @Test
     void aCopyOfAStepIsNotExecuted() {
-        Stamp stamp = new Stamp(session(2), 1, 1, 0);
+        SessionStamp stamp = new SessionStamp(session(2), 1, 1, 0);
         store.apply(log.command(stamp, BEGIN));
         apply(new Abort(ID));
         assertThat(store.apply(log.command(stamp, BEGIN))).isEqualTo(new Written(0, false, 0));
@@ -271,14 +272,15 @@ class RestoreTest {
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new Batch(ID, 0, List.of()))
                 .isInstanceOf(IllegalArgumentException.class);
-        Pair large = pair("l", "x".repeat(Restore.BATCH_BYTES));
+        Pair large = pair("l", "x".repeat(RestoreStep.BATCH_BYTES));
         assertThatThrownBy(() -> new Batch(ID, 0, List.of(pair("a", ""), large)))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThat(new Batch(ID, 0, List.of(large)).pairs()).hasSize(1);
         assertThatThrownBy(() -> pair("", "")).isInstanceOf(IllegalArgumentException.class);
         byte[] longest = new byte[CommandCodec.MAX_PAIR_BYTES - 1];
         Command full = new Batch(ID, 0, List.of(new Pair(bytes("k"), longest)));
-        assertThat(log.command(new Stamp(ID, 1, 1, 0), full).length()).isEqualTo(Entry.MAX_BYTES);
+        assertThat(log.command(new SessionStamp(ID, 1, 1, 0), full).length())
+                .isEqualTo(Entry.MAX_BYTES);
         assertThatThrownBy(() -> new Pair(bytes("kk"), longest))
                 .isInstanceOf(IllegalArgumentException.class);
     }
@@ -295,7 +297,7 @@ class RestoreTest {
         put("b", "new");
         assertThat(fork.digest()).isEqualTo(digest);
         assertThat(StateCodecTest.written(fork.view())).isEqualTo(written);
-        Stamp next = new Stamp(session(1), sequence + 1, 1, 0);
+        SessionStamp next = new SessionStamp(session(1), sequence + 1, 1, 0);
         TestLog same = new TestLog();
         for (long i = 0; i < fork.appliedIndex(); i++) {
             same.noop();
@@ -316,7 +318,7 @@ class RestoreTest {
         assertThat(StateCodecTest.written(read.view())).isEqualTo(state);
         for (Command command : List.of(batch(1), batch(2), new Commit(ID))) {
             sequence++;
-            Stamp stamp = new Stamp(session(1), sequence, sequence, 0);
+            SessionStamp stamp = new SessionStamp(session(1), sequence, sequence, 0);
             Entry entry = log.command(stamp, command);
             assertThat(read.apply(entry))
                     .isEqualTo(original.apply(entry))

@@ -14,9 +14,9 @@ import io.raftd.kv.Command.Delete;
 import io.raftd.kv.Command.Expect;
 import io.raftd.kv.Command.Increment;
 import io.raftd.kv.Command.Put;
+import io.raftd.kv.CommandResult.Rejected;
+import io.raftd.kv.CommandResult.Written;
 import io.raftd.kv.Query.Get;
-import io.raftd.kv.Result.Rejected;
-import io.raftd.kv.Result.Written;
 import io.raftd.raft.Entry;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -45,19 +45,19 @@ class SessionsInSnapshotsTest {
         assertThat(restored.digest()).isEqualTo(store.digest());
     }
 
-    private static Stamp stamp(long session, long sequence, long firstIncomplete) {
-        return new Stamp(session(session), sequence, firstIncomplete, START);
+    private static SessionStamp stamp(long session, long sequence, long firstIncomplete) {
+        return new SessionStamp(session(session), sequence, firstIncomplete, START);
     }
 
     /** To the store alone: before the snapshot. */
-    private Result before(Stamp stamp, Command command) {
+    private CommandResult before(SessionStamp stamp, Command command) {
         return store.apply(log.command(stamp, command));
     }
 
     /** To both, which must agree. */
-    private Result after(Stamp stamp, Command command) {
+    private CommandResult after(SessionStamp stamp, Command command) {
         Entry entry = log.command(stamp, command);
-        Result result = restored.apply(entry);
+        CommandResult result = restored.apply(entry);
         assertThat(result).isEqualTo(store.apply(entry));
         assertThat(restored.digest()).isEqualTo(store.digest());
         return result;
@@ -70,7 +70,7 @@ class SessionsInSnapshotsTest {
     @Case("S36/snapshot")
     @Test
     void aWriteFromBeforeTheSnapshotIsAnsweredAsItWasAndNotExecuted() throws IOException {
-        Map<Command, Result> results = new LinkedHashMap<>();
+        Map<Command, CommandResult> results = new LinkedHashMap<>();
         for (Command command : new Command[] {
             new Put(bytes("k"), bytes("v")),
             INCREMENT,
@@ -89,7 +89,7 @@ class SessionsInSnapshotsTest {
         long revision = revision();
         for (int round = 0; round < 2; round++) {
             long sequence = 2;
-            for (Map.Entry<Command, Result> e : results.entrySet()) {
+            for (Map.Entry<Command, CommandResult> e : results.entrySet()) {
                 assertThat(after(stamp(1, sequence++, 2), e.getKey())).isEqualTo(e.getValue());
             }
             snapshot();
@@ -158,7 +158,7 @@ class SessionsInSnapshotsTest {
     @Test
     void aClientThatWasAheadOfTheLogIsNotExecutedTwice() throws IOException {
         long ahead = START + LIFETIME_MS - 1;
-        Stamp stamp = new Stamp(session(1), 1, 1, ahead);
+        SessionStamp stamp = new SessionStamp(session(1), 1, 1, ahead);
         before(stamp, INCREMENT);
         snapshot();
         log.timeMs = ahead + LIFETIME_MS - 1;

@@ -12,10 +12,10 @@ import io.raftd.kv.Command.Delete;
 import io.raftd.kv.Command.Expect;
 import io.raftd.kv.Command.Increment;
 import io.raftd.kv.Command.Put;
+import io.raftd.kv.CommandResult.CompareFailed;
+import io.raftd.kv.CommandResult.Rejected;
+import io.raftd.kv.CommandResult.Written;
 import io.raftd.kv.Query.Get;
-import io.raftd.kv.Result.CompareFailed;
-import io.raftd.kv.Result.Rejected;
-import io.raftd.kv.Result.Written;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,15 +32,15 @@ class SessionsTest {
         log.timeMs = START;
     }
 
-    private static Stamp stamp(long session, long sequence, long firstIncomplete) {
-        return new Stamp(session(session), sequence, firstIncomplete, START);
+    private static SessionStamp stamp(long session, long sequence, long firstIncomplete) {
+        return new SessionStamp(session(session), sequence, firstIncomplete, START);
     }
 
-    private Result apply(Stamp stamp, Command command) {
+    private CommandResult apply(SessionStamp stamp, Command command) {
         return store.apply(log.command(stamp, command));
     }
 
-    private Result increment(long session, long sequence, long firstIncomplete) {
+    private CommandResult increment(long session, long sequence, long firstIncomplete) {
         return apply(stamp(session, sequence, firstIncomplete), INCREMENT);
     }
 
@@ -51,7 +51,7 @@ class SessionsTest {
     @Case("S36")
     @Test
     void aCopyOfAWriteLaterInTheLogIsAnsweredAndNotExecuted() {
-        Result first = increment(1, 7, 7);
+        CommandResult first = increment(1, 7, 7);
         assertThat(first).isEqualTo(new Written(1, false, 1));
         apply(stamp(2, 1, 1), new Put(bytes("n"), bytes("41")));
         assertThat(increment(2, 2, 1)).isEqualTo(new Written(3, true, 42));
@@ -114,14 +114,15 @@ class SessionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 1_000_000, Long.MAX_VALUE - 2 * Stamp.WINDOW})
+    @ValueSource(longs = {1, 1_000_000, Long.MAX_VALUE - 2 * SessionStamp.WINDOW})
     void theWindowSlides(long begin) {
-        long last = begin + Stamp.WINDOW - 1;
+        long last = begin + SessionStamp.WINDOW - 1;
         increment(1, last, begin);
         increment(1, begin, begin);
-        increment(1, last + Stamp.WINDOW, last + 1);
+        increment(1, last + SessionStamp.WINDOW, last + 1);
         assertThat(increment(1, last + 1, last + 1)).isEqualTo(new Written(4, true, 4));
-        assertThat(increment(1, last + Stamp.WINDOW, last + 1)).isEqualTo(new Written(3, true, 3));
+        assertThat(increment(1, last + SessionStamp.WINDOW, last + 1))
+                .isEqualTo(new Written(3, true, 3));
         assertThat(increment(1, last, begin)).isEqualTo(Rejected.STALE);
     }
 
@@ -183,7 +184,7 @@ class SessionsTest {
         assertThat(increment(1, 1, 1)).isEqualTo(Rejected.SESSION_EXPIRED);
         assertThat(revision()).isZero();
         log.timeMs = START + 2 * LIFETIME_MS;
-        Stamp younger = new Stamp(session(1), 1, 1, START + LIFETIME_MS + 1);
+        SessionStamp younger = new SessionStamp(session(1), 1, 1, START + LIFETIME_MS + 1);
         assertThat(apply(younger, INCREMENT)).isEqualTo(new Written(1, false, 1));
     }
 
@@ -191,15 +192,15 @@ class SessionsTest {
     @Test
     void aClientThatIsAheadOfTheLogIsNotExecutedTwice() {
         long ahead = START + LIFETIME_MS - 1;
-        Stamp stamp = new Stamp(session(1), 1, 1, ahead);
+        SessionStamp stamp = new SessionStamp(session(1), 1, 1, ahead);
         assertThat(apply(stamp, INCREMENT)).isEqualTo(new Written(1, false, 1));
         log.timeMs = ahead;
         assertThat(apply(stamp, INCREMENT)).isEqualTo(new Written(1, false, 1));
         log.timeMs = ahead + LIFETIME_MS;
         assertThat(apply(stamp, INCREMENT)).isEqualTo(Rejected.SESSION_EXPIRED);
-        Stamp farAhead = new Stamp(session(2), 1, 1, log.timeMs + LIFETIME_MS);
+        SessionStamp farAhead = new SessionStamp(session(2), 1, 1, log.timeMs + LIFETIME_MS);
         assertThat(apply(farAhead, INCREMENT)).isEqualTo(Rejected.SESSION_EXPIRED);
-        Stamp endOfTime = new Stamp(session(2), 1, 1, Long.MAX_VALUE);
+        SessionStamp endOfTime = new SessionStamp(session(2), 1, 1, Long.MAX_VALUE);
         assertThat(apply(endOfTime, INCREMENT)).isEqualTo(Rejected.SESSION_EXPIRED);
         assertThat(revision()).isEqualTo(1);
     }

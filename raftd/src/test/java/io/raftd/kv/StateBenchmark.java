@@ -57,7 +57,8 @@ final class StateBenchmark {
         TestLog log = new TestLog();
         for (long i = 0; i < keys; i++) {
             long sequence = i / SESSIONS + 1;
-            Stamp stamp = new Stamp(TestLog.session(i % SESSIONS), sequence, sequence, 0);
+            SessionStamp stamp =
+                    new SessionStamp(TestLog.session(i % SESSIONS), sequence, sequence, 0);
             int shuffled = (int) (i * 7_919 % keys);
             store.apply(log.command(stamp, new Put(key(shuffled), new byte[256])));
         }

@@ -5,13 +5,13 @@ import static io.raftd.kv.TestLog.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.raftd.kv.Answer.Page;
 import io.raftd.kv.Command.CompareAndSet;
 import io.raftd.kv.Command.Delete;
 import io.raftd.kv.Command.Expect;
 import io.raftd.kv.Command.Increment;
 import io.raftd.kv.Command.Put;
 import io.raftd.kv.Query.Scan;
+import io.raftd.kv.QueryResult.Page;
 import io.raftd.kv.RandomCommands.Sent;
 import io.raftd.node.StateMachine.View;
 import io.raftd.raft.Entry;
@@ -80,7 +80,7 @@ class StateCodecTest {
         KeyValueStore store = new KeyValueStore();
         TestLog log = new TestLog();
         log.timeMs = 1;
-        Stamp other = new Stamp(new UUID(-1, -2), 9, 7, 3);
+        SessionStamp other = new SessionStamp(new UUID(-1, -2), 9, 7, 3);
         store.apply(log.command(other, new Delete(bytes("k"))));
         store.apply(log.noop());
         log.timeMs = 5;
@@ -94,7 +94,7 @@ class StateCodecTest {
             new Put(bytes("k"), bytes("")),
         };
         for (int i = 0; i < commands.length; i++) {
-            store.apply(log.command(new Stamp(session(1), i + 2, 2, 4), commands[i]));
+            store.apply(log.command(new SessionStamp(session(1), i + 2, 2, 4), commands[i]));
         }
         return store;
     }
@@ -150,17 +150,17 @@ class StateCodecTest {
         NaiveStore model = new NaiveStore();
         RandomCommands commands = new RandomCommands(new SplittableRandom(seed), log, model);
         List<KeyValueStore> restored = new ArrayList<>();
-        Set<Result.Rejected> rejections = EnumSet.noneOf(Result.Rejected.class);
+        Set<CommandResult.Rejected> rejections = EnumSet.noneOf(CommandResult.Rejected.class);
         for (int i = 1; i <= 12_000; i++) {
             Sent sent = commands.next();
             Entry entry = log.command(sent.stamp(), sent.command());
-            Result result = store.apply(entry);
+            CommandResult result = store.apply(entry);
             assertThat(model.apply(log.timeMs, sent.stamp(), sent.command())).isEqualTo(result);
             for (KeyValueStore other : restored) {
                 assertThat(other.apply(entry)).isEqualTo(result);
                 assertThat(other.digest()).isEqualTo(store.digest());
             }
-            if (result instanceof Result.Rejected rejected && !restored.isEmpty()) {
+            if (result instanceof CommandResult.Rejected rejected && !restored.isEmpty()) {
                 rejections.add(rejected);
             }
             if (i % 3_000 == 0) {
@@ -182,7 +182,7 @@ class StateCodecTest {
                 assertSame(restored.get(restored.size() - 1), store);
             }
         }
-        assertThat(rejections).isEqualTo(EnumSet.allOf(Result.Rejected.class));
+        assertThat(rejections).isEqualTo(EnumSet.allOf(CommandResult.Rejected.class));
     }
 
     /** What is gone leaves no trace, neither in the tree of keys nor among the sessions. */
@@ -217,13 +217,13 @@ class StateCodecTest {
 
     private static void putAll(KeyValueStore store, TestLog log, int firstSession) {
         for (int i = 0; i < 300; i++) {
-            Stamp stamp = new Stamp(session(firstSession + i), 1, 1, log.timeMs);
+            SessionStamp stamp = new SessionStamp(session(firstSession + i), 1, 1, log.timeMs);
             store.apply(log.command(stamp, new Put(bytes("k" + i), bytes("v" + i))));
         }
     }
 
-    private static Stamp stranger(SplittableRandom random) {
-        return new Stamp(new UUID(random.nextLong(), random.nextLong()), 1, 1, 0);
+    private static SessionStamp stranger(SplittableRandom random) {
+        return new SessionStamp(new UUID(random.nextLong(), random.nextLong()), 1, 1, 0);
     }
 
     /** A store of some megabytes, and what may be applied to it. */
@@ -243,7 +243,7 @@ class StateCodecTest {
             log.timeMs += random.nextInt(200);
             long who = random.nextInt(2_000) + sequence / 10_000 * 1_000;
             long first = Math.max(1, sequence - 1_000);
-            Stamp stamp = new Stamp(session(who), sequence, first, log.timeMs);
+            SessionStamp stamp = new SessionStamp(session(who), sequence, first, log.timeMs);
             byte[] key = bytes("key-" + random.nextInt(10_000));
             store.apply(log.command(
                     stamp,
@@ -327,16 +327,17 @@ class StateCodecTest {
     @Test
     void theLongestAndTheFarthestAreWrittenAndRead() throws IOException {
         log.timeMs = 7;
-        Stamp ahead = new Stamp(session(1), 1_024, 1, 7 + Sessions.LIFETIME_MS - 1);
+        SessionStamp ahead = new SessionStamp(session(1), 1_024, 1, 7 + Sessions.LIFETIME_MS - 1);
         byte[] longest = new byte[Command.MAX_KEY_BYTES];
         store.apply(log.command(
                 ahead, new Put(longest, new byte[CommandCodec.MAX_ITEM_BYTES - longest.length])));
         Entry largest = log.command(
-                new Stamp(session(2), Long.MAX_VALUE, Long.MAX_VALUE - 1_023, 0),
+                new SessionStamp(session(2), Long.MAX_VALUE, Long.MAX_VALUE - 1_023, 0),
                 new Put(bytes("k"), new byte[CommandCodec.MAX_ITEM_BYTES - 1]));
         assertThat(largest.length()).isEqualTo(Entry.MAX_BYTES);
         store.apply(largest);
-        Stamp first = new Stamp(session(2), Long.MAX_VALUE - 1_023, Long.MAX_VALUE - 1_023, 0);
+        SessionStamp first =
+                new SessionStamp(session(2), Long.MAX_VALUE - 1_023, Long.MAX_VALUE - 1_023, 0);
         store.apply(log.command(first, new Delete(bytes("absent"))));
         byte[] state = written(store.view());
         KeyValueStore restored = restored(state);

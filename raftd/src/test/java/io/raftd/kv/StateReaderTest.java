@@ -265,7 +265,7 @@ class StateReaderTest {
             byte[] value = new byte[random.nextInt(1 << random.nextInt(18))];
             random.nextBytes(value);
             store.apply(log.command(
-                    new Stamp(TestLog.session(i % 9), i + 1, Math.max(1, i - 50), 0),
+                    new SessionStamp(TestLog.session(i % 9), i + 1, Math.max(1, i - 50), 0),
                     new Command.Put(bytes("key-" + random.nextInt(1_000)), value)));
         }
         byte[] state = StateCodecTest.written(store.view());

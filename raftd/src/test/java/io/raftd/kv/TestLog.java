@@ -2,7 +2,6 @@ package io.raftd.kv;
 
 import io.raftd.raft.Entry;
 import io.raftd.raft.EntryType;
-
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
@@ -16,7 +15,7 @@ final class TestLog {
         return entry(EntryType.NOOP, new byte[0]);
     }
 
-    Entry command(Stamp stamp, Command command) {
+    Entry command(SessionStamp stamp, Command command) {
         return entry(EntryType.COMMAND, CommandCodec.encode(new Proposal(stamp, command)));
     }
 

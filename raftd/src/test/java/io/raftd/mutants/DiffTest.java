@@ -28,7 +28,7 @@ class DiffTest {
         for (Mutant mutant : mutants) {
             try {
                 mutant.compileTo(directory.resolve(mutant.name()));
-                mutant.killers().forEach(Trial::selector);
+                mutant.killers().forEach(TestProcess::selector);
             } catch (IllegalArgumentException e) {
                 flaws.add(mutant + ": " + e.getMessage());
             }

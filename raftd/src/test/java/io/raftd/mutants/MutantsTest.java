@@ -3,7 +3,7 @@ package io.raftd.mutants;
 import static java.util.concurrent.TimeUnit.HOURS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.mutants.Trial.Verdict;
+import io.raftd.mutants.TestProcess.Verdict;
 import io.raftd.sim.campaign.GateReport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ class MutantsTest {
     private static final Path OUTPUT = Path.of("target", "gate", "mutants").toAbsolutePath();
     private static final List<String> OTHERS = List.of(
             "raft", "kv", "metrics", "storage", "node", "server", "transport", "history", "sim");
-    private static final List<String> SEEDS = List.of("sim.SeedHunt");
+    private static final List<String> SEEDS = List.of("sim.SeedSearch");
     private static final int BUDGET = Integer.getInteger("mutants.budget", 300);
     private static final int ALONE = Integer.getInteger("mutants.alone", 10);
     private static final double MEDIAN_AT_MOST = 60;
@@ -85,7 +85,7 @@ class MutantsTest {
     /** It hangs when it takes ten times as long as the whole stage takes without a mutant. */
     private Verdict test(String stage, List<String> whole, Mutant mutant, List<String> tests) {
         double control = control(stage, whole);
-        return Trial.run(
+        return TestProcess.run(
                 OUTPUT.resolve(mutant.name()).resolve(stage),
                 classes(mutant),
                 tests,
@@ -96,7 +96,7 @@ class MutantsTest {
     private Verdict hunt(Mutant mutant, int seconds) {
         control("seeds", SEEDS);
         long from = new SecureRandom().nextLong(1, Long.MAX_VALUE / 2);
-        return Trial.run(
+        return TestProcess.run(
                 OUTPUT.resolve(mutant.name()).resolve("seeds"),
                 classes(mutant),
                 SEEDS,
@@ -107,7 +107,7 @@ class MutantsTest {
     /** Nothing fails without a mutant. */
     private double control(String stage, List<String> tests) {
         return controls.computeIfAbsent(stage, name -> {
-            Verdict verdict = Trial.run(
+            Verdict verdict = TestProcess.run(
                     OUTPUT.resolve("control").resolve(name),
                     null,
                     tests,

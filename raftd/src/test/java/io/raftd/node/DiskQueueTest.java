@@ -19,10 +19,10 @@ class DiskQueueTest {
             Configuration.of(List.of(new Member(new ReplicaId("n1", new UUID(1, 1)), "n1:7000"))),
             0);
 
-    private final Bench bench = new Bench();
+    private final ManualPorts bench = new ManualPorts();
     private final List<Long> persisted = new ArrayList<>();
     private final DiskQueue disk =
-            new DiskQueue(bench.ports(new NoSnapshots(), new KeptIndex()), persisted::add);
+            new DiskQueue(bench.ports(new NoSnapshots(), new IndexOnlyMachine()), persisted::add);
 
     private static Write write(long id) {
         return new Write(id, new HardState(id, null), null, List.of());

@@ -7,11 +7,11 @@ import io.raftd.node.MembershipChange.Name;
 import io.raftd.node.MembershipChange.Promote;
 import io.raftd.node.MembershipChange.Remove;
 import io.raftd.node.Refusal.Reason;
-import io.raftd.raft.Change;
+import io.raftd.raft.ChangeOutcome;
 import io.raftd.raft.Configuration;
 import io.raftd.raft.Configuration.Half;
-import io.raftd.raft.Lease;
 import io.raftd.raft.Member;
+import io.raftd.raft.ReadLease;
 import io.raftd.raft.ReplicaId;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +37,7 @@ class MembershipChangesTest {
 
     /** A leader of itself, whose configuration changes at the next index at once. */
     private static final class FakeCore implements Consensus {
-        Change answer = Change.STARTED;
+        ChangeOutcome answer = ChangeOutcome.STARTED;
         Configuration configuration = Configuration.of(List.of(FIRST));
         long index = 1;
         long commit = 7;
@@ -49,9 +49,9 @@ class MembershipChangesTest {
         final List<Half> proposed = new ArrayList<>();
 
         @Override
-        public Change change(Half next, @Nullable Lease lease) {
+        public ChangeOutcome change(Half next, @Nullable ReadLease lease) {
             proposed.add(next);
-            if (answer == Change.STARTED) {
+            if (answer == ChangeOutcome.STARTED) {
                 configuration = new Configuration(next, configuration.current(), List.of(), lease);
                 index = commit + 1;
             }
@@ -59,7 +59,7 @@ class MembershipChangesTest {
         }
 
         @Override
-        public Change raise(int featureLevel) {
+        public ChangeOutcome raise(int featureLevel) {
             throw new UnsupportedOperationException("no test here raises the level");
         }
 
@@ -224,11 +224,11 @@ class MembershipChangesTest {
         "NO_OWN_COMMIT,BUSY",
         "IN_PROGRESS,BUSY"
     })
-    void whatTheCoreDoesNotTakeIsRefused(Change answer, Reason reason) {
+    void whatTheCoreDoesNotTakeIsRefused(ChangeOutcome answer, Reason reason) {
         core.answer = answer;
         ask(ADD, null, false);
         refused(reason);
-        core.answer = Change.STARTED;
+        core.answer = ChangeOutcome.STARTED;
         changes.settle();
         assertThat(answers).hasSize(1);
     }

@@ -2,12 +2,11 @@ package io.raftd.node;
 
 import io.raftd.raft.Snapshot;
 import io.raftd.raft.SnapshotPoint;
-
 import java.io.IOException;
 import java.util.List;
 
 /** Where no snapshot can be kept, and none is. */
-public class NoSnapshots implements Snapshots {
+public class NoSnapshots implements SnapshotStore {
     private static IOException none() {
         return new IOException("no snapshots here");
     }

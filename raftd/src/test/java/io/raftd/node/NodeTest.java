@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftd.acceptance.Case;
-import io.raftd.kv.Answer;
 import io.raftd.kv.Command;
 import io.raftd.kv.CommandCodec;
 import io.raftd.kv.Item;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.Proposal;
 import io.raftd.kv.Query;
-import io.raftd.kv.Stamp;
+import io.raftd.kv.QueryResult;
+import io.raftd.kv.SessionStamp;
 import io.raftd.node.NodeOptions.Listed;
 import io.raftd.node.Refusal.Reason;
 import io.raftd.raft.Event.RoleName;
@@ -55,7 +55,7 @@ class NodeTest {
                     SETTINGS,
                     1000,
                     SnapshotPolicy.DEFAULT,
-                    PeerTraits.THIS_RELEASE,
+                    PeerCapabilities.THIS_RELEASE,
                     StateBudget.UNLIMITED),
             bound -> 0,
             new Ports(
@@ -81,7 +81,7 @@ class NodeTest {
         public void send(Message message) {}
 
         @Override
-        public void send(String address, BirthMessage message) {}
+        public void send(String address, BootstrapMessage message) {}
 
         @Override
         public void flush() {}
@@ -130,7 +130,7 @@ class NodeTest {
 
     /** An increment, in a value of so many bytes. */
     private boolean propose(int bytes) {
-        Stamp stamp = new Stamp(new UUID(1, 1), ++sequence, 1, 0);
+        SessionStamp stamp = new SessionStamp(new UUID(1, 1), ++sequence, 1, 0);
         Command command =
                 bytes == 0 ? new Command.Increment(KEY, 1) : new Command.Put(KEY, new byte[bytes]);
         return node.offer(new Input.Propose(
@@ -171,7 +171,7 @@ class NodeTest {
         }
         turn();
         assertThat(answers).hasSize(6);
-        Item item = ((Answer.Got) answers.get(5)).item();
+        Item item = ((QueryResult.Got) answers.get(5)).item();
         assertThat(item).isNotNull();
         assertThat(item.value()).isEqualTo("5".getBytes(US_ASCII));
     }
@@ -191,7 +191,7 @@ class NodeTest {
     @Test
     void whatFailsOnTheDiskIsThrownOnTheLoop() {
         files.watch((operation, file) -> {
-            if (operation.equals("force")) {
+            if (operation.equals("fsync")) {
                 throw new IOException("Input/output error");
             }
         });

@@ -6,7 +6,7 @@ import io.raftd.kv.Command;
 import io.raftd.kv.CommandCodec;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.Proposal;
-import io.raftd.kv.Stamp;
+import io.raftd.kv.SessionStamp;
 import io.raftd.node.NodeOptions.Listed;
 import io.raftd.node.Refusal.Reason;
 import io.raftd.raft.Member;
@@ -49,7 +49,7 @@ class SnapshotInputsTest {
                     SETTINGS,
                     1 << 20,
                     SnapshotPolicy.DEFAULT,
-                    PeerTraits.THIS_RELEASE,
+                    PeerCapabilities.THIS_RELEASE,
                     StateBudget.UNLIMITED),
             bound -> 0,
             new Ports(
@@ -74,7 +74,7 @@ class SnapshotInputsTest {
         public void send(Message message) {}
 
         @Override
-        public void send(String address, BirthMessage message) {}
+        public void send(String address, BootstrapMessage message) {}
 
         @Override
         public void flush() {}
@@ -147,7 +147,7 @@ class SnapshotInputsTest {
     }
 
     private void write(int bytes) {
-        Stamp stamp = new Stamp(new UUID(1, 1), ++sequence, 1, 0);
+        SessionStamp stamp = new SessionStamp(new UUID(1, 1), ++sequence, 1, 0);
         Command put = new Command.Put(new byte[] {'k'}, new byte[bytes]);
         node.offer(new Input.Propose(
                 CommandCodec.encode(new Proposal(stamp, put)), new Answers<StateMachine.Result>()));
@@ -178,8 +178,8 @@ class SnapshotInputsTest {
         return answers;
     }
 
-    private Answers<SnapshotSent> send(String to, @Nullable UUID disk) {
-        Answers<SnapshotSent> answers = new Answers<>();
+    private Answers<SnapshotSendResult> send(String to, @Nullable UUID disk) {
+        Answers<SnapshotSendResult> answers = new Answers<>();
         node.offer(new Input.SendSnapshot(to, disk, answers));
         settleButBackground();
         return answers;
@@ -190,7 +190,7 @@ class SnapshotInputsTest {
         assertThat(send("n1", null).refusal().reason()).isEqualTo(Reason.FAILED);
         write(10);
         Snapshot taken = taken();
-        assertThat(send("n1", null).value()).isEqualTo(new SnapshotSent(true, taken));
+        assertThat(send("n1", null).value()).isEqualTo(new SnapshotSendResult(true, taken));
         assertThat(send("n1", node.status().self().disk()).value().unchanged()).isTrue();
         assertThat(send("n1", UUID.randomUUID()).refusal().reason()).isEqualTo(Reason.NOT_FOUND);
         assertThat(send("n9", null).refusal().reason()).isEqualTo(Reason.NOT_FOUND);
@@ -295,11 +295,11 @@ class SnapshotInputsTest {
         write(10);
         Snapshot newer = taken();
         assertThat(stored()).hasSize(2);
-        pass(Loans.DURATION - 1);
+        pass(SnapshotPins.DURATION - 1);
         Answers<SnapshotPart> late = read(old, 10, 10);
         settle();
         assertThat(late.value().snapshot()).isEqualTo(old);
-        pass(Loans.DURATION - 1);
+        pass(SnapshotPins.DURATION - 1);
         assertThat(stored()).hasSize(2);
         pass(1);
         assertThat(stored()).hasSize(1);
@@ -324,7 +324,7 @@ class SnapshotInputsTest {
                         SETTINGS,
                         1 << 20,
                         SnapshotPolicy.DEFAULT,
-                        PeerTraits.THIS_RELEASE,
+                        PeerCapabilities.THIS_RELEASE,
                         StateBudget.UNLIMITED),
                 bound -> 0,
                 new Ports(
@@ -342,7 +342,7 @@ class SnapshotInputsTest {
         Answers<SnapshotPart> read = new Answers<>();
         waiting.offer(new Input.TakeSnapshot(take));
         waiting.offer(new Input.ReadSnapshot(1, 1, 0, 10, read));
-        Answers<SnapshotSent> send = new Answers<>();
+        Answers<SnapshotSendResult> send = new Answers<>();
         waiting.offer(new Input.SendSnapshot("n1", null, send));
         waiting.turn(0, 0);
         assertThat(take.refusal().message()).startsWith("n2 has no cluster: ");

@@ -12,7 +12,7 @@ import io.raftd.raft.Member;
 import io.raftd.raft.Raft;
 import io.raftd.raft.ReplicaId;
 import io.raftd.raft.Settings;
-import io.raftd.raft.Stored;
+import io.raftd.raft.StoredState;
 import java.io.InputStream;
 import java.util.List;
 import java.util.UUID;
@@ -32,10 +32,10 @@ class StateLimitTest {
             N1,
             Settings.of(SECOND, SECOND / 10),
             bound -> 0,
-            new Stored(HardState.NONE, null, LogSummary.of(GENESIS)),
+            new StoredState(HardState.NONE, null, LogSummary.of(GENESIS)),
             0);
     private final Sized state = new Sized();
-    private final Machine machine = new Machine(state, 0);
+    private final AppliedState machine = new AppliedState(state, 0);
     private long others = Long.MAX_VALUE;
 
     /** A state of any size, to which every command adds the same. */

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The restriction on elections, and when an entry is committed (paper 5.4; 3.6). */
 class CommitmentTest {
-    private static final ReplicaId N1 = Cluster.id("n1");
+    private static final ReplicaId N1 = TestCluster.id("n1");
 
     /** The voter's terms behind genesis, the candidate's, and whether it is voted for. */
     @Case("S4")
@@ -38,15 +38,16 @@ class CommitmentTest {
         "1 1 1 1 1, 1 2  , true",
     })
     void aVoteIsGivenOnlyToALogAtLeastAsNew(String voter, String candidate, boolean granted) {
-        Log log = Cluster.of("n2: " + candidate, "n1", "n3").at("n2").disk.log();
-        Cluster cluster = Cluster.of("n1@2: " + voter, "n2", "n3");
+        TermLog log =
+                TestCluster.of("n2: " + candidate, "n1", "n3").at("n2").disk.log();
+        TestCluster cluster = TestCluster.of("n1@2: " + voter, "n2", "n3");
         cluster.step(requestVote("n2", "n1", 3, log));
         cluster.persist("n1");
         VoteReason answer = granted ? VoteReason.GRANTED : VoteReason.LOG_BEHIND;
         assertThat(cluster.take(VoteReply.class))
-                .containsExactly(new VoteReply(N1, Cluster.id("n2"), 3, answer));
-        assertThat(cluster.raft("n1").vote()).isEqualTo(granted ? Cluster.id("n2") : null);
-        cluster.skip(Cluster.ELECTION_TIMEOUT);
+                .containsExactly(new VoteReply(N1, TestCluster.id("n2"), 3, answer));
+        assertThat(cluster.raft("n1").vote()).isEqualTo(granted ? TestCluster.id("n2") : null);
+        cluster.skip(TestCluster.ELECTION_TIMEOUT);
         cluster.step(Messages.preVote("n2", "n1", 4, log));
         assertThat(cluster.take(PreVoteReply.class))
                 .extracting(PreVoteReply::reason)
@@ -55,15 +56,15 @@ class CommitmentTest {
 
     @Test
     void aCampaignTellsTheLastEntry() {
-        Cluster cluster = Cluster.of("n1: 1 1 4 4", "n2", "n3");
-        cluster.skip(Cluster.ELECTION_TIMEOUT);
+        TestCluster cluster = TestCluster.of("n1: 1 1 4 4", "n2", "n3");
+        cluster.skip(TestCluster.ELECTION_TIMEOUT);
         cluster.turn("n1", raft -> {});
         assertThat(cluster.take(PreVote.class))
-                .contains(new PreVote(N1, Cluster.id("n2"), 5, 5, 4));
-        cluster.step(new PreVoteReply(Cluster.id("n2"), N1, 4, 5, VoteReason.GRANTED));
+                .contains(new PreVote(N1, TestCluster.id("n2"), 5, 5, 4));
+        cluster.step(new PreVoteReply(TestCluster.id("n2"), N1, 4, 5, VoteReason.GRANTED));
         cluster.persist("n1");
         assertThat(cluster.take(RequestVote.class))
-                .contains(new RequestVote(N1, Cluster.id("n2"), 5, 5, 4, false));
+                .contains(new RequestVote(N1, TestCluster.id("n2"), 5, 5, 4, false));
     }
 
     @ParameterizedTest
@@ -72,7 +73,7 @@ class CommitmentTest {
         "5, 2, true", "5, 3, true", "5, 4, true", "4, 1, false", "4, 2, true", "2, 0, false",
     })
     void anEntryIsCommittedOnceAMajorityHasIt(int size, int acks, boolean committed) {
-        Cluster cluster = Cluster.of(size);
+        TestCluster cluster = TestCluster.of(size);
         cluster.elect("n1");
         long index = cluster.propose("n1", "x");
         cluster.persist("n1");
@@ -86,11 +87,11 @@ class CommitmentTest {
     @Case("S12")
     @Test
     void onlyEntriesOfTheLeadersOwnTermAreCounted() {
-        Cluster cluster = Cluster.of("n1@2: 1 2", "n2: 1", "n3: 1", "n4", "n5");
+        TestCluster cluster = TestCluster.of("n1@2: 1 2", "n2: 1", "n3: 1", "n4", "n5");
         cluster.turn("n1", raft -> raft.step(new Message.TimeoutNow(N1, N1, 2)));
         cluster.persist("n1");
-        cluster.step(new VoteReply(Cluster.id("n2"), N1, 3, VoteReason.GRANTED));
-        cluster.step(new VoteReply(Cluster.id("n4"), N1, 3, VoteReason.GRANTED));
+        cluster.step(new VoteReply(TestCluster.id("n2"), N1, 3, VoteReason.GRANTED));
+        cluster.step(new VoteReply(TestCluster.id("n4"), N1, 3, VoteReason.GRANTED));
         cluster.persist("n1");
         for (long acknowledged : new long[] {2, 3}) {
             List.of("n2", "n3", "n4", "n5")
@@ -105,10 +106,10 @@ class CommitmentTest {
 
     @Test
     void aNewLeaderCommitsWhatEarlierTermsLeftByAnEntryOfItsOwn() {
-        Cluster cluster = Cluster.of("n1: 1 2 2", "n2: 1 2", "n3: 1");
+        TestCluster cluster = TestCluster.of("n1: 1 2 2", "n2: 1 2", "n3: 1");
         cluster.elect("n1");
         assertThat(cluster.raft("n1").commit()).isEqualTo(5);
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.replicas())
                 .allSatisfy(r -> assertThat(r.applied)
                         .extracting(Entry::term)
@@ -118,14 +119,14 @@ class CommitmentTest {
     /** Leader completeness, paper 5.4.3: who lacks a committed entry gets no majority. */
     @Test
     void whoLacksACommittedEntryIsNotElected() {
-        Cluster cluster = Cluster.of(3);
+        TestCluster cluster = TestCluster.of(3);
         cluster.elect("n3");
         cluster.isolate("n1");
         cluster.propose("n3", "x");
         cluster.settle();
         cluster.crash("n3");
         cluster.heal();
-        cluster.elapse(10 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(10 * TestCluster.ELECTION_TIMEOUT);
         assertThat(cluster.leader()).isEqualTo("n2");
         assertThat(cluster.at("n1").applied).hasSize(4);
     }
@@ -134,8 +135,8 @@ class CommitmentTest {
     @Case("S15")
     @Test
     void aHeartbeatCommitsNoUnverifiedTail() {
-        Cluster cluster = Cluster.of("n1: 1 1 2 2", "n2", "n3");
-        Log leaders = cluster.log(1, 1, 3, 3);
+        TestCluster cluster = TestCluster.of("n1: 1 1 2 2", "n2", "n3");
+        TermLog leaders = cluster.log(1, 1, 3, 3);
         cluster.step(append("n2", "n1", 3, 3, 3, leaders, 5));
         assertThat(cluster.raft("n1").commit()).isEqualTo(3);
         cluster.step(append("n2", "n1", 3, 3, leaders, 5));
@@ -146,7 +147,7 @@ class CommitmentTest {
     @ParameterizedTest
     @CsvSource({"1, 1", "2, 2", "3, 3", "4, 3", "0, 1"})
     void aFollowerCommitsWhatTheLeaderHasCommittedAndItHas(long leaders, long expected) {
-        Cluster cluster = Cluster.of("n1", "n2", "n3");
+        TestCluster cluster = TestCluster.of("n1", "n2", "n3");
         cluster.step(append("n2", "n1", 1, 1, cluster.log(1, 1), leaders));
         cluster.settle();
         assertThat(cluster.raft("n1").commit()).isEqualTo(expected);
@@ -155,7 +156,7 @@ class CommitmentTest {
 
     @Test
     void commitNeverGoesBack() {
-        Cluster cluster = Cluster.of("n1", "n2", "n3");
+        TestCluster cluster = TestCluster.of("n1", "n2", "n3");
         cluster.step(append("n2", "n1", 1, 1, cluster.log(1, 1), 3));
         cluster.step(append("n2", "n1", 1, 1, cluster.log(1, 1), 2));
         assertThat(cluster.raft("n1").commit()).isEqualTo(3);
@@ -164,7 +165,7 @@ class CommitmentTest {
     /** State machine safety, paper figure 3. */
     @Test
     void aCommittedEntryIsNeverReplaced() {
-        Cluster cluster = Cluster.of("n1", "n2", "n3");
+        TestCluster cluster = TestCluster.of("n1", "n2", "n3");
         cluster.step(append("n2", "n1", 1, 1, cluster.log(1, 1), 3));
         cluster.safety.voteForgotten();
         cluster.step(append("n3", "n1", 2, 1, cluster.log(2), 2));
@@ -174,7 +175,7 @@ class CommitmentTest {
 
     @Test
     void anAcknowledgementOfMoreThanTheLeaderHasCountsNothing() {
-        Cluster cluster = Cluster.of(3);
+        TestCluster cluster = TestCluster.of(3);
         cluster.elect("n1");
         long commit = cluster.raft("n1").commit();
         cluster.safety.voteForgotten();
@@ -187,7 +188,7 @@ class CommitmentTest {
     @Case("S5")
     @Test
     void theAcknowledgementsOfStrangersCountNothing() {
-        Cluster cluster = Cluster.of(3);
+        TestCluster cluster = TestCluster.of(3);
         cluster.elect("n1");
         long index = cluster.propose("n1", "x");
         cluster.persist("n1");
@@ -201,29 +202,29 @@ class CommitmentTest {
     @Case("S19")
     @Test
     void followersLearnOfACommitOnAnIdleCluster() {
-        Cluster cluster = Cluster.of(3);
+        TestCluster cluster = TestCluster.of(3);
         cluster.elect("n1");
         long index = cluster.propose("n1", "x");
         cluster.lose(m -> m instanceof Message.AppendReply);
         cluster.settle();
         assertThat(cluster.raft("n1").commit()).isEqualTo(index - 1);
         cluster.heal();
-        cluster.elapse(2 * Cluster.HEARTBEAT);
+        cluster.elapse(2 * TestCluster.HEARTBEAT);
         assertThat(cluster.replicas())
                 .allSatisfy(r -> assertThat(r.raft().commit()).isEqualTo(index));
     }
 
     @Test
     void followersLearnOfACommitSoonerThanByAHeartbeat() {
-        Cluster cluster = Cluster.of(3);
+        TestCluster cluster = TestCluster.of(3);
         cluster.elect("n1");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         long index = cluster.propose("n1", "x");
         cluster.settle();
         assertThat(cluster.raft("n2").commit()).isEqualTo(index - 1);
-        cluster.elapse(Cluster.HEARTBEAT / 10);
+        cluster.elapse(TestCluster.HEARTBEAT / 10);
         assertThat(cluster.raft("n2").commit()).isEqualTo(index);
-        cluster.elapse(Cluster.HEARTBEAT / 2);
+        cluster.elapse(TestCluster.HEARTBEAT / 2);
         assertThat(cluster.take(AppendEntries.class)).isEmpty();
     }
 }

@@ -21,7 +21,7 @@ class ConfigurationCodecTest {
     private static final Configuration JOINT =
             new Configuration(new Half(List.of(A, B), List.of()), new Half(List.of(A), List.of(B)));
     private static final Configuration LEASED =
-            new Configuration(SIMPLE.current(), null, List.of(), new Lease(1000, 10_000));
+            new Configuration(SIMPLE.current(), null, List.of(), new ReadLease(1000, 10_000));
 
     @Test
     void theFormatToTheByte() {
@@ -217,7 +217,8 @@ class ConfigurationCodecTest {
 
     @Test
     void theNewestEntryIsInForceUntilItIsTruncated() {
-        Log log = Log.of(SIMPLE).and(EntryType.CONFIGURATION, 1, ConfigurationCodec.encode(JOINT));
+        TermLog log = TermLog.of(SIMPLE)
+                .and(EntryType.CONFIGURATION, 1, ConfigurationCodec.encode(JOINT));
         ConfigurationHistory history = new ConfigurationHistory(null, log.entries());
         assertThat(history.current()).isEqualTo(JOINT);
         assertThat(history.index()).isEqualTo(2);

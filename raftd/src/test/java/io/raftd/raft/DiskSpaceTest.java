@@ -9,24 +9,24 @@ import org.junit.jupiter.api.Test;
 
 /** Disks without room for new entries. */
 class DiskSpaceTest {
-    private static final long ET = Cluster.ELECTION_TIMEOUT;
-    private static final ReplicaId N1 = Cluster.id("n1");
-    private static final ReplicaId N2 = Cluster.id("n2");
-    private static final ReplicaId N3 = Cluster.id("n3");
+    private static final long ET = TestCluster.ELECTION_TIMEOUT;
+    private static final ReplicaId N1 = TestCluster.id("n1");
+    private static final ReplicaId N2 = TestCluster.id("n2");
+    private static final ReplicaId N3 = TestCluster.id("n3");
 
-    private final Cluster cluster = Cluster.of(3);
+    private final TestCluster cluster = TestCluster.of(3);
 
     @BeforeEach
     void n1Leads() {
         cluster.elect("n1");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
     }
 
     private void fill(String... nodes) {
         for (String node : nodes) {
             cluster.at(node).disk.full = true;
         }
-        cluster.elapse(2 * Cluster.HEARTBEAT);
+        cluster.elapse(2 * TestCluster.HEARTBEAT);
     }
 
     @Case("S49")
@@ -47,12 +47,12 @@ class DiskSpaceTest {
 
     @Test
     void aLeaderOfFiveHandsOverToOneWithRoom() {
-        Cluster five = Cluster.of(5);
+        TestCluster five = TestCluster.of(5);
         five.elect("n1");
         five.at("n2").disk.full = true;
-        five.elapse(Cluster.HEARTBEAT);
+        five.elapse(TestCluster.HEARTBEAT);
         five.at("n1").disk.full = true;
-        five.elapse(2 * Cluster.HEARTBEAT);
+        five.elapse(2 * TestCluster.HEARTBEAT);
         assertThat(five.leader()).isEqualTo("n3");
     }
 
@@ -62,7 +62,7 @@ class DiskSpaceTest {
         cluster.lose(m -> m instanceof AppendReply r && r.full() != null);
         cluster.at("n1").disk.full = true;
         for (int i = 0; i < 20; i++) {
-            cluster.elapse(Cluster.HEARTBEAT);
+            cluster.elapse(TestCluster.HEARTBEAT);
             for (ReplicaId old : new ReplicaId[] {N2, N3}) {
                 cluster.step(new AppendReply(old, N1, 1, 2, 0, null));
             }
@@ -80,7 +80,7 @@ class DiskSpaceTest {
         assertThat(cluster.raft("n3").lastIndex()).isLessThan(index);
         assertThat(cluster.raft("n3").leader()).isEqualTo(N1);
         cluster.at("n3").disk.full = false;
-        cluster.elapse(2 * Cluster.HEARTBEAT);
+        cluster.elapse(2 * TestCluster.HEARTBEAT);
         assertThat(cluster.at("n3").applied).hasSize((int) index);
     }
 
@@ -90,7 +90,7 @@ class DiskSpaceTest {
         fill("n2", "n3");
         assertThat(cluster.raft("n1").diskSpace().blocking()).containsExactly(N2, N3);
         long index = cluster.propose("n1", "x");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n1").commit()).isEqualTo(index);
     }
 
@@ -101,7 +101,7 @@ class DiskSpaceTest {
         cluster.elapse(ET);
         assertThat(cluster.raft("n1").diskSpace().blocking()).containsExactly(N3);
         long index = cluster.propose("n1", "x");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n1").commit()).isEqualTo(index);
     }
 

@@ -12,15 +12,15 @@ import org.junit.jupiter.api.Test;
  * two leaders: n1, elected by n1 and n3, and then n2, elected by n2 and n3.
  */
 class DivergenceTest {
-    private final Cluster cluster = Cluster.of(3);
+    private final TestCluster cluster = TestCluster.of(3);
     private final List<Event> events = new ArrayList<>();
 
     /** Both leaders of term 2 have committed {@code commands}, and n1 is down since. */
     private void committedTwice(String... commands) {
         cluster.elect("n2");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         HardState earlier = cluster.at("n3").disk.hardState();
-        Log copy = cluster.at("n3").disk.log();
+        TermLog copy = cluster.at("n3").disk.log();
         cluster.isolate("n2");
         cluster.elect("n1");
         assertThat(cluster.raft("n1").term()).isEqualTo(2);
@@ -28,7 +28,7 @@ class DivergenceTest {
             cluster.propose("n1", "of n1: " + command);
             cluster.settle();
         }
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
 
         cluster.safety.voteForgotten();
         cluster.crash("n1");
@@ -42,7 +42,7 @@ class DivergenceTest {
             cluster.propose("n2", "of n2: " + command);
             cluster.settle();
         }
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         cluster.tell = (replica, ready) -> events.addAll(ready.events());
     }
 
@@ -50,15 +50,15 @@ class DivergenceTest {
     @Test
     void aHeartbeatIsEnoughToNoticeIt() {
         committedTwice("a", "b");
-        Log own = cluster.at("n1").disk.log();
+        TermLog own = cluster.at("n1").disk.log();
         cluster.start("n1");
-        cluster.elapse(2 * Cluster.HEARTBEAT);
+        cluster.elapse(2 * TestCluster.HEARTBEAT);
         long end = cluster.raft("n1").lastIndex();
-        assertThat(events).contains(new Event.Diverged(2, Cluster.id("n2"), end));
+        assertThat(events).contains(new Event.Diverged(2, TestCluster.id("n2"), end));
         assertThat(cluster.raft("n1").hasDiverged()).isTrue();
 
         cluster.propose("n2", "later");
-        cluster.elapse(10 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(10 * TestCluster.ELECTION_TIMEOUT);
         assertThat(cluster.leader()).isEqualTo("n2");
         assertThat(cluster.raft("n2").commit()).isEqualTo(end + 1);
         assertThat(cluster.at("n1").disk.log()).as("its history is kept").isEqualTo(own);
@@ -74,10 +74,10 @@ class DivergenceTest {
         committedTwice("a", "b");
         cluster.start("n1");
         cluster.lose(m -> m instanceof Message.AppendEntries a && a.entries().isEmpty());
-        Log other = cluster.at("n2").disk.log();
+        TermLog other = cluster.at("n2").disk.log();
         long end = cluster.raft("n1").lastIndex();
         cluster.step(new Message.AppendEntries(
-                Cluster.id("n2"), Cluster.id("n1"), 2, 1, 0, end, 0, 0, other.from(2)));
+                TestCluster.id("n2"), TestCluster.id("n1"), 2, 1, 0, end, 0, 0, other.from(2)));
         assertThat(cluster.raft("n1").hasDiverged()).isTrue();
         assertThat(cluster.at("n1").disk.log()).isNotEqualTo(other);
     }
@@ -86,11 +86,11 @@ class DivergenceTest {
     void twoLeadersOfOneTermNoticeEachOther() {
         committedTwice();
         Message.AppendEntries heartbeat = new Message.AppendEntries(
-                Cluster.id("n1"), Cluster.id("n2"), 2, 1, 0, 1, 0, 0, List.of());
+                TestCluster.id("n1"), TestCluster.id("n2"), 2, 1, 0, 1, 0, 0, List.of());
         cluster.step(heartbeat);
-        assertThat(events).contains(new Event.Diverged(2, Cluster.id("n1"), 0));
+        assertThat(events).contains(new Event.Diverged(2, TestCluster.id("n1"), 0));
         assertThat(cluster.leader()).isEqualTo("n2");
-        cluster.elapse(20 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(20 * TestCluster.ELECTION_TIMEOUT);
         assertThat(cluster.raft("n2").hasDiverged()).as("after a long time").isFalse();
     }
 
@@ -99,8 +99,9 @@ class DivergenceTest {
     void anAnswerToAnEarlierLifeOfTheLeaderIsNoticed() {
         committedTwice("a", "b");
         long end = cluster.raft("n2").lastIndex();
-        cluster.step(new Message.AppendReply(Cluster.id("n3"), Cluster.id("n2"), 2, end + 1, 0));
-        assertThat(events).contains(new Event.Diverged(2, Cluster.id("n3"), end + 1));
+        cluster.step(
+                new Message.AppendReply(TestCluster.id("n3"), TestCluster.id("n2"), 2, end + 1, 0));
+        assertThat(events).contains(new Event.Diverged(2, TestCluster.id("n3"), end + 1));
         assertThat(cluster.raft("n2").hasDiverged()).isTrue();
     }
 
@@ -111,7 +112,7 @@ class DivergenceTest {
         Snapshot snapshot = cluster.takeSnapshot("n2");
         cluster.start("n1");
         cluster.step(new Message.InstallSnapshot(
-                Cluster.id("n2"), Cluster.id("n1"), 2, snapshot, 0, new byte[0]));
+                TestCluster.id("n2"), TestCluster.id("n1"), 2, snapshot, 0, new byte[0]));
         assertThat(cluster.raft("n1").hasDiverged()).isTrue();
     }
 }

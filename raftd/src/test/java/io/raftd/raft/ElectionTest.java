@@ -24,25 +24,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Leader election (paper 5.2; 3.4). */
 class ElectionTest {
-    private static final ReplicaId N1 = Cluster.id("n1");
+    private static final ReplicaId N1 = TestCluster.id("n1");
 
     /** A cluster whose n1 is a candidate of term 1 with its own vote; what it sent is gone. */
-    private static Cluster candidacy(int size) {
-        Cluster cluster = Cluster.of(size);
+    private static TestCluster candidacy(int size) {
+        TestCluster cluster = TestCluster.of(size);
         cluster.turn("n1", raft -> raft.step(new TimeoutNow(N1, N1, 0)));
         cluster.persist("n1");
         cluster.network.removeIf(m -> m instanceof RequestVote);
         return cluster;
     }
 
-    private static Ready vote(Cluster cluster, String from, VoteReason reason) {
-        return cluster.step(new VoteReply(Cluster.id(from), N1, 1, reason));
+    private static Ready vote(TestCluster cluster, String from, VoteReason reason) {
+        return cluster.step(new VoteReply(TestCluster.id(from), N1, 1, reason));
     }
 
     @Test
     void aClusterElectsOneLeaderOfTermOne() {
-        Cluster cluster = Cluster.of(3);
-        cluster.elapse(2 * Cluster.ELECTION_TIMEOUT);
+        TestCluster cluster = TestCluster.of(3);
+        cluster.elapse(2 * TestCluster.ELECTION_TIMEOUT);
         assertThat(cluster.leader()).isEqualTo("n1");
         assertThat(cluster.replicas())
                 .allSatisfy(r -> assertThat(r.raft().term()).isEqualTo(1))
@@ -54,17 +54,17 @@ class ElectionTest {
         Set<Long> waits = new HashSet<>();
         for (int seed = 0; seed < 200; seed++) {
             Random random = new Random(seed);
-            Cluster cluster =
-                    new Cluster(Cluster.SETTINGS, List.of("n1", "n2"), i -> random::nextLong);
-            waits.add((cluster.raft("n1").nextTick() - cluster.now()) / Cluster.MS);
+            TestCluster cluster = new TestCluster(
+                    TestCluster.SETTINGS, List.of("n1", "n2"), i -> random::nextLong);
+            waits.add((cluster.raft("n1").nextTick() - cluster.now()) / TestCluster.MS);
         }
         assertThat(waits).hasSizeGreaterThan(100).allMatch(w -> w >= 1000 && w < 2000);
     }
 
     @Test
     void nothingHappensBeforeTheTimeout() {
-        Cluster cluster = Cluster.of(3);
-        cluster.skip(Cluster.ELECTION_TIMEOUT - 1);
+        TestCluster cluster = TestCluster.of(3);
+        cluster.skip(TestCluster.ELECTION_TIMEOUT - 1);
         assertThat(cluster.turn("n1", raft -> {}).events()).isEmpty();
         cluster.skip(1);
         cluster.turn("n1", raft -> {});
@@ -73,14 +73,14 @@ class ElectionTest {
 
     @Test
     void aCandidateBeginsATermVotesForItselfAndAsksAllOthersAtOnce() {
-        Cluster cluster = Cluster.of("n1@4: 1 3", "n2", "n3");
-        cluster.turn("n1", raft -> raft.step(new TimeoutNow(Cluster.id("n2"), N1, 4)));
+        TestCluster cluster = TestCluster.of("n1@4: 1 3", "n2", "n3");
+        cluster.turn("n1", raft -> raft.step(new TimeoutNow(TestCluster.id("n2"), N1, 4)));
         cluster.persist("n1");
         assertThat(cluster.at("n1").disk.hardState()).isEqualTo(new HardState(5, N1));
         assertThat(cluster.network)
                 .containsExactlyInAnyOrder(
-                        new RequestVote(N1, Cluster.id("n2"), 5, 3, 3, true),
-                        new RequestVote(N1, Cluster.id("n3"), 5, 3, 3, true));
+                        new RequestVote(N1, TestCluster.id("n2"), 5, 3, 3, true),
+                        new RequestVote(N1, TestCluster.id("n3"), 5, 3, 3, true));
     }
 
     /** The answers + granted, - refused, . none; after the candidate's own vote. */
@@ -105,7 +105,7 @@ class ElectionTest {
         "4, ++. , LEADER",
     })
     void aMajorityOfAllVotersElects(int size, String answers, RoleName role) {
-        Cluster cluster = candidacy(size);
+        TestCluster cluster = candidacy(size);
         for (int i = 0; i < answers.length(); i++) {
             if (answers.charAt(i) != '.') {
                 boolean yes = answers.charAt(i) == '+';
@@ -118,7 +118,7 @@ class ElectionTest {
     @Case("S5")
     @Test
     void aVoterCountsOnce() {
-        Cluster cluster = candidacy(5);
+        TestCluster cluster = candidacy(5);
         vote(cluster, "n2", VoteReason.GRANTED);
         vote(cluster, "n2", VoteReason.GRANTED);
         assertThat(cluster.raft("n1").roleName()).isEqualTo(RoleName.CANDIDATE);
@@ -127,7 +127,7 @@ class ElectionTest {
     @Case("S5")
     @Test
     void theVotesOfStrangersAndOfLostDisksCountNothing() {
-        Cluster cluster = candidacy(3);
+        TestCluster cluster = candidacy(3);
         vote(cluster, "n9", VoteReason.GRANTED);
         ReplicaId lostDisk = new ReplicaId("n2", new UUID(0, 99));
         cluster.step(new VoteReply(lostDisk, N1, 1, VoteReason.GRANTED));
@@ -137,10 +137,10 @@ class ElectionTest {
     @Case("S5")
     @Test
     void votesOfAnEarlierTermAndOpinionsCountNothing() {
-        Cluster cluster = candidacy(3);
-        cluster.step(new VoteReply(Cluster.id("n2"), N1, 0, VoteReason.GRANTED));
-        cluster.step(new PreVoteReply(Cluster.id("n2"), N1, 1, 1, VoteReason.GRANTED));
-        cluster.step(new PreVoteReply(Cluster.id("n2"), N1, 1, 2, VoteReason.GRANTED));
+        TestCluster cluster = candidacy(3);
+        cluster.step(new VoteReply(TestCluster.id("n2"), N1, 0, VoteReason.GRANTED));
+        cluster.step(new PreVoteReply(TestCluster.id("n2"), N1, 1, 1, VoteReason.GRANTED));
+        cluster.step(new PreVoteReply(TestCluster.id("n2"), N1, 1, 2, VoteReason.GRANTED));
         assertThat(cluster.raft("n1").roleName()).isEqualTo(RoleName.CANDIDATE);
     }
 
@@ -154,7 +154,7 @@ class ElectionTest {
         "n3, n2, ALREADY_VOTED"
     })
     void oneVoteATermFirstComeFirstServed(String votedFor, String candidate, VoteReason answer) {
-        Cluster cluster = Cluster.of("n1@1", "n2", "n3");
+        TestCluster cluster = TestCluster.of("n1@1", "n2", "n3");
         if (votedFor != null) {
             cluster.step(requestVote(votedFor, "n1", 1, cluster.log()));
             cluster.persist("n1");
@@ -171,10 +171,10 @@ class ElectionTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void theVoteStaysWhenALeaderOrCandidateStepsDownWithinItsTerm(boolean elected) {
-        Cluster cluster = candidacy(3);
+        TestCluster cluster = candidacy(3);
         if (elected) {
             vote(cluster, "n2", VoteReason.GRANTED);
-            cluster.skip(2 * Cluster.ELECTION_TIMEOUT);
+            cluster.skip(2 * TestCluster.ELECTION_TIMEOUT);
             cluster.turn("n1", raft -> {});
         } else {
             cluster.step(append("n3", "n1", 1, 1, cluster.log(1), 1));
@@ -184,17 +184,18 @@ class ElectionTest {
         cluster.network.clear();
         cluster.step(requestVote("n2", "n1", 1, cluster.log(1, 1)));
         assertThat(cluster.take(VoteReply.class))
-                .containsExactly(new VoteReply(N1, Cluster.id("n2"), 1, VoteReason.ALREADY_VOTED));
+                .containsExactly(
+                        new VoteReply(N1, TestCluster.id("n2"), 1, VoteReason.ALREADY_VOTED));
         assertThat(cluster.raft("n1").vote()).isEqualTo(N1);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
     void aCandidateFollowsWhoeverLeadsItsTermOrANewerOne(long term) {
-        Cluster cluster = candidacy(3);
+        TestCluster cluster = candidacy(3);
         cluster.step(append("n2", "n1", term, 1, cluster.log(term), 1));
         assertThat(cluster.raft("n1").roleName()).isEqualTo(RoleName.FOLLOWER);
-        assertThat(cluster.raft("n1").leader()).isEqualTo(Cluster.id("n2"));
+        assertThat(cluster.raft("n1").leader()).isEqualTo(TestCluster.id("n2"));
         assertThat(cluster.raft("n1").term()).isEqualTo(term);
         vote(cluster, "n3", VoteReason.GRANTED);
         assertThat(cluster.raft("n1").roleName()).isEqualTo(RoleName.FOLLOWER);
@@ -202,33 +203,33 @@ class ElectionTest {
 
     @Test
     void aSplitVoteIsTriedAgainInANewTerm() {
-        Cluster cluster = Cluster.of(4);
+        TestCluster cluster = TestCluster.of(4);
         cluster.turn("n1", raft -> raft.step(new TimeoutNow(N1, N1, 0)));
-        ReplicaId n2 = Cluster.id("n2");
+        ReplicaId n2 = TestCluster.id("n2");
         cluster.turn("n2", raft -> raft.step(new TimeoutNow(n2, n2, 0)));
         cluster.lose(m -> m instanceof RequestVote r
                 && (r.from().equals(N1) == m.to().node().equals("n4")));
         cluster.settle();
         assertThat(cluster.leader()).isNull();
         cluster.heal();
-        cluster.elapse(2 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(2 * TestCluster.ELECTION_TIMEOUT);
         assertThat(cluster.leader()).isEqualTo("n1");
         assertThat(cluster.raft("n1").term()).isEqualTo(2);
     }
 
     @Test
     void aVoteGivenPutsOffTheVotersOwnElection() {
-        Cluster cluster = Cluster.of(3);
-        cluster.skip(Cluster.ELECTION_TIMEOUT / 2);
+        TestCluster cluster = TestCluster.of(3);
+        cluster.skip(TestCluster.ELECTION_TIMEOUT / 2);
         cluster.step(requestVote("n2", "n1", 1, cluster.log()));
         assertThat(cluster.raft("n1").nextTick())
-                .isEqualTo(cluster.now() + Cluster.SETTINGS.electionTimeout());
+                .isEqualTo(cluster.now() + TestCluster.SETTINGS.electionTimeout());
     }
 
     /** The write that ends is an earlier one. */
     @Test
     void aCandidatesOwnVoteCountsFromWhenItIsDurable() {
-        Cluster cluster = Cluster.of(1);
+        TestCluster cluster = TestCluster.of(1);
         cluster.settle();
         cluster.step(requestVote("n9", "n1", 5, cluster.log()));
         cluster.at("n1").disk.begin();
@@ -243,20 +244,20 @@ class ElectionTest {
     /** It had given up on that term's leader, and now it has voted for the next. */
     @Test
     void aPreCandidateThatGivesItsVoteWaitsLikeAnyVoter() {
-        Cluster cluster = Cluster.of("n1@1", "n2@1", "n3@1");
-        cluster.skip(Cluster.ELECTION_TIMEOUT);
+        TestCluster cluster = TestCluster.of("n1@1", "n2@1", "n3@1");
+        cluster.skip(TestCluster.ELECTION_TIMEOUT);
         cluster.turn("n1", raft -> {});
         List<PreVote> asked = cluster.take(PreVote.class);
         cluster.step(requestVote("n2", "n1", 1, cluster.log()));
         asked.forEach(cluster::step);
         cluster.take(PreVoteReply.class).forEach(cluster::step);
         assertThat(cluster.raft("n1").term()).isEqualTo(1);
-        assertThat(cluster.raft("n1").vote()).isEqualTo(Cluster.id("n2"));
+        assertThat(cluster.raft("n1").vote()).isEqualTo(TestCluster.id("n2"));
     }
 
     @Test
     void aVoteRefusedPutsOffNothing() {
-        Cluster cluster = Cluster.of("n1: 1 1", "n2", "n3");
+        TestCluster cluster = TestCluster.of("n1: 1 1", "n2", "n3");
         long due = cluster.raft("n1").nextTick();
         cluster.skip(1);
         cluster.step(requestVote("n2", "n1", 2, cluster.log()));
@@ -265,7 +266,7 @@ class ElectionTest {
 
     @Test
     void aLeaderSaysSoAtOnceAndWithEveryHeartbeat() {
-        Cluster cluster = candidacy(3);
+        TestCluster cluster = candidacy(3);
         vote(cluster, "n2", VoteReason.GRANTED);
         assertThat(cluster.take(AppendEntries.class))
                 .hasSize(2)
@@ -273,7 +274,7 @@ class ElectionTest {
                         .singleElement()
                         .satisfies(e -> assertThat(e.type()).isEqualTo(EntryType.NOOP)));
         for (int beat = 0; beat < 3; beat++) {
-            cluster.skip(Cluster.HEARTBEAT);
+            cluster.skip(TestCluster.HEARTBEAT);
             cluster.turn("n1", raft -> {});
             assertThat(cluster.take(AppendEntries.class))
                     .extracting(m -> m.to().node())
@@ -283,70 +284,71 @@ class ElectionTest {
 
     @Test
     void whoIsNoVoterNeverCampaigns() {
-        Configuration others = Cluster.members(List.of("n2", "n3"));
-        Log log = Log.of(others);
+        Configuration others = TestCluster.members(List.of("n2", "n3"));
+        TermLog log = TermLog.of(others);
         Raft n1 = new Raft(
                 N1,
-                Cluster.SETTINGS,
+                TestCluster.SETTINGS,
                 bound -> 0,
-                new Stored(HardState.NONE, null, log.summary()),
+                new StoredState(HardState.NONE, null, log.summary()),
                 0);
-        n1.step(new TimeoutNow(Cluster.id("n2"), N1, 0));
+        n1.step(new TimeoutNow(TestCluster.id("n2"), N1, 0));
         for (int i = 1; i <= 5; i++) {
             n1.advance(n1.nextTick(), 0);
             assertThat(n1.ready().messages()).isEmpty();
         }
         assertThat(n1.term()).isZero();
-        assertThat(n1.nextTick()).isEqualTo(6 * Cluster.SETTINGS.electionTimeout());
+        assertThat(n1.nextTick()).isEqualTo(6 * TestCluster.SETTINGS.electionTimeout());
     }
 
     /** Its vote could be a second one: the disk that gave the first is lost. */
     @Test
     void whoWasNeverListedDoesNotVote() {
-        Log log = Log.of(Cluster.members(List.of("n2", "n3")));
+        TermLog log = TermLog.of(TestCluster.members(List.of("n2", "n3")));
         Raft n1 = new Raft(
                 N1,
-                Cluster.SETTINGS,
+                TestCluster.SETTINGS,
                 bound -> 0,
-                new Stored(HardState.NONE, null, log.summary()),
+                new StoredState(HardState.NONE, null, log.summary()),
                 0);
         n1.step(requestVote("n2", "n1", 1, log));
         Write write = n1.ready().write();
         assertThat(write).isEqualTo(new Write(1, new HardState(1, null), null, List.of()));
         n1.persisted(1);
         assertThat(n1.ready().messages())
-                .containsExactly(new VoteReply(N1, Cluster.id("n2"), 1, VoteReason.NOT_A_MEMBER));
-        n1.advance(Cluster.SETTINGS.electionTimeout(), 0);
+                .containsExactly(
+                        new VoteReply(N1, TestCluster.id("n2"), 1, VoteReason.NOT_A_MEMBER));
+        n1.advance(TestCluster.SETTINGS.electionTimeout(), 0);
         n1.step(Messages.preVote("n2", "n1", 2, log));
         assertThat(n1.ready().messages())
                 .containsExactly(
-                        new PreVoteReply(N1, Cluster.id("n2"), 1, 2, VoteReason.NOT_A_MEMBER));
+                        new PreVoteReply(N1, TestCluster.id("n2"), 1, 2, VoteReason.NOT_A_MEMBER));
     }
 
     /** A learner votes when asked, but its vote is none. */
     @Case({"S5", "S32/quorum"})
     @Test
     void aLearnersVoteCountsNothing() {
-        List<Member> all = Cluster.members(List.of("n1", "n2", "n3")).members();
-        Log log = Log.of(new Configuration(
+        List<Member> all = TestCluster.members(List.of("n1", "n2", "n3")).members();
+        TermLog log = TermLog.of(new Configuration(
                 new Configuration.Half(all.subList(0, 2), all.subList(2, 3)), null));
         Raft n1 = new Raft(
                 N1,
-                Cluster.SETTINGS,
+                TestCluster.SETTINGS,
                 bound -> 0,
-                new Stored(HardState.NONE, null, log.summary()),
+                new StoredState(HardState.NONE, null, log.summary()),
                 0);
-        n1.step(new TimeoutNow(Cluster.id("n2"), N1, 0));
+        n1.step(new TimeoutNow(TestCluster.id("n2"), N1, 0));
         n1.ready();
         n1.persisted(1);
         assertThat(n1.ready().messages()).extracting(m -> m.to().node()).containsExactly("n2");
-        n1.step(new VoteReply(Cluster.id("n3"), N1, 1, VoteReason.GRANTED));
+        n1.step(new VoteReply(TestCluster.id("n3"), N1, 1, VoteReason.GRANTED));
         assertThat(n1.roleName()).isEqualTo(RoleName.CANDIDATE);
         Raft n3 = new Raft(
-                Cluster.id("n3"),
-                Cluster.SETTINGS,
+                TestCluster.id("n3"),
+                TestCluster.SETTINGS,
                 b -> 0,
-                new Stored(HardState.NONE, null, log.summary()),
+                new StoredState(HardState.NONE, null, log.summary()),
                 0);
         n3.step(requestVote("n1", "n3", 1, log));
         assertThat(n3.vote()).isEqualTo(N1);
@@ -355,11 +357,11 @@ class ElectionTest {
     /** A voter may not know the newest configuration yet. */
     @Test
     void aStrangersCampaignIsJudgedByItsLog() {
-        Cluster cluster = Cluster.of("n1: 1", "n2", "n3");
+        TestCluster cluster = TestCluster.of("n1: 1", "n2", "n3");
         cluster.step(requestVote("n9", "n1", 5, cluster.log()));
         assertThat(cluster.raft("n1").term()).isEqualTo(1);
         cluster.step(requestVote("n9", "n1", 5, cluster.log(1)));
         assertThat(cluster.raft("n1").term()).isEqualTo(5);
-        assertThat(cluster.raft("n1").vote()).isEqualTo(Cluster.id("n9"));
+        assertThat(cluster.raft("n1").vote()).isEqualTo(TestCluster.id("n9"));
     }
 }

@@ -134,14 +134,14 @@ class EntryTest {
 
     @Test
     void genesisIsTheSameForAllAndAnotherForEachCluster() {
-        Configuration c = Cluster.members(List.of("n1", "n2"));
-        Entry genesis = Entry.genesis(Log.CLUSTER, c, 9);
-        assertThat(genesis).isEqualTo(Entry.genesis(Log.CLUSTER, c, 9)).hasToString("(1,0)");
+        Configuration c = TestCluster.members(List.of("n1", "n2"));
+        Entry genesis = Entry.genesis(TermLog.CLUSTER, c, 9);
+        assertThat(genesis).isEqualTo(Entry.genesis(TermLog.CLUSTER, c, 9)).hasToString("(1,0)");
         assertThat(genesis.type()).isEqualTo(EntryType.CONFIGURATION);
         assertThat(ConfigurationCodec.decode(genesis.payload())).isEqualTo(c);
-        assertThat(genesis.previousCrc()).isEqualTo(Entry.chainSeed(Log.CLUSTER));
+        assertThat(genesis.previousCrc()).isEqualTo(Entry.chainSeed(TermLog.CLUSTER));
         assertThat(Entry.genesis(new UUID(7, 8), c, 9)).isNotEqualTo(genesis);
-        assertThat(Entry.chainSeed(new UUID(7, 8))).isNotEqualTo(Entry.chainSeed(Log.CLUSTER));
+        assertThat(Entry.chainSeed(new UUID(7, 8))).isNotEqualTo(Entry.chainSeed(TermLog.CLUSTER));
     }
 
     @ParameterizedTest

@@ -13,11 +13,11 @@ import org.junit.jupiter.api.Test;
 
 /** What the core tells of its decisions, so that they can be explained later. */
 class EventsTest {
-    private static final ReplicaId N1 = Cluster.id("n1");
-    private static final ReplicaId N2 = Cluster.id("n2");
-    private static final ReplicaId N3 = Cluster.id("n3");
+    private static final ReplicaId N1 = TestCluster.id("n1");
+    private static final ReplicaId N2 = TestCluster.id("n2");
+    private static final ReplicaId N3 = TestCluster.id("n3");
 
-    private final Cluster cluster = Cluster.of(3);
+    private final TestCluster cluster = TestCluster.of(3);
 
     /** What each replica has told, behind its id. */
     private final List<Told> told = new ArrayList<>();
@@ -27,7 +27,7 @@ class EventsTest {
     @BeforeEach
     void n1Leads() {
         cluster.elect("n1");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         cluster.tell = (replica, ready) ->
                 ready.events().forEach(e -> told.add(new Told(replica.id.node(), e)));
     }
@@ -42,14 +42,14 @@ class EventsTest {
     @Test
     void aTimeoutNamesTheSilentLeaderAndForHowLong() {
         cluster.crash("n1");
-        cluster.elapse(3 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(3 * TestCluster.ELECTION_TIMEOUT);
         String winner = requireNonNull(cluster.leader());
         Event.ElectionTimeout timeout = of(winner, Event.ElectionTimeout.class).get(0);
         assertThat(timeout.term()).isEqualTo(1);
         assertThat(timeout.hindrance()).isNull();
         assertThat(timeout.hearing().leader()).isEqualTo(N1);
         assertThat(timeout.hearing().silentMs())
-                .isBetween(Cluster.ELECTION_TIMEOUT, 2L * Cluster.ELECTION_TIMEOUT);
+                .isBetween(TestCluster.ELECTION_TIMEOUT, 2L * TestCluster.ELECTION_TIMEOUT);
         assertThat(of(winner, Event.VotesRequested.class))
                 .extracting(Event.VotesRequested::preVote, Event.VotesRequested::term)
                 .startsWith(tuple(true, 2L), tuple(false, 2L));
@@ -58,14 +58,14 @@ class EventsTest {
     @Test
     void aLeaderWithoutAQuorumNamesTheSilentAndTellsWhenThereIsOneAgain() {
         cluster.isolate("n1");
-        cluster.elapse(2 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(2 * TestCluster.ELECTION_TIMEOUT);
         assertThat(of("n1", Event.QuorumLost.class))
                 .containsExactly(new Event.QuorumLost(1, List.of(N2, N3)));
         assertThat(of("n1", Event.SteppedDown.class))
                 .containsExactly(new Event.SteppedDown(1, Resignation.QUORUM_LOST, null));
         assertThat(of("n1", Event.QuorumRegained.class)).isEmpty();
         cluster.heal();
-        cluster.elapse(4 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(4 * TestCluster.ELECTION_TIMEOUT);
         assertThat(of("n1", Event.QuorumRegained.class))
                 .hasSize(1)
                 .allSatisfy(e -> assertThat(e.lostMs()).isPositive());
@@ -91,7 +91,7 @@ class EventsTest {
     void aTransferThatIsGivenUpIsTold() {
         cluster.crash("n3");
         cluster.turn("n1", raft -> raft.transferLeadership(N3));
-        cluster.elapse(2 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(2 * TestCluster.ELECTION_TIMEOUT);
         assertThat(of("n1", Event.HandoverFailed.class))
                 .containsExactly(new Event.HandoverFailed(1, N3));
         assertThat(of("n1", Event.SteppedDown.class)).isEmpty();
@@ -106,23 +106,23 @@ class EventsTest {
 
     @Test
     void aRefusalTellsWhichLeaderIsHeard() {
-        cluster.elapse(Cluster.HEARTBEAT / 2);
+        cluster.elapse(TestCluster.HEARTBEAT / 2);
         cluster.step(new Message.PreVote(N3, N2, 2, 2, 1));
         Event.VoteCast cast = of("n2", Event.VoteCast.class).get(0);
         assertThat(cast.reason()).isEqualTo(VoteReason.LEADER_ALIVE);
         assertThat(cast.hearing().leader()).isEqualTo(N1);
-        assertThat(cast.hearing().silentMs()).isLessThan(Cluster.ELECTION_TIMEOUT);
+        assertThat(cast.hearing().silentMs()).isLessThan(TestCluster.ELECTION_TIMEOUT);
     }
 
     @Test
     void snapshotsAreTakenAndSent() {
         cluster.isolate("n3");
         cluster.propose("n1", "x");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         Snapshot taken = cluster.takeSnapshot("n1");
         cluster.heal();
         cluster.turn("n1", raft -> raft.sendSnapshot(N3));
-        cluster.elapse(5 * Cluster.HEARTBEAT);
+        cluster.elapse(5 * TestCluster.HEARTBEAT);
         assertThat(of("n1", Event.SnapshotTaken.class))
                 .containsExactly(new Event.SnapshotTaken(1, taken.index(), 1));
         assertThat(of("n1", Event.SnapshotSent.class))
@@ -151,13 +151,13 @@ class EventsTest {
         List<ElectionResult> results = new ArrayList<>();
         for (String next : List.of("n2", "n1", "n2")) {
             String before = requireNonNull(cluster.leader());
-            cluster.turn(before, raft -> raft.transferLeadership(Cluster.id(next)));
-            cluster.elapse(Cluster.HEARTBEAT);
+            cluster.turn(before, raft -> raft.transferLeadership(TestCluster.id(next)));
+            cluster.elapse(TestCluster.HEARTBEAT);
             List<Event.LeaderElected> won = of(next, Event.LeaderElected.class);
             results.add(won.get(won.size() - 1).result());
         }
         cluster.start("n3");
-        cluster.elapse(5 * Cluster.HEARTBEAT);
+        cluster.elapse(5 * TestCluster.HEARTBEAT);
         assertThat(of("n3", Event.ElectionLearned.class))
                 .extracting(Event.ElectionLearned::result)
                 .endsWith(results.toArray(ElectionResult[]::new));
@@ -165,14 +165,14 @@ class EventsTest {
 
     @Test
     void whoRefusedIsInTheResult() {
-        Cluster behind = Cluster.of("n1: 1", "n2: 1 1", "n3: 1");
+        TestCluster behind = TestCluster.of("n1: 1", "n2: 1 1", "n3: 1");
         List<ElectionResult> results = new ArrayList<>();
         behind.tell = (replica, ready) -> ready.events().forEach(e -> {
             if (e instanceof Event.LeaderElected elected) {
                 results.add(elected.result());
             }
         });
-        behind.elapse(Cluster.ELECTION_TIMEOUT);
+        behind.elapse(TestCluster.ELECTION_TIMEOUT);
         assertThat(results).singleElement().satisfies(r -> {
             assertThat(r.leader()).isEqualTo(N1);
             assertThat(r.votes()).containsExactly(N1, N3);

@@ -14,13 +14,13 @@ import org.junit.jupiter.api.Test;
 
 /** Snapshots in place of entries that the leader no longer has (dissertation chapter 5). */
 class InstallSnapshotTest {
-    private static final ReplicaId N1 = Cluster.id("n1");
-    private static final ReplicaId N3 = Cluster.id("n3");
+    private static final ReplicaId N1 = TestCluster.id("n1");
+    private static final ReplicaId N3 = TestCluster.id("n3");
 
     /** Chunks of 100 bytes, one entry kept behind a snapshot, hardly any in memory. */
     private static final Settings SMALL = new Settings(
-            Cluster.SETTINGS.electionTimeout(),
-            Cluster.SETTINGS.heartbeat(),
+            TestCluster.SETTINGS.electionTimeout(),
+            TestCluster.SETTINGS.heartbeat(),
             1000,
             1000,
             100,
@@ -28,15 +28,15 @@ class InstallSnapshotTest {
             100,
             1);
 
-    private final Cluster cluster = new Cluster(SMALL, "n1", "n2", "n3");
+    private final TestCluster cluster = new TestCluster(SMALL, "n1", "n2", "n3");
 
     /** n3 lacks ten entries that n1 and n2 have compacted away. */
     private Snapshot leaveN3Behind() {
         cluster.elect("n1");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         cluster.isolate("n3");
         proposeTo("n1", 10);
-        cluster.elapse(3 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(3 * TestCluster.ELECTION_TIMEOUT);
         Snapshot taken = cluster.takeSnapshot("n1");
         assertThat(cluster.takeSnapshot("n2")).isEqualTo(taken);
         assertThat(cluster.raft("n1").firstIndex()).isEqualTo(taken.index());
@@ -54,7 +54,7 @@ class InstallSnapshotTest {
             }
             return false;
         });
-        cluster.elapse(2 * Cluster.HEARTBEAT);
+        cluster.elapse(2 * TestCluster.HEARTBEAT);
         Raft n3 = cluster.raft("n3");
         assertThat(n3.snapshot()).isEqualTo(taken);
         assertThat(n3.firstIndex()).isEqualTo(taken.index() + 1);
@@ -74,7 +74,7 @@ class InstallSnapshotTest {
     void behindASnapshotEntriesStreamAgain() {
         leaveN3Behind();
         cluster.heal();
-        cluster.elapse(2 * Cluster.HEARTBEAT);
+        cluster.elapse(2 * TestCluster.HEARTBEAT);
         Progress n3 = cluster.at("n1").role(Leader.class).progress(N3);
         assertThat(n3).isNotNull();
         assertThat(n3.isProbing()).isFalse();
@@ -90,11 +90,11 @@ class InstallSnapshotTest {
     @Test
     void aLeaseThatASnapshotBringsIsWaitedOut() {
         cluster.elect("n1");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         cluster.isolate("n3");
-        cluster.lease("n1", new Lease(10 * Cluster.ELECTION_TIMEOUT, 250_000));
+        cluster.lease("n1", new ReadLease(10 * TestCluster.ELECTION_TIMEOUT, 250_000));
         proposeTo("n1", 10);
-        cluster.elapse(3 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(3 * TestCluster.ELECTION_TIMEOUT);
         Snapshot taken = cluster.takeSnapshot("n1");
         cluster.lose(m -> {
             boolean last = m instanceof InstallSnapshot i
@@ -102,10 +102,10 @@ class InstallSnapshotTest {
             cluster.at("n3").disk.stalled |= last;
             return false;
         });
-        cluster.elapse(2 * Cluster.HEARTBEAT);
+        cluster.elapse(2 * TestCluster.HEARTBEAT);
         assertThat(cluster.at("n3").disk.stalled).isTrue();
         cluster.isolate("n1");
-        cluster.elapse(2 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(2 * TestCluster.ELECTION_TIMEOUT);
         assertThat(cluster.raft("n3").roleName()).isEqualTo(Event.RoleName.PRECANDIDATE);
         cluster.at("n3").disk.stalled = false;
         cluster.settle();
@@ -119,7 +119,7 @@ class InstallSnapshotTest {
     void anOlderSnapshotThanTheOneUnderWayIsGoodEnoughIfTheLogReachesItsEnd() {
         Snapshot taken = leaveN3Behind();
         cluster.lose(m -> m instanceof InstallSnapshot);
-        cluster.elapse(2 * Cluster.HEARTBEAT);
+        cluster.elapse(2 * TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n1").snapshotsInUse()).containsExactly(taken);
         cluster.turn(
                 "n1",
@@ -131,7 +131,7 @@ class InstallSnapshotTest {
     private int breakOff() {
         int[] sent = new int[1];
         cluster.lose(m -> m instanceof InstallSnapshot && ++sent[0] >= 4);
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         int staged = cluster.at("n3").disk.staged();
         assertThat(staged).isPositive();
         assertThat(cluster.raft("n3").snapshot()).isNull();
@@ -153,7 +153,7 @@ class InstallSnapshotTest {
         Snapshot taken = leaveN3Behind();
         int staged = breakOff();
         long[] bytes = countBytes();
-        cluster.elapse(3 * Cluster.HEARTBEAT);
+        cluster.elapse(3 * TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n3").snapshot()).isEqualTo(taken);
         assertThat(bytes[0]).isEqualTo(taken.bytes() - staged);
     }
@@ -165,7 +165,7 @@ class InstallSnapshotTest {
         cluster.crash("n3");
         cluster.start("n3");
         long[] bytes = countBytes();
-        cluster.elapse(3 * Cluster.HEARTBEAT);
+        cluster.elapse(3 * TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n3").snapshot()).isEqualTo(taken);
         assertThat(bytes[0]).isEqualTo(taken.bytes() - staged);
     }
@@ -178,7 +178,7 @@ class InstallSnapshotTest {
         cluster.crash("n1");
         long[] bytes = countBytes();
         cluster.elect("n2");
-        cluster.elapse(3 * Cluster.HEARTBEAT);
+        cluster.elapse(3 * TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n3").snapshot()).isEqualTo(taken);
         assertThat(bytes[0]).isEqualTo(taken.bytes() - staged);
     }
@@ -187,7 +187,7 @@ class InstallSnapshotTest {
     void aSnapshotThatIsGoneIsReplacedByTheNewest() {
         Snapshot taken = leaveN3Behind();
         cluster.lose(m -> m instanceof InstallReply);
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         cluster.propose("n1", "more");
         cluster.settle();
         Snapshot newest = cluster.takeSnapshot("n1");
@@ -198,7 +198,7 @@ class InstallSnapshotTest {
                         new Ready.ChunkRead(N3, taken, 0, SMALL.chunkBytes()), null));
         assertThat(cluster.raft("n1").snapshotsInUse()).containsExactly(newest);
         cluster.heal();
-        cluster.elapse(3 * Cluster.HEARTBEAT);
+        cluster.elapse(3 * TestCluster.HEARTBEAT);
         assertThat(cluster.at("n3").applied).isEqualTo(cluster.at("n1").applied);
     }
 
@@ -206,7 +206,7 @@ class InstallSnapshotTest {
     private Snapshot beginATransfer() {
         Snapshot taken = leaveN3Behind();
         cluster.lose(m -> m instanceof InstallReply);
-        cluster.elapse(2 * Cluster.HEARTBEAT);
+        cluster.elapse(2 * TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n1").snapshotsInUse()).containsExactly(taken);
         return taken;
     }
@@ -228,7 +228,7 @@ class InstallSnapshotTest {
             assertThat(cluster.raft("n1").firstIndex()).isLessThanOrEqualTo(taken.index() + 1);
         }
         cluster.heal();
-        cluster.elapse(3 * Cluster.HEARTBEAT);
+        cluster.elapse(3 * TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n3").snapshot()).isEqualTo(taken);
         assertThat(cluster.at("n3").applied).isEqualTo(cluster.at("n1").applied);
     }
@@ -268,7 +268,7 @@ class InstallSnapshotTest {
     void entriesThatComeFromTheDiskBehindASnapshotAreNotSent() {
         leaveN3Behind();
         cluster.lose(m -> m instanceof InstallSnapshot);
-        cluster.elapse(2 * Cluster.HEARTBEAT);
+        cluster.elapse(2 * TestCluster.HEARTBEAT);
         Progress n3 = cluster.at("n1").role(Leader.class).progress(N3);
         assertThat(n3).isNotNull();
         long next = n3.next();
@@ -286,7 +286,7 @@ class InstallSnapshotTest {
     void whileASnapshotComesInTheLeaderIsHeard() {
         leaveN3Behind();
         cluster.lose(m -> m instanceof InstallSnapshot);
-        cluster.elapse(10 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(10 * TestCluster.ELECTION_TIMEOUT);
         assertThat(cluster.raft("n3").term()).isEqualTo(cluster.raft("n1").term());
         assertThat(cluster.raft("n3").leader()).isEqualTo(N1);
         assertThat(cluster.raft("n1").peers())
@@ -296,9 +296,13 @@ class InstallSnapshotTest {
     }
 
     /** n3 of n1, n2 and n3, alone on the bench, in term 2. */
-    private Raft follower(Log log) {
+    private Raft follower(TermLog log) {
         Raft n3 = new Raft(
-                N3, SMALL, bound -> 0, new Stored(new HardState(2, null), null, log.summary()), 0);
+                N3,
+                SMALL,
+                bound -> 0,
+                new StoredState(new HardState(2, null), null, log.summary()),
+                0);
         n3.ready();
         return n3;
     }
@@ -310,7 +314,7 @@ class InstallSnapshotTest {
     @Case("S22")
     @Test
     void aSnapshotOfWhatIsCommittedChangesNothing() {
-        Log log = cluster.log(1, 1, 2, 2);
+        TermLog log = cluster.log(1, 1, 2, 2);
         Raft n3 = follower(log);
         n3.step(append("n1", "n3", 2, 5, log, 4));
         n3.ready();
@@ -330,7 +334,7 @@ class InstallSnapshotTest {
     @Case("S23")
     @Test
     void entriesBehindASnapshotThatTheLogHoldsStay() {
-        Log log = cluster.log(1, 1, 2, 2);
+        TermLog log = cluster.log(1, 1, 2, 2);
         Raft n3 = follower(log);
         n3.step(append("n1", "n3", 2, 1, 1, log, 1));
         n3.ready();
@@ -346,7 +350,7 @@ class InstallSnapshotTest {
 
     @Test
     void aLogThatDoesNotHoldTheSnapshotBeginsAnew() {
-        Log leaders = cluster.log(1, 1, 2, 2);
+        TermLog leaders = cluster.log(1, 1, 2, 2);
         Raft n3 = follower(cluster.log(1, 1, 1, 1, 1));
         n3.step(append("n1", "n3", 2, 1, 1, leaders, 1));
         n3.ready();
@@ -360,7 +364,7 @@ class InstallSnapshotTest {
         assertThat(n3.lastIndex()).isEqualTo(5);
         assertThat(n3.lastTerm()).isEqualTo(2);
         assertThat(n3.durableIndex()).isEqualTo(5);
-        Log more = leaders.and(2);
+        TermLog more = leaders.and(2);
         n3.step(append("n1", "n3", 2, 5, more, 6));
         Ready next = n3.ready();
         assertThat(next.write()).isEqualTo(new Write(2, null, null, more.from(6)));
@@ -371,8 +375,9 @@ class InstallSnapshotTest {
     /** A configuration of the log that was given up was never committed. */
     @Test
     void soDoesTheHistoryOfConfigurations() {
-        Log leaders = cluster.log(1, 2, 2);
-        byte[] four = ConfigurationCodec.encode(Cluster.members(List.of("n1", "n2", "n3", "n4")));
+        TermLog leaders = cluster.log(1, 2, 2);
+        byte[] four =
+                ConfigurationCodec.encode(TestCluster.members(List.of("n1", "n2", "n3", "n4")));
         Raft n3 = follower(cluster.log(1).and(EntryType.CONFIGURATION, 1, four));
         assertThat(n3.configurationIndex()).isEqualTo(3);
         n3.step(append("n1", "n3", 2, 1, 1, leaders, 1));
@@ -386,7 +391,7 @@ class InstallSnapshotTest {
     /** It was being written when the newer one came in. */
     @Test
     void aSnapshotThatIsTakenIsNotTheNewestWhenANewerOneCameIn() {
-        Log log = cluster.log(1, 1, 2, 2);
+        TermLog log = cluster.log(1, 1, 2, 2);
         Raft n3 = follower(log);
         n3.step(append("n1", "n3", 2, 5, log, 3));
         n3.ready();
@@ -398,8 +403,8 @@ class InstallSnapshotTest {
     /** They are of the log that was given up. */
     @Test
     void writesFromBeforeItBeganAnewMakeNothingDurable() {
-        Log leaders = cluster.log(1, 3, 3);
-        Log own = cluster.log(1);
+        TermLog leaders = cluster.log(1, 3, 3);
+        TermLog own = cluster.log(1);
         Raft n3 = follower(own);
         n3.step(append("n1", "n3", 2, 2, own.and(2, 2, 2, 2), 1));
         assertThat(n3.ready().write()).isNotNull();
@@ -446,7 +451,7 @@ class InstallSnapshotTest {
     @Test
     void aSnapshotHoldsTheConfigurationOfItsIndex() {
         cluster.elect("n1");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         cluster.isolate("n1");
         cluster.join("n4");
         cluster.change("n1", List.of("n1", "n2", "n3"), List.of("n4"));
@@ -464,7 +469,7 @@ class InstallSnapshotTest {
     @Test
     void aConfigurationThatIsCutOffGivesWayToTheSnapshots() {
         cluster.elect("n1");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         proposeTo("n1", 5);
         cluster.takeSnapshot("n1");
         assertThat(cluster.raft("n1").firstIndex()).isGreaterThan(1);
@@ -475,29 +480,29 @@ class InstallSnapshotTest {
         cluster.crash("n1");
         cluster.start("n1");
         assertThat(cluster.raft("n1").configuration().current().learners()).hasSize(1);
-        cluster.elapse(3 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(3 * TestCluster.ELECTION_TIMEOUT);
         cluster.heal();
-        cluster.elapse(3 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(3 * TestCluster.ELECTION_TIMEOUT);
         assertThat(cluster.raft("n1").configuration())
-                .isEqualTo(Cluster.members(List.of("n1", "n2", "n3")));
+                .isEqualTo(TestCluster.members(List.of("n1", "n2", "n3")));
         assertThat(cluster.raft("n1").configurationIndex()).isEqualTo(1);
     }
 
     @Test
     void aLearnerThatComesLateBeginsWithTheSnapshot() {
         cluster.elect("n1");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         proposeTo("n1", 5);
         Snapshot taken = cluster.takeSnapshot("n1");
         cluster.join("n4");
         cluster.change("n1", List.of("n1", "n2", "n3"), List.of("n4"));
-        cluster.elapse(3 * Cluster.HEARTBEAT);
+        cluster.elapse(3 * TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n4").snapshot()).isEqualTo(taken);
         assertThat(cluster.at("n4").applied).isEqualTo(cluster.at("n1").applied);
         cluster.crash("n4");
         cluster.start("n4");
         assertThat(cluster.raft("n4").commit()).isEqualTo(taken.index());
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.at("n4").applied).isEqualTo(cluster.at("n1").applied);
     }
 
@@ -506,15 +511,15 @@ class InstallSnapshotTest {
     void aConflictWhereTheLogBeginsIsSettledByTheSnapshot() {
         Settings keepsNothing = new Settings(
                 SMALL.electionTimeout(), SMALL.heartbeat(), 1000, 1000, 100, 1000, 100, 0);
-        Cluster three =
-                new Cluster(keepsNothing, "n1: 1 2 2 2", "n2: 1 2 2 2", "n3: 1 1 1 1 1 1 1");
+        TestCluster three =
+                new TestCluster(keepsNothing, "n1: 1 2 2 2", "n2: 1 2 2 2", "n3: 1 1 1 1 1 1 1");
         three.isolate("n3");
         three.elect("n1");
-        three.elapse(3 * Cluster.ELECTION_TIMEOUT);
+        three.elapse(3 * TestCluster.ELECTION_TIMEOUT);
         Snapshot taken = three.takeSnapshot("n1");
         assertThat(three.raft("n1").firstIndex()).isEqualTo(taken.index() + 1);
         three.heal();
-        three.elapse(3 * Cluster.HEARTBEAT);
+        three.elapse(3 * TestCluster.HEARTBEAT);
         assertThat(three.raft("n3").snapshot()).isEqualTo(taken);
         assertThat(three.at("n3").applied).isEqualTo(three.at("n1").applied);
     }
@@ -523,18 +528,18 @@ class InstallSnapshotTest {
     @Test
     void whatAFollowerThatAnswersLacksIsKept() {
         cluster.elect("n1");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         cluster.takeSnapshot("n1");
         cluster.lose(m -> m instanceof AppendEntries a
                 && a.to().equals(N3)
                 && !a.entries().isEmpty());
         proposeTo("n1", 10);
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         long first = cluster.raft("n1").firstIndex();
         cluster.takeSnapshot("n1");
         assertThat(cluster.raft("n1").firstIndex()).isEqualTo(3).isGreaterThanOrEqualTo(first);
         cluster.isolate("n3");
-        cluster.elapse(2 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(2 * TestCluster.ELECTION_TIMEOUT);
         proposeTo("n1", 5);
         long index = cluster.takeSnapshot("n1").index();
         assertThat(cluster.raft("n1").firstIndex()).isEqualTo(index);

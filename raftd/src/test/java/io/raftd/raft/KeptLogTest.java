@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 
 /** How much of its log a leader keeps for peers that lack it. */
 class KeptLogTest {
-    private static final ReplicaId N3 = Cluster.id("n3");
+    private static final ReplicaId N3 = TestCluster.id("n3");
     private static final int KEPT = 5;
     private static final int WINDOW = 4096;
     private static final Settings SETTINGS = new Settings(
-            Cluster.ELECTION_TIMEOUT * Cluster.MS,
-            Cluster.HEARTBEAT * Cluster.MS,
+            TestCluster.ELECTION_TIMEOUT * TestCluster.MS,
+            TestCluster.HEARTBEAT * TestCluster.MS,
             1024,
             WINDOW,
             1024,
@@ -24,7 +24,7 @@ class KeptLogTest {
             256,
             KEPT);
 
-    private final Cluster cluster = new Cluster(SETTINGS, "n1", "n2", "n3");
+    private final TestCluster cluster = new TestCluster(SETTINGS, "n1", "n2", "n3");
 
     private void propose(int entries) {
         for (int i = 0; i < entries; i++) {
@@ -36,13 +36,13 @@ class KeptLogTest {
     /** n1 has compacted what n3 lacks, and its snapshot is on its way to n3. */
     private void beginATransfer() {
         cluster.elect("n1");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         cluster.isolate("n3");
         propose(50);
-        cluster.elapse(2 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(2 * TestCluster.ELECTION_TIMEOUT);
         cluster.takeSnapshot("n1");
         cluster.lose(m -> m instanceof InstallSnapshot s && s.offset() > 0);
-        cluster.elapse(3 * Cluster.HEARTBEAT);
+        cluster.elapse(3 * TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n1").snapshotsInUse()).hasSize(1);
     }
 
@@ -51,17 +51,17 @@ class KeptLogTest {
     void aPeerThatDiesWhileItIsSentASnapshotHoldsNothing() {
         beginATransfer();
         cluster.crash("n3");
-        cluster.elapse(2 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(2 * TestCluster.ELECTION_TIMEOUT);
         for (int i = 0; i < 20; i++) {
             propose(10);
             Snapshot taken = cluster.takeSnapshot("n1");
             assertThat(cluster.raft("n1").firstIndex()).isEqualTo(taken.index() + 1 - KEPT);
         }
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n1").snapshotsInUse()).isEmpty();
         cluster.heal();
         cluster.start("n3");
-        cluster.elapse(2 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(2 * TestCluster.ELECTION_TIMEOUT);
         assertThat(cluster.at("n3").applied).isEqualTo(cluster.at("n1").applied);
     }
 
@@ -77,17 +77,17 @@ class KeptLogTest {
             }
         });
         cluster.heal();
-        cluster.elapse(2 * Cluster.HEARTBEAT);
+        cluster.elapse(2 * TestCluster.HEARTBEAT);
         cluster.lose(m -> m instanceof AppendEntries a
                 && a.to().equals(N3)
                 && !a.entries().isEmpty());
         for (int i = 0; i < 10; i++) {
             propose(10);
-            cluster.elapse(Cluster.HEARTBEAT);
+            cluster.elapse(TestCluster.HEARTBEAT);
             cluster.takeSnapshot("n1");
         }
         cluster.heal();
-        cluster.elapse(3 * Cluster.HEARTBEAT);
+        cluster.elapse(3 * TestCluster.HEARTBEAT);
         assertThat(sent).hasSize(1);
         assertThat(cluster.at("n3").applied).isEqualTo(cluster.at("n1").applied);
     }
@@ -96,16 +96,16 @@ class KeptLogTest {
     @Test
     void aPeerThatAnswersAndLacksTooMuchIsNotWaitedFor() {
         cluster.elect("n1");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         cluster.lose(m -> m instanceof AppendEntries a
                 && a.to().equals(N3)
                 && !a.entries().isEmpty());
         cluster.propose("n1", "x".repeat(6 * WINDOW));
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(firstAfterASmallSnapshot()).isLessThanOrEqualTo(3);
         for (int i = 0; i < 10; i++) {
             cluster.propose("n1", "x".repeat(WINDOW));
-            cluster.elapse(Cluster.HEARTBEAT);
+            cluster.elapse(TestCluster.HEARTBEAT);
         }
         assertThat(firstAfterASmallSnapshot()).isEqualTo(cluster.raft("n1").lastIndex() + 1 - KEPT);
     }

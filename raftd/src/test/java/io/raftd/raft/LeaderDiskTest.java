@@ -10,19 +10,19 @@ import org.junit.jupiter.api.Test;
 
 /** Disks that are slow: the leader writes in parallel with its followers (10.2.1). */
 class LeaderDiskTest {
-    private static final long ET = Cluster.ELECTION_TIMEOUT;
+    private static final long ET = TestCluster.ELECTION_TIMEOUT;
 
-    private static Cluster led(int size) {
-        Cluster cluster = Cluster.of(size);
+    private static TestCluster led(int size) {
+        TestCluster cluster = TestCluster.of(size);
         cluster.elect("n1");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         return cluster;
     }
 
     @Case("S18")
     @Test
     void twoFollowersCommitWithoutTheLeadersDisk() {
-        Cluster cluster = led(3);
+        TestCluster cluster = led(3);
         cluster.at("n1").disk.stalled = true;
         cluster.propose("n1", "x");
         cluster.settle();
@@ -35,7 +35,7 @@ class LeaderDiskTest {
     @Case("S18")
     @Test
     void oneFollowerAloneDoesNot() {
-        Cluster cluster = led(3);
+        TestCluster cluster = led(3);
         cluster.at("n1").disk.stalled = true;
         cluster.at("n2").disk.stalled = true;
         cluster.propose("n1", "x");
@@ -49,7 +49,7 @@ class LeaderDiskTest {
     @Case("S18")
     @Test
     void aSingleNodeCommitsNothingBeforeItsOwnDiskHasIt() {
-        Cluster cluster = led(1);
+        TestCluster cluster = led(1);
         cluster.propose("n1", "x");
         cluster.at("n1").disk.begin();
         cluster.propose("n1", "y");
@@ -62,7 +62,7 @@ class LeaderDiskTest {
 
     @Test
     void heartbeatsGoOutAndReadsAreServedWhileTheDiskIsAtWork() {
-        Cluster cluster = led(3);
+        TestCluster cluster = led(3);
         cluster.at("n1").disk.stalled = true;
         cluster.propose("n1", "x");
         cluster.elapse(ET / 2);
@@ -74,24 +74,24 @@ class LeaderDiskTest {
 
     @Test
     void aLeaderWhoseDiskHasStalledHandsOver() {
-        Cluster cluster = led(3);
+        TestCluster cluster = led(3);
         cluster.at("n1").disk.stalled = true;
         cluster.propose("n1", "x");
-        cluster.elapse(ET + 2 * Cluster.HEARTBEAT);
+        cluster.elapse(ET + 2 * TestCluster.HEARTBEAT);
         String leader = cluster.leader();
         assertThat(leader).isNotNull().isNotEqualTo("n1");
         assertThat(cluster.raft("n1").roleName()).isEqualTo(RoleName.FOLLOWER);
         long index = cluster.propose(leader, "y");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.raft(leader).commit()).isEqualTo(index);
         cluster.at("n1").disk.stalled = false;
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n1").durableIndex()).isEqualTo(index);
     }
 
     @Test
     void aLeaderWhoseDiskHasStalledStaysWhileNobodyElseCouldLead() {
-        Cluster cluster = led(1);
+        TestCluster cluster = led(1);
         cluster.at("n1").disk.stalled = true;
         cluster.propose("n1", "x");
         cluster.elapse(5 * ET);
@@ -102,7 +102,7 @@ class LeaderDiskTest {
     /** It could not make its vote durable in time to be of use. */
     @Test
     void whoseDiskHasStalledNeitherCampaignsNorIsForACampaign() {
-        Cluster cluster = led(3);
+        TestCluster cluster = led(3);
         cluster.at("n2").disk.stalled = true;
         cluster.propose("n1", "x");
         cluster.settle();
@@ -123,7 +123,7 @@ class LeaderDiskTest {
 
     @Test
     void aFollowersSlowDiskDelaysNobodyButItself() {
-        Cluster cluster = led(3);
+        TestCluster cluster = led(3);
         cluster.at("n3").disk.stalled = true;
         for (int i = 0; i < 10; i++) {
             cluster.propose("n1", "x");
@@ -132,7 +132,7 @@ class LeaderDiskTest {
         assertThat(cluster.leader()).isEqualTo("n1");
         assertThat(cluster.raft("n1").commit()).isEqualTo(12);
         cluster.at("n3").disk.stalled = false;
-        cluster.elapse(2 * Cluster.HEARTBEAT);
+        cluster.elapse(2 * TestCluster.HEARTBEAT);
         assertThat(cluster.at("n3").applied).hasSize(12);
     }
 }

@@ -15,20 +15,20 @@ import org.junit.jupiter.api.Test;
 
 /** A learner counts nowhere: n1 leads the voters n1 and n2, and the learner n3. */
 class LearnerTest {
-    private static final ReplicaId N1 = Cluster.id("n1");
-    private static final ReplicaId N2 = Cluster.id("n2");
-    private static final ReplicaId N3 = Cluster.id("n3");
+    private static final ReplicaId N1 = TestCluster.id("n1");
+    private static final ReplicaId N2 = TestCluster.id("n2");
+    private static final ReplicaId N3 = TestCluster.id("n3");
 
     private final Raft n1 = new Raft(
             N1,
-            Cluster.SETTINGS,
+            TestCluster.SETTINGS,
             bound -> 0,
-            new Stored(HardState.NONE, null, genesis().summary()),
+            new StoredState(HardState.NONE, null, genesis().summary()),
             0);
 
-    private static Log genesis() {
-        List<Member> all = Cluster.members(List.of("n1", "n2", "n3")).members();
-        return Log.of(new Configuration(
+    private static TermLog genesis() {
+        List<Member> all = TestCluster.members(List.of("n1", "n2", "n3")).members();
+        return TermLog.of(new Configuration(
                 new Configuration.Half(all.subList(0, 2), all.subList(2, 3)), null));
     }
 
@@ -59,12 +59,12 @@ class LearnerTest {
         for (int i = 1; i <= 2; i++) {
             n1.step(reply("n2", "n1", 1, 2));
             n1.step(reply("n3", "n1", 1, 2));
-            n1.advance(i * Cluster.SETTINGS.electionTimeout() / 2, 0);
+            n1.advance(i * TestCluster.SETTINGS.electionTimeout() / 2, 0);
         }
         n1.ready();
         assertThat(n1.roleName()).isEqualTo(RoleName.LEADER);
         n1.step(reply("n3", "n1", 1, 2));
-        n1.advance(Cluster.SETTINGS.electionTimeout() * 3 / 2, 0);
+        n1.advance(TestCluster.SETTINGS.electionTimeout() * 3 / 2, 0);
         assertThat(n1.roleName()).isEqualTo(RoleName.FOLLOWER);
     }
 
@@ -84,9 +84,9 @@ class LearnerTest {
     @Test
     void itIsNeverHandedTheLeadership() {
         n1.step(reply("n3", "n1", 1, 2));
-        assertThat(n1.transferLeadership(N3)).isEqualTo(Transfer.NOT_A_VOTER);
+        assertThat(n1.transferLeadership(N3)).isEqualTo(TransferOutcome.NOT_A_VOTER);
         assertThat(n1.canPropose()).isTrue();
-        assertThat(n1.transferLeadership(null)).isEqualTo(Transfer.STARTED);
+        assertThat(n1.transferLeadership(null)).isEqualTo(TransferOutcome.STARTED);
         n1.step(reply("n2", "n1", 1, 2));
         assertThat(n1.ready().messages()).contains(new TimeoutNow(N1, N2, 1));
     }

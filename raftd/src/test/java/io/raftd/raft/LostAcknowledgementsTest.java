@@ -12,19 +12,19 @@ import org.junit.jupiter.api.Test;
  * of its log was damaged, or its directory was put back from an older copy.
  */
 class LostAcknowledgementsTest {
-    private static final ReplicaId N1 = Cluster.id("n1");
+    private static final ReplicaId N1 = TestCluster.id("n1");
 
-    private final Cluster cluster = Cluster.of(3);
+    private final TestCluster cluster = TestCluster.of(3);
     private final List<Event> events = new ArrayList<>();
 
     /** n1 leads term 1, and n1 and n3 alone have the latest committed entries. */
     private void committedByTwo() {
         cluster.elect("n1");
         cluster.propose("n1", "a", "b");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         cluster.isolate("n2");
         cluster.propose("n1", "c", "d");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n1").commit()).isEqualTo(6);
         assertThat(cluster.raft("n3").durableIndex()).isEqualTo(6);
         cluster.tell = (replica, ready) -> events.addAll(ready.events());
@@ -32,8 +32,8 @@ class LostAcknowledgementsTest {
 
     /** n3 starts again on a copy that ends at {@code last}. */
     private void putBack(long last) {
-        Disk disk = cluster.at("n3").disk;
-        cluster.putBack("n3", disk.hardState(), new Log(disk.log().slice(1, last)));
+        ManualDisk disk = cluster.at("n3").disk;
+        cluster.putBack("n3", disk.hardState(), new TermLog(disk.log().slice(1, last)));
     }
 
     @Case("S45")
@@ -41,7 +41,7 @@ class LostAcknowledgementsTest {
     void itIsNoticedAndGivenTheEntriesAgain() {
         committedByTwo();
         putBack(4);
-        cluster.elapse(3 * Cluster.HEARTBEAT);
+        cluster.elapse(3 * TestCluster.HEARTBEAT);
         assertThat(events).contains(new Event.EntriesLost(1, 6, 4), new Event.Rebuilt(1, 6));
         assertThat(cluster.at("n3").disk.log()).isEqualTo(cluster.at("n1").disk.log());
         assertThat(cluster.raft("n3").isRebuilding()).isFalse();
@@ -58,14 +58,14 @@ class LostAcknowledgementsTest {
                 && m instanceof Message.AppendEntries a
                 && !a.entries().isEmpty());
         putBack(4);
-        cluster.elapse(2 * Cluster.HEARTBEAT);
+        cluster.elapse(2 * TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n3").isRebuilding()).isTrue();
         cluster.crash("n1");
         cluster.heal();
-        cluster.elapse(10 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(10 * TestCluster.ELECTION_TIMEOUT);
         assertThat(cluster.leader()).isNull();
         cluster.start("n1");
-        cluster.elapse(10 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(10 * TestCluster.ELECTION_TIMEOUT);
         assertThat(cluster.leader()).isEqualTo("n1");
         assertThat(cluster.at("n2").applied).isEqualTo(cluster.at("n1").applied);
         assertThat(cluster.raft("n3").isRebuilding()).isFalse();
@@ -79,13 +79,13 @@ class LostAcknowledgementsTest {
                 && m instanceof Message.AppendEntries a
                 && !a.entries().isEmpty());
         putBack(4);
-        cluster.elapse(2 * Cluster.HEARTBEAT);
+        cluster.elapse(2 * TestCluster.HEARTBEAT);
         cluster.crash("n3");
         cluster.crash("n1");
         cluster.start("n3");
         cluster.heal();
         assertThat(cluster.raft("n3").isRebuilding()).isTrue();
-        cluster.elapse(10 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(10 * TestCluster.ELECTION_TIMEOUT);
         assertThat(cluster.leader()).isNull();
     }
 
@@ -94,15 +94,15 @@ class LostAcknowledgementsTest {
     void aLeaderThatIsElectedAgainRemembers() {
         committedByTwo();
         cluster.crash("n3");
-        cluster.elapse(2 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(2 * TestCluster.ELECTION_TIMEOUT);
         assertThat(cluster.leader()).isNull();
         cluster.lose(m -> m.to().node().equals("n3") && m instanceof Message.AppendEntries);
         putBack(4);
-        cluster.elapse(5 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(5 * TestCluster.ELECTION_TIMEOUT);
         assertThat(cluster.leader()).isEqualTo("n1");
         assertThat(cluster.raft("n1").term()).isGreaterThan(1);
         cluster.heal();
-        cluster.elapse(2 * Cluster.HEARTBEAT);
+        cluster.elapse(2 * TestCluster.HEARTBEAT);
         assertThat(events).contains(new Event.EntriesLost(cluster.raft("n1").term(), 6, 4));
     }
 
@@ -111,15 +111,15 @@ class LostAcknowledgementsTest {
     void aCopyWithReplacedEntriesIsNoticed() {
         committedByTwo();
         HardState earlier = cluster.at("n3").disk.hardState();
-        Log copy = cluster.at("n3").disk.log().and(1, 1, 1);
+        TermLog copy = cluster.at("n3").disk.log().and(1, 1, 1);
         cluster.crash("n1");
         cluster.start("n1");
         cluster.elect("n1");
         cluster.propose("n1", "e");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n3").durableIndex()).isEqualTo(8);
         cluster.putBack("n3", earlier, copy);
-        cluster.elapse(3 * Cluster.HEARTBEAT);
+        cluster.elapse(3 * TestCluster.HEARTBEAT);
         assertThat(events).contains(new Event.EntriesLost(2, 8, 9), new Event.Rebuilt(2, 8));
         assertThat(cluster.at("n3").disk.log()).isEqualTo(cluster.at("n1").disk.log());
     }
@@ -132,7 +132,7 @@ class LostAcknowledgementsTest {
         cluster.elect("n1");
         for (int i = 0; i < 5; i++) {
             cluster.propose("n1", "x" + i);
-            cluster.elapse(Cluster.HEARTBEAT);
+            cluster.elapse(TestCluster.HEARTBEAT);
         }
         cluster.tell = (replica, ready) -> events.addAll(ready.events());
         cluster.crash("n3");

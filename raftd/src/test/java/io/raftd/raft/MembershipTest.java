@@ -18,18 +18,18 @@ class MembershipTest {
     private static final List<String> THREE = List.of("n1", "n2", "n3");
     private static final List<String> FOUR = List.of("n1", "n2", "n3", "n4");
 
-    private final Cluster cluster = Cluster.of(3);
+    private final TestCluster cluster = TestCluster.of(3);
 
     @BeforeEach
     void lead() {
         cluster.elect("n1");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
     }
 
     private void admit(String node) {
         cluster.join(node);
-        assertThat(cluster.change("n1", THREE, List.of(node))).isEqualTo(Change.STARTED);
-        cluster.elapse(Cluster.HEARTBEAT);
+        assertThat(cluster.change("n1", THREE, List.of(node))).isEqualTo(ChangeOutcome.STARTED);
+        cluster.elapse(TestCluster.HEARTBEAT);
     }
 
     private List<Entry> configurations(String node) {
@@ -40,26 +40,26 @@ class MembershipTest {
 
     @Test
     void aLearnerIsAddedByOneEntryAndFedFromTheBeginning() {
-        Replica n4 = cluster.join("n4");
+        TestReplica n4 = cluster.join("n4");
         cluster.change("n1", THREE, List.of("n4"));
         assertThat(cluster.raft("n1").configurationIndex())
                 .isEqualTo(cluster.raft("n1").lastIndex());
         assertThat(cluster.raft("n1").configuration().isJoint()).isFalse();
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(configurations("n1")).hasSize(2);
         assertThat(n4.applied).isEqualTo(cluster.at("n1").applied);
         cluster.propose("n1", "x");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(n4.applied).isEqualTo(cluster.at("n1").applied);
     }
 
     @Test
     void otherVotersComeByAJointConfigurationThatIsLeftByItself() {
         admit("n4");
-        assertThat(cluster.change("n1", FOUR, List.of())).isEqualTo(Change.STARTED);
+        assertThat(cluster.change("n1", FOUR, List.of())).isEqualTo(ChangeOutcome.STARTED);
         assertThat(cluster.raft("n1").configuration().isJoint()).isTrue();
         assertThat(cluster.raft("n1").configuration().old()).isNotNull();
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         for (String node : FOUR) {
             assertThat(cluster.raft(node).configuration().isJoint()).isFalse();
             assertThat(cluster.voters(node)).isEqualTo(FOUR);
@@ -81,7 +81,7 @@ class MembershipTest {
                 "n1",
                 raft -> raft.changeMembership(new Configuration.Half(moved, List.of()), null, 1));
         assertThat(cluster.raft("n1").configuration().isJoint()).isFalse();
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n3").configuration().current().voters()).isEqualTo(moved);
         assertThat(cluster.raft("n3").configuration().removed()).isEmpty();
     }
@@ -94,20 +94,20 @@ class MembershipTest {
         admit("n4");
         cluster.join("n5");
         cluster.change("n1", THREE, List.of("n4", "n5"));
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         long before = cluster.raft("n1").commit();
 
         cluster.lose(m -> List.of(one, other).contains(m.to().node()));
         cluster.change("n1", List.of("n1", "n4", "n5"), List.of());
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n1").commit()).isEqualTo(before);
 
         cluster.heal();
-        cluster.elapse(3 * Cluster.HEARTBEAT);
+        cluster.elapse(3 * TestCluster.HEARTBEAT);
         assertThat(cluster.voters("n1")).containsExactly("n1", "n4", "n5");
         assertThat(cluster.raft("n1").configuration().isJoint()).isFalse();
         assertThat(cluster.raft("n1").configuration().removed())
-                .containsExactly(Cluster.id("n2"), Cluster.id("n3"));
+                .containsExactly(TestCluster.id("n2"), TestCluster.id("n3"));
     }
 
     /** The bug of the single-server change, as first published, and its correction. */
@@ -116,12 +116,13 @@ class MembershipTest {
     void noChangeBeforeAnEntryOfTheOwnTermIsCommitted() {
         cluster.lose(m -> m instanceof AppendEntries && m.from().node().equals("n2"));
         cluster.elect("n2");
-        assertThat(cluster.change("n2", THREE, List.of("n9"))).isEqualTo(Change.NO_OWN_COMMIT);
+        assertThat(cluster.change("n2", THREE, List.of("n9")))
+                .isEqualTo(ChangeOutcome.NO_OWN_COMMIT);
         assertThat(configurations("n2")).hasSize(1);
         cluster.heal();
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         cluster.join("n9");
-        assertThat(cluster.change("n2", THREE, List.of("n9"))).isEqualTo(Change.STARTED);
+        assertThat(cluster.change("n2", THREE, List.of("n9"))).isEqualTo(ChangeOutcome.STARTED);
     }
 
     @Case("S31")
@@ -129,14 +130,15 @@ class MembershipTest {
     void oneChangeAtATime() {
         cluster.join("n4");
         cluster.join("n5");
-        assertThat(cluster.change("n2", THREE, List.of("n4"))).isEqualTo(Change.NOT_LEADER);
+        assertThat(cluster.change("n2", THREE, List.of("n4"))).isEqualTo(ChangeOutcome.NOT_LEADER);
         cluster.change("n1", THREE, List.of("n4"));
-        assertThat(cluster.change("n1", THREE, List.of("n4", "n5"))).isEqualTo(Change.IN_PROGRESS);
-        cluster.elapse(Cluster.HEARTBEAT);
+        assertThat(cluster.change("n1", THREE, List.of("n4", "n5")))
+                .isEqualTo(ChangeOutcome.IN_PROGRESS);
+        cluster.elapse(TestCluster.HEARTBEAT);
         cluster.change("n1", FOUR, List.of());
-        assertThat(cluster.change("n1", THREE, List.of())).isEqualTo(Change.IN_PROGRESS);
-        cluster.elapse(Cluster.HEARTBEAT);
-        assertThat(cluster.change("n1", FOUR, List.of("n5"))).isEqualTo(Change.STARTED);
+        assertThat(cluster.change("n1", THREE, List.of())).isEqualTo(ChangeOutcome.IN_PROGRESS);
+        cluster.elapse(TestCluster.HEARTBEAT);
+        assertThat(cluster.change("n1", FOUR, List.of("n5"))).isEqualTo(ChangeOutcome.STARTED);
     }
 
     /** The joint configuration is committed, and left at the end of the same turn. */
@@ -152,12 +154,12 @@ class MembershipTest {
         cluster.turn("n1", raft -> {
             for (String peer : List.of("n2", "n3")) {
                 raft.step(new Message.AppendReply(
-                        Cluster.id(peer), raft.self(), raft.term(), joint, 0));
+                        TestCluster.id(peer), raft.self(), raft.term(), joint, 0));
             }
             assertThat(raft.commit()).isEqualTo(joint);
             assertThat(raft.configuration().isJoint()).isTrue();
             assertThat(raft.changeMembership(raft.configuration().current(), null, 1))
-                    .isEqualTo(Change.IN_PROGRESS);
+                    .isEqualTo(ChangeOutcome.IN_PROGRESS);
         });
         assertThat(n1.configuration().isJoint()).isFalse();
     }
@@ -185,7 +187,7 @@ class MembershipTest {
         cluster.heal();
         cluster.settle();
         cluster.elect("n2");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n2").configuration().isJoint()).isFalse();
         assertThat(cluster.voters("n3")).isEqualTo(FOUR);
     }
@@ -193,12 +195,12 @@ class MembershipTest {
     @Test
     void whoWasRemovedIsSentNothingMore() {
         cluster.change("n1", List.of("n1", "n2"), List.of());
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.voters("n1")).containsExactly("n1", "n2");
         List<Message> sent = new ArrayList<>();
         cluster.lose(m -> m.to().node().equals("n3") && sent.add(m));
         cluster.propose("n1", "x");
-        cluster.elapse(3 * Cluster.HEARTBEAT);
+        cluster.elapse(3 * TestCluster.HEARTBEAT);
         assertThat(sent).isEmpty();
         assertThat(cluster.raft("n1").peers()).hasSize(1);
     }
@@ -237,7 +239,7 @@ class MembershipTest {
         assertThat(cluster.leader()).isIn("n2", "n3");
         assertThat(n1.canPropose()).isFalse();
         long term = cluster.raft("n2").term();
-        cluster.elapse(10 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(10 * TestCluster.ELECTION_TIMEOUT);
         assertThat(n1.roleName()).isEqualTo(RoleName.FOLLOWER);
         assertThat(cluster.raft("n2").term()).isEqualTo(term);
         cluster.propose(String.valueOf(cluster.leader()), "x");
@@ -262,9 +264,9 @@ class MembershipTest {
     @Case("S29")
     @Test
     void whoIsRemovedLeadsOnceMoreWhenNobodyElseCan() {
-        Cluster two = Cluster.of(2);
+        TestCluster two = TestCluster.of(2);
         two.elect("n1");
-        two.elapse(Cluster.HEARTBEAT);
+        two.elapse(TestCluster.HEARTBEAT);
         two.change("n1", List.of("n2"), List.of());
         two.take(AppendEntries.class).forEach(two::step);
         two.persist("n2");
@@ -276,7 +278,7 @@ class MembershipTest {
         two.crash("n1");
         two.start("n1");
         two.heal();
-        two.elapse(6 * Cluster.ELECTION_TIMEOUT);
+        two.elapse(6 * TestCluster.ELECTION_TIMEOUT);
         assertThat(two.leader()).isEqualTo("n2");
         assertThat(two.voters("n2")).containsExactly("n2");
         assertThat(two.raft("n2").configuration().isJoint()).isFalse();
@@ -290,30 +292,30 @@ class MembershipTest {
     @Case("S29")
     @Test
     void whoIsRemovedLeadsOnceMoreThoughItKnowsOfNoCommit() {
-        Cluster two = Cluster.of(1);
+        TestCluster two = TestCluster.of(1);
         two.elect("n1");
-        two.elapse(Cluster.HEARTBEAT);
+        two.elapse(TestCluster.HEARTBEAT);
         two.join("n2");
         two.change("n1", List.of("n1"), List.of("n2"));
-        two.elapse(Cluster.HEARTBEAT);
+        two.elapse(TestCluster.HEARTBEAT);
         two.change("n1", List.of("n1", "n2"), List.of());
-        two.elapse(Cluster.HEARTBEAT);
-        two.turn("n1", raft -> raft.transferLeadership(Cluster.id("n2")));
+        two.elapse(TestCluster.HEARTBEAT);
+        two.turn("n1", raft -> raft.transferLeadership(TestCluster.id("n2")));
         two.settle();
-        two.elapse(Cluster.HEARTBEAT);
+        two.elapse(TestCluster.HEARTBEAT);
         assertThat(two.leader()).isEqualTo("n2");
         long joint = two.raft("n2").lastIndex() + 1;
         two.lose(m -> m instanceof AppendEntries a
                 && a.entries().stream().anyMatch(e -> e.index() > joint));
         two.change("n2", List.of("n1"), List.of());
-        two.elapse(Cluster.HEARTBEAT);
+        two.elapse(TestCluster.HEARTBEAT);
         assertThat(two.raft("n2").configurationIndex()).isEqualTo(joint + 1);
         assertThat(two.raft("n1").configurationIndex()).isEqualTo(joint);
         two.crash("n2");
         two.start("n2");
         assertThat(two.raft("n2").commit()).isEqualTo(1);
         two.heal();
-        two.elapse(6 * Cluster.ELECTION_TIMEOUT);
+        two.elapse(6 * TestCluster.ELECTION_TIMEOUT);
         assertThat(two.leader()).isEqualTo("n1");
         assertThat(two.voters("n1")).containsExactly("n1");
         assertThat(two.raft("n1").configuration().isJoint()).isFalse();
@@ -325,12 +327,12 @@ class MembershipTest {
     void whoWasRemovedWhileItWasCutOffDisturbsNobody() {
         cluster.isolate("n3");
         cluster.change("n1", List.of("n1", "n2"), List.of());
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.voters("n2")).containsExactly("n1", "n2");
         long term = cluster.raft("n1").term();
-        cluster.elapse(3 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(3 * TestCluster.ELECTION_TIMEOUT);
         cluster.heal();
-        cluster.elapse(100 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(100 * TestCluster.ELECTION_TIMEOUT);
         assertThat(cluster.leader()).isEqualTo("n1");
         assertThat(cluster.raft("n1").term()).isEqualTo(term);
         assertThat(cluster.raft("n3").term()).isEqualTo(term);
@@ -341,11 +343,13 @@ class MembershipTest {
         cluster.isolate("n1");
         cluster.join("n4");
         cluster.change("n1", THREE, List.of("n4"));
-        cluster.elapse(3 * Cluster.ELECTION_TIMEOUT);
-        assertThat(cluster.raft("n1").configuration().member(Cluster.id("n4"))).isNotNull();
+        cluster.elapse(3 * TestCluster.ELECTION_TIMEOUT);
+        assertThat(cluster.raft("n1").configuration().member(TestCluster.id("n4")))
+                .isNotNull();
         cluster.heal();
-        cluster.elapse(3 * Cluster.ELECTION_TIMEOUT);
-        assertThat(cluster.raft("n1").configuration().member(Cluster.id("n4"))).isNull();
+        cluster.elapse(3 * TestCluster.ELECTION_TIMEOUT);
+        assertThat(cluster.raft("n1").configuration().member(TestCluster.id("n4")))
+                .isNull();
         assertThat(cluster.raft("n1").configurationIndex()).isEqualTo(1);
         assertThat(cluster.at("n4").applied).isEmpty();
     }
@@ -357,14 +361,15 @@ class MembershipTest {
         cluster.crash("n4");
         cluster.start("n4");
         List.of("n1", "n2", "n3").forEach(cluster::crash);
-        cluster.elapse(20 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(20 * TestCluster.ELECTION_TIMEOUT);
         assertThat(cluster.raft("n4").roleName()).isEqualTo(RoleName.FOLLOWER);
         assertThat(cluster.raft("n4").term()).isEqualTo(1);
-        assertThat(cluster.raft("n4").configuration().isVoter(Cluster.id("n4"))).isFalse();
+        assertThat(cluster.raft("n4").configuration().isVoter(TestCluster.id("n4")))
+                .isFalse();
         List.of("n1", "n2", "n3").forEach(cluster::start);
-        cluster.elapse(3 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(3 * TestCluster.ELECTION_TIMEOUT);
         assertThat(cluster.leader()).isNotNull();
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.at("n4").applied)
                 .isEqualTo(cluster.at(String.valueOf(cluster.leader())).applied);
     }
@@ -372,21 +377,21 @@ class MembershipTest {
     @Test
     void aVoterBecomesALearnerAndGoesOnFollowing() {
         cluster.change("n1", List.of("n1", "n2"), List.of("n3"));
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n3").configuration().removed()).isEmpty();
         cluster.propose("n1", "x");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.at("n3").applied).isEqualTo(cluster.at("n1").applied);
     }
 
     @Test
     void aLeaderThatBecomesALearnerGoes() {
         cluster.change("n1", List.of("n2", "n3"), List.of("n1"));
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.leader()).isIn("n2", "n3");
         assertThat(cluster.raft("n1").configuration().removed()).isEmpty();
         assertThat(cluster.raft("n1").leader())
-                .isEqualTo(Cluster.id(String.valueOf(cluster.leader())));
+                .isEqualTo(TestCluster.id(String.valueOf(cluster.leader())));
     }
 
     @Case("S34/members")
@@ -397,15 +402,16 @@ class MembershipTest {
         assertThat(cluster.raft("n1").configuration().isJoint()).isTrue();
         cluster.turn(
                 "n1",
-                raft -> assertThat(raft.transferLeadership(Cluster.id("n3")))
-                        .isEqualTo(Transfer.NOT_A_VOTER));
+                raft -> assertThat(raft.transferLeadership(TestCluster.id("n3")))
+                        .isEqualTo(TransferOutcome.NOT_A_VOTER));
         cluster.settle();
         cluster.turn(
                 "n1",
-                raft -> assertThat(raft.transferLeadership(null)).isEqualTo(Transfer.STARTED));
+                raft -> assertThat(raft.transferLeadership(null))
+                        .isEqualTo(TransferOutcome.STARTED));
         assertThat(cluster.take(Message.TimeoutNow.class)).isEmpty();
         cluster.heal();
-        cluster.elapse(2 * Cluster.HEARTBEAT);
+        cluster.elapse(2 * TestCluster.HEARTBEAT);
         assertThat(cluster.leader()).isEqualTo("n2");
     }
 
@@ -416,13 +422,14 @@ class MembershipTest {
         cluster.isolate("n2");
         cluster.turn(
                 "n1",
-                raft -> assertThat(raft.transferLeadership(Cluster.id("n2")))
-                        .isEqualTo(Transfer.STARTED));
+                raft -> assertThat(raft.transferLeadership(TestCluster.id("n2")))
+                        .isEqualTo(TransferOutcome.STARTED));
         assertThat(cluster.change("n1", List.of("n1", "n3"), List.of()))
-                .isEqualTo(Change.HANDING_OVER);
-        cluster.elapse(2 * Cluster.ELECTION_TIMEOUT);
+                .isEqualTo(ChangeOutcome.HANDING_OVER);
+        cluster.elapse(2 * TestCluster.ELECTION_TIMEOUT);
         assertThat(cluster.leader()).isEqualTo("n1");
-        assertThat(cluster.change("n1", List.of("n1", "n3"), List.of())).isEqualTo(Change.STARTED);
+        assertThat(cluster.change("n1", List.of("n1", "n3"), List.of()))
+                .isEqualTo(ChangeOutcome.STARTED);
     }
 
     /**
@@ -434,33 +441,33 @@ class MembershipTest {
         cluster.join("n4");
         cluster.lose(m -> m.to().node().equals("n4"));
         cluster.change("n1", THREE, List.of("n4"));
-        cluster.elapse(Cluster.HEARTBEAT);
-        assertThat(cluster.change("n1", FOUR, List.of())).isEqualTo(Change.LISTED_IN_VAIN);
+        cluster.elapse(TestCluster.HEARTBEAT);
+        assertThat(cluster.change("n1", FOUR, List.of())).isEqualTo(ChangeOutcome.LISTED_IN_VAIN);
         assertThat(cluster.change("n1", List.of("n1", "n2", "n9"), List.of()))
-                .isEqualTo(Change.LISTED_IN_VAIN);
+                .isEqualTo(ChangeOutcome.LISTED_IN_VAIN);
         cluster.heal();
-        cluster.elapse(Cluster.HEARTBEAT);
-        assertThat(cluster.change("n1", FOUR, List.of())).isEqualTo(Change.STARTED);
+        cluster.elapse(TestCluster.HEARTBEAT);
+        assertThat(cluster.change("n1", FOUR, List.of())).isEqualTo(ChangeOutcome.STARTED);
     }
 
     @Test
     void fromOneToFiveAndBack() {
-        Cluster grown = Cluster.of(1);
+        TestCluster grown = TestCluster.of(1);
         grown.elect("n1");
         for (int size = 2; size <= 5; size++) {
             List<String> voters = List.of("n1", "n2", "n3", "n4", "n5").subList(0, size);
             grown.join("n" + size);
             grown.change("n1", voters.subList(0, size - 1), List.of("n" + size));
-            grown.elapse(Cluster.HEARTBEAT);
-            assertThat(grown.change("n1", voters, List.of())).isEqualTo(Change.STARTED);
-            grown.elapse(Cluster.HEARTBEAT);
+            grown.elapse(TestCluster.HEARTBEAT);
+            assertThat(grown.change("n1", voters, List.of())).isEqualTo(ChangeOutcome.STARTED);
+            grown.elapse(TestCluster.HEARTBEAT);
             grown.propose("n1", "with " + size);
-            grown.elapse(Cluster.HEARTBEAT);
+            grown.elapse(TestCluster.HEARTBEAT);
             assertThat(grown.voters("n" + size)).isEqualTo(voters);
         }
         for (int size = 4; size >= 1; size--) {
             grown.change("n1", List.of("n1", "n2", "n3", "n4").subList(0, size), List.of());
-            grown.elapse(Cluster.HEARTBEAT);
+            grown.elapse(TestCluster.HEARTBEAT);
             assertThat(grown.raft("n1").configuration().current().voters()).hasSize(size);
         }
         grown.propose("n1", "alone");

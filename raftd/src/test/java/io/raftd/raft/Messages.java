@@ -9,28 +9,29 @@ import io.raftd.raft.Message.RequestVote;
 final class Messages {
     private Messages() {}
 
-    static PreVote preVote(String from, String to, long term, Log log) {
-        return new PreVote(Cluster.id(from), Cluster.id(to), term, log.last(), log.lastTerm());
+    static PreVote preVote(String from, String to, long term, TermLog log) {
+        return new PreVote(
+                TestCluster.id(from), TestCluster.id(to), term, log.last(), log.lastTerm());
     }
 
     /** A campaign by the wish of the leader, which nobody is too loyal to vote in. */
-    static RequestVote requestVote(String from, String to, long term, Log log) {
+    static RequestVote requestVote(String from, String to, long term, TermLog log) {
         return new RequestVote(
-                Cluster.id(from), Cluster.id(to), term, log.last(), log.lastTerm(), true);
+                TestCluster.id(from), TestCluster.id(to), term, log.last(), log.lastTerm(), true);
     }
 
     /** All of the leader's log behind {@code prev}. */
     static AppendEntries append(
-            String from, String to, long term, long prev, Log log, long commit) {
+            String from, String to, long term, long prev, TermLog log, long commit) {
         return append(from, to, term, prev, log.last(), log, commit);
     }
 
     /** The entries of the leader's log behind {@code prev}, up to {@code last}. */
     static AppendEntries append(
-            String from, String to, long term, long prev, long last, Log log, long commit) {
+            String from, String to, long term, long prev, long last, TermLog log, long commit) {
         return new AppendEntries(
-                Cluster.id(from),
-                Cluster.id(to),
+                TestCluster.id(from),
+                TestCluster.id(to),
                 term,
                 prev,
                 log.term(prev),
@@ -41,6 +42,6 @@ final class Messages {
     }
 
     static AppendReply reply(String from, String to, long term, long match) {
-        return new AppendReply(Cluster.id(from), Cluster.id(to), term, match, 0);
+        return new AppendReply(TestCluster.id(from), TestCluster.id(to), term, match, 0);
     }
 }

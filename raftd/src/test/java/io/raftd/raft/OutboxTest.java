@@ -9,13 +9,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class OutboxTest {
-    private static final ReplicaId N1 = Cluster.id("n1");
+    private static final ReplicaId N1 = TestCluster.id("n1");
 
     private final Outbox outbox = new Outbox();
-    private final RaftLog log = new RaftLog(Log.of(Configuration.of(List.of())).summary(), 0);
+    private final RaftLog log =
+            new RaftLog(TermLog.of(Configuration.of(List.of())).summary(), 0);
 
     private static Message message(long term) {
-        return new TimeoutNow(N1, Cluster.id("n" + term), term);
+        return new TimeoutNow(N1, TestCluster.id("n" + term), term);
     }
 
     private Ready take(long now) {
@@ -54,7 +55,7 @@ class OutboxTest {
 
     @Test
     void ofAKindOnlyTheNewestToEachPeerIsHeld() {
-        ReplicaId other = Cluster.id("n2");
+        ReplicaId other = TestCluster.id("n2");
         outbox.hardState(new HardState(2, null));
         outbox.send(new ReadIndexRequest(N1, other, 2, 1));
         outbox.send(new TimeoutNow(N1, other, 2));

@@ -13,23 +13,23 @@ import org.junit.jupiter.api.Test;
 
 /** To ask before a campaign whether it could be won (9.6). */
 class PreVoteTest {
-    private static final long ET = Cluster.ELECTION_TIMEOUT;
-    private static final ReplicaId N1 = Cluster.id("n1");
+    private static final long ET = TestCluster.ELECTION_TIMEOUT;
+    private static final ReplicaId N1 = TestCluster.id("n1");
 
-    private static Cluster preCandidacy(int size) {
-        Cluster cluster = Cluster.of(size);
+    private static TestCluster preCandidacy(int size) {
+        TestCluster cluster = TestCluster.of(size);
         cluster.skip(ET);
         cluster.turn("n1", raft -> {});
         return cluster;
     }
 
     private static PreVoteReply answer(String from, long campaign, VoteReason reason) {
-        return new PreVoteReply(Cluster.id(from), N1, 0, campaign, reason);
+        return new PreVoteReply(TestCluster.id(from), N1, 0, campaign, reason);
     }
 
     @Test
     void nothingOfAPreVoteIsWrittenDown() {
-        Cluster cluster = Cluster.of(3);
+        TestCluster cluster = TestCluster.of(3);
         cluster.skip(ET);
         assertThat(cluster.turn("n1", raft -> {}).write()).isNull();
         assertThat(cluster.raft("n1").term()).isZero();
@@ -40,8 +40,8 @@ class PreVoteTest {
     }
 
     /** Three nodes of which n1 is not heard, and n2 and n3 have just asked for pre-votes. */
-    private static Cluster twoThatAskAtOnce() {
-        Cluster cluster = Cluster.of(3);
+    private static TestCluster twoThatAskAtOnce() {
+        TestCluster cluster = TestCluster.of(3);
         cluster.lose(m -> m.from().equals(N1) || m.to().equals(N1));
         cluster.skip(2 * ET);
         cluster.turn("n2", raft -> {});
@@ -52,41 +52,42 @@ class PreVoteTest {
     /** Both would vote for themselves, and wait for a whole election timeout. */
     @Test
     void ofTwoThatAskAtOnceOneGoesFirst() {
-        Cluster cluster = twoThatAskAtOnce();
+        TestCluster cluster = twoThatAskAtOnce();
         cluster.settle();
         assertThat(cluster.leader()).isEqualTo("n3");
         assertThat(cluster.raft("n3").term()).isEqualTo(1);
-        assertThat(cluster.raft("n2").leader()).isEqualTo(Cluster.id("n3"));
+        assertThat(cluster.raft("n2").leader()).isEqualTo(TestCluster.id("n3"));
     }
 
     @Test
     void theNewerLogGoesFirst() {
-        Cluster cluster = Cluster.of("n1: 1", "n2: 1", "n3");
+        TestCluster cluster = TestCluster.of("n1: 1", "n2: 1", "n3");
         cluster.skip(2 * ET);
         cluster.turn("n2", raft -> {});
         cluster.turn("n3", raft -> {});
         List<PreVote> asked = cluster.take(PreVote.class);
-        asked.stream().filter(m -> m.to().equals(Cluster.id("n3"))).forEach(cluster::step);
+        asked.stream().filter(m -> m.to().equals(TestCluster.id("n3"))).forEach(cluster::step);
         assertThat(cluster.raft("n3").roleName()).isEqualTo(RoleName.FOLLOWER);
-        asked.stream().filter(m -> m.to().equals(Cluster.id("n2"))).forEach(cluster::step);
+        asked.stream().filter(m -> m.to().equals(TestCluster.id("n2"))).forEach(cluster::step);
         assertThat(cluster.raft("n2").roleName()).isEqualTo(RoleName.PRECANDIDATE);
     }
 
     /** The one that went first is not heard of again. */
     @Test
     void whoGaveWayAsksAgainInAMoment() {
-        Cluster cluster = twoThatAskAtOnce();
-        cluster.take(PreVote.class, m -> m.to().equals(Cluster.id("n2"))).forEach(cluster::step);
+        TestCluster cluster = twoThatAskAtOnce();
+        cluster.take(PreVote.class, m -> m.to().equals(TestCluster.id("n2")))
+                .forEach(cluster::step);
         assertThat(cluster.raft("n2").roleName()).isEqualTo(RoleName.FOLLOWER);
         cluster.network.clear();
-        cluster.elapse(2 * Cluster.HEARTBEAT);
+        cluster.elapse(2 * TestCluster.HEARTBEAT);
         assertThat(cluster.leader()).isEqualTo("n2");
     }
 
     @Case("S5")
     @Test
     void aMajorityOfOpinionsBeginsTheCampaign() {
-        Cluster cluster = preCandidacy(5);
+        TestCluster cluster = preCandidacy(5);
         cluster.step(answer("n2", 1, VoteReason.GRANTED));
         cluster.step(answer("n2", 1, VoteReason.GRANTED));
         cluster.step(answer("n9", 1, VoteReason.GRANTED));
@@ -104,7 +105,7 @@ class PreVoteTest {
     @Case("S6")
     @Test
     void anOpinionBindsNobody() {
-        Cluster cluster = Cluster.of(3);
+        TestCluster cluster = TestCluster.of(3);
         cluster.skip(ET);
         cluster.step(preVote("n2", "n1", 1, cluster.log()));
         cluster.step(preVote("n3", "n1", 1, cluster.log()));
@@ -117,9 +118,9 @@ class PreVoteTest {
     @Case("S6")
     @Test
     void whoeverHearsALeaderIsAgainstItHoweverNewTheLog() {
-        Cluster cluster = Cluster.of(3);
+        TestCluster cluster = TestCluster.of(3);
         cluster.elect("n1");
-        for (Log log : List.of(cluster.log(), cluster.log(1), cluster.log(1, 1))) {
+        for (TermLog log : List.of(cluster.log(), cluster.log(1), cluster.log(1, 1))) {
             cluster.step(preVote("n3", "n2", 2, log));
             cluster.step(preVote("n3", "n1", 2, log));
             assertThat(cluster.take(PreVoteReply.class))
@@ -131,7 +132,7 @@ class PreVoteTest {
     @Case("S6")
     @Test
     void whoeverHearsNoLeaderIsAgainstALogThatIsBehind() {
-        Cluster cluster = Cluster.of(3);
+        TestCluster cluster = TestCluster.of(3);
         cluster.elect("n1");
         cluster.skip(ET);
         cluster.step(preVote("n3", "n2", 2, cluster.log()));
@@ -143,7 +144,7 @@ class PreVoteTest {
 
     @Test
     void itIsAskedAgainAfterATimeout() {
-        Cluster cluster = preCandidacy(3);
+        TestCluster cluster = preCandidacy(3);
         cluster.network.clear();
         cluster.skip(ET);
         cluster.turn("n1", raft -> {});
@@ -154,7 +155,7 @@ class PreVoteTest {
     @Case("S6")
     @Test
     void aFollowerThatWasCutOffComesBackWithoutAWord() {
-        Cluster cluster = Cluster.of(3);
+        TestCluster cluster = TestCluster.of(3);
         cluster.elect("n1");
         cluster.isolate("n3");
         for (int i = 0; i < 100; i++) {
@@ -163,7 +164,7 @@ class PreVoteTest {
         }
         assertThat(cluster.raft("n3").roleName()).isEqualTo(RoleName.PRECANDIDATE);
         cluster.heal();
-        cluster.elapse(2 * Cluster.HEARTBEAT);
+        cluster.elapse(2 * TestCluster.HEARTBEAT);
         assertThat(cluster.replicas())
                 .allSatisfy(r -> assertThat(r.raft().term()).isEqualTo(1))
                 .allSatisfy(r -> assertThat(r.raft().leader()).isEqualTo(N1))
@@ -173,7 +174,7 @@ class PreVoteTest {
     @Case("S6")
     @Test
     void itIsElectedWhenTheLeaderIsGoneAndItsLogIsGood() {
-        Cluster cluster = Cluster.of(3);
+        TestCluster cluster = TestCluster.of(3);
         cluster.elect("n1");
         cluster.isolate("n3");
         cluster.elapse(10 * ET);
@@ -187,7 +188,7 @@ class PreVoteTest {
     @Case("S10")
     @Test
     void aPreCandidateOfAnOldTermDoesNotPreventAnElection() {
-        Cluster cluster = Cluster.of("n1@3: 1 3", "n2@3: 1 3", "n3@1: 1");
+        TestCluster cluster = TestCluster.of("n1@3: 1 3", "n2@3: 1 3", "n3@1: 1");
         cluster.isolate("n3");
         cluster.elect("n2");
         cluster.elapse(5 * ET);
@@ -202,7 +203,7 @@ class PreVoteTest {
     @Case("S10")
     @Test
     void aPreCandidateOfAnOldTermLearnsTheNewOneAndIsElectedForItsLog() {
-        Cluster cluster = Cluster.of("n1@3: 1", "n2@3: 1", "n3@1: 1 1");
+        TestCluster cluster = TestCluster.of("n1@3: 1", "n2@3: 1", "n3@1: 1 1");
         cluster.crash("n2");
         cluster.isolate("n3");
         cluster.elapse(5 * ET);
@@ -217,7 +218,7 @@ class PreVoteTest {
 
     @Test
     void aRefusalForAStaleTermTellsTheTerm() {
-        Cluster cluster = Cluster.of("n1@0", "n2@7", "n3@7");
+        TestCluster cluster = TestCluster.of("n1@0", "n2@7", "n3@7");
         cluster.skip(ET);
         cluster.turn("n1", raft -> {});
         cluster.settle();

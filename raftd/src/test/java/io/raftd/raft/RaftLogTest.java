@@ -11,19 +11,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RaftLogTest {
-    private static final Configuration MEMBERS = Cluster.members(List.of("n1"));
+    private static final Configuration MEMBERS = TestCluster.members(List.of("n1"));
 
-    private static Log terms(long... terms) {
-        return Log.of(MEMBERS, terms);
+    private static TermLog terms(long... terms) {
+        return TermLog.of(MEMBERS, terms);
     }
 
     /** All on the disk, nothing in memory. */
-    private static RaftLog stored(Log log) {
+    private static RaftLog stored(TermLog log) {
         return new RaftLog(log.summary(), 1 << 20);
     }
 
     /** Genesis on the disk, the rest appended since. */
-    private static RaftLog appended(Log log) {
+    private static RaftLog appended(TermLog log) {
         RaftLog raftLog = stored(terms());
         log.from(2).forEach(raftLog::append);
         return raftLog;
@@ -41,7 +41,7 @@ class RaftLogTest {
 
     @Test
     void termsAreKnownThoughTheEntriesAreNotInMemory() {
-        Log written = terms(1, 1, 4, 4, 9);
+        TermLog written = terms(1, 1, 4, 4, 9);
         RaftLog log = stored(written);
         for (long i = 0; i <= written.last(); i++) {
             assertThat(log.term(i)).isEqualTo(written.term(i));
@@ -104,7 +104,7 @@ class RaftLogTest {
 
     @Test
     void whatIsSubmittedIsDurableOnceItsWriteIsDone() {
-        Log written = terms(1, 1, 2);
+        TermLog written = terms(1, 1, 2);
         RaftLog log = appended(written);
         assertThat(log.hasUnsubmitted()).isTrue();
         assertThat(log.submit(1)).isEqualTo(written.from(2));
@@ -125,10 +125,10 @@ class RaftLogTest {
     /** Trap 11. */
     @Test
     void aWriteThatWasOvertakenByATruncationMakesOnlyTheRestDurable() {
-        Log old = terms(1, 1, 1, 1);
+        TermLog old = terms(1, 1, 1, 1);
         RaftLog log = appended(old);
         log.submit(1);
-        Log cut = terms(1, 2);
+        TermLog cut = terms(1, 2);
         log.replaceFrom(cut.entries().get(2));
         assertThat(log.lastIndex()).isEqualTo(3);
         assertThat(log.lastTerm()).isEqualTo(2);
@@ -143,7 +143,7 @@ class RaftLogTest {
     @Test
     void aTruncationOfWhatIsDurableTakesItBack() {
         RaftLog log = stored(terms(1, 1, 3, 3));
-        Log cut = terms(1, 2, 2);
+        TermLog cut = terms(1, 2, 2);
         log.replaceFrom(cut.entries().get(2));
         log.append(cut.entries().get(3));
         assertThat(log.durable()).isEqualTo(2);
@@ -158,7 +158,7 @@ class RaftLogTest {
     @Test
     void aTruncationBeforeItWasSubmittedLeavesNothingToWrite() {
         RaftLog log = appended(terms(1, 1, 1));
-        Log cut = terms(1, 2);
+        TermLog cut = terms(1, 2);
         log.replaceFrom(cut.entries().get(2));
         assertThat(log.submit(1)).isEqualTo(cut.from(2));
     }
@@ -175,7 +175,7 @@ class RaftLogTest {
         "10 10 10 10",
     })
     void entriesArePackedByTheirBytes(String sizes) {
-        Log log = terms();
+        TermLog log = terms();
         for (String size : sizes.split(" ", -1)) {
             log = log.and(EntryType.COMMAND, 1, new byte[Integer.parseInt(size)]);
         }
@@ -196,7 +196,7 @@ class RaftLogTest {
 
     @Test
     void onlyWhatIsDurableAndReleasedLeavesTheMemory() {
-        Log written = terms(1, 1, 1, 1, 1, 1);
+        TermLog written = terms(1, 1, 1, 1, 1, 1);
         RaftLog log = new RaftLog(terms().summary(), 0);
         written.from(2).forEach(log::append);
         log.trim(7);
@@ -216,7 +216,7 @@ class RaftLogTest {
     @Test
     void theCapIsKeptInBytes() {
         RaftLog log = new RaftLog(terms().summary(), 500);
-        Log written = terms();
+        TermLog written = terms();
         for (int i = 0; i < 20; i++) {
             written = written.and(EntryType.COMMAND, 1, new byte[52]);
             log.append(written.entries().get(i + 1));

@@ -12,14 +12,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Cores alone under any order of events: messages lost, repeated and overtaken, disks that dawdle,
- * crashes between the writes of a job, time that leaps. {@link Safety} judges every turn; once all
- * is well again, the cluster must be too.
+ * crashes between the writes of a job, time that leaps. {@link SafetyChecker} judges every turn;
+ * once all is well again, the cluster must be too.
  */
 class RandomScheduleTest {
     private static final Settings TIGHT =
-            new Settings(1000 * Cluster.MS, 100 * Cluster.MS, 120, 300, 200, 120);
+            new Settings(1000 * TestCluster.MS, 100 * TestCluster.MS, 120, 300, 200, 120);
 
-    private static final Lease LEASE = new Lease(1500, 1);
+    private static final ReadLease LEASE = new ReadLease(1500, 1);
 
     private static final int EVENTS = 1500;
 
@@ -37,8 +37,8 @@ class RandomScheduleTest {
 
     private static final class Run {
         private final Random random;
-        private final Cluster cluster;
-        private final List<Replica> replicas = new ArrayList<>();
+        private final TestCluster cluster;
+        private final List<TestReplica> replicas = new ArrayList<>();
         private final List<Runnable> owed = new ArrayList<>();
         private final boolean leases;
         private Set<ReplicaId> cutOff = Set.of();
@@ -48,7 +48,7 @@ class RandomScheduleTest {
             leases = random.nextBoolean();
             List<String> names =
                     IntStream.rangeClosed(1, size).mapToObj(i -> "n" + i).toList();
-            cluster = new Cluster(TIGHT, names, i -> bound -> random.nextLong(bound));
+            cluster = new TestCluster(TIGHT, names, i -> bound -> random.nextLong(bound));
             cluster.replicas().forEach(replicas::add);
         }
 
@@ -60,7 +60,7 @@ class RandomScheduleTest {
         }
 
         private void event() {
-            Replica r = replicas.get(random.nextInt(replicas.size()));
+            TestReplica r = replicas.get(random.nextInt(replicas.size()));
             int kind = random.nextInt(1000);
             if (kind < 550) {
                 for (int i = random.nextInt(4); i >= 0; i--) {
@@ -97,8 +97,8 @@ class RandomScheduleTest {
         }
 
         /** It trusts that nobody campaigns unless a leader asks for that, or is not heard. */
-        private void lease(Replica r) {
-            Lease lease = random.nextInt(3) == 0 ? null : LEASE;
+        private void lease(TestReplica r) {
+            ReadLease lease = random.nextInt(3) == 0 ? null : LEASE;
             cluster.turn(r.id.node(), raft -> {
                 if (raft.canPropose()) {
                     raft.changeMembership(raft.configuration().current(), lease, 1);
@@ -107,7 +107,7 @@ class RandomScheduleTest {
         }
 
         /** So few at a time that the others are a quorum. */
-        private void loseLog(Replica r) {
+        private void loseLog(TestReplica r) {
             r.crash(random.nextInt(3));
             long without = replicas.stream()
                     .filter(other -> other != r && other.disk.isRebuilding())
@@ -135,10 +135,10 @@ class RandomScheduleTest {
         private void cutOff() {
             String leader = cluster.leader();
             boolean heals = random.nextBoolean();
-            cutOff = leader == null || heals ? Set.of() : Set.of(Cluster.id(leader));
+            cutOff = leader == null || heals ? Set.of() : Set.of(TestCluster.id(leader));
         }
 
-        private void disk(Replica r) {
+        private void disk(TestReplica r) {
             if (r.disk.isBusy()) {
                 cluster.persist(r.id.node());
             } else if (!r.disk.isIdle()) {
@@ -146,7 +146,7 @@ class RandomScheduleTest {
             }
         }
 
-        private void propose(Replica r) {
+        private void propose(TestReplica r) {
             List<byte[]> commands = List.of(new byte[random.nextInt(100)], new byte[1]);
             cluster.turn(r.id.node(), raft -> {
                 if (raft.canPropose()) {
@@ -155,7 +155,7 @@ class RandomScheduleTest {
             });
         }
 
-        private void read(Replica r) {
+        private void read(TestReplica r) {
             long read = cluster.read(r.id.node());
             Raft incarnation = r.raft();
             owed.add(() -> {
@@ -167,11 +167,11 @@ class RandomScheduleTest {
 
         private void recover() {
             replicas.stream().filter(r -> !r.isUp()).forEach(r -> cluster.start(r.id.node()));
-            cluster.elapse(10 * Cluster.ELECTION_TIMEOUT);
+            cluster.elapse(10 * TestCluster.ELECTION_TIMEOUT);
             String leader = cluster.leader();
             assertThat(leader).isNotNull();
             long index = cluster.propose(leader, "last");
-            cluster.elapse(2 * Cluster.HEARTBEAT);
+            cluster.elapse(2 * TestCluster.HEARTBEAT);
             assertThat(replicas)
                     .extracting(r -> r.applied.get(r.applied.size() - 1).index())
                     .allMatch(last -> last == index);

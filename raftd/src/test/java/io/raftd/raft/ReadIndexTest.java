@@ -16,16 +16,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Linearizable reads without a log entry (6.4). */
 class ReadIndexTest {
-    private static Cluster ledBy(String leader, int size) {
-        Cluster cluster = Cluster.of(size);
+    private static TestCluster ledBy(String leader, int size) {
+        TestCluster cluster = TestCluster.of(size);
         cluster.elect(leader);
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         return cluster;
     }
 
     @Test
     void theLeaderReadsAtItsCommitIndexOnceAQuorumHasAnsweredARoundOfTheReadsOwn() {
-        Cluster cluster = ledBy("n1", 3);
+        TestCluster cluster = ledBy("n1", 3);
         long read = cluster.read("n1");
         assertThat(cluster.answer("n1", read)).isNull();
         AppendEntries round = cluster.take(AppendEntries.class).get(0);
@@ -39,8 +39,8 @@ class ReadIndexTest {
 
     @Test
     void anAnswerToAnEarlierRoundConfirmsNothing() {
-        Cluster cluster = ledBy("n1", 3);
-        cluster.skip(Cluster.HEARTBEAT);
+        TestCluster cluster = ledBy("n1", 3);
+        cluster.skip(TestCluster.HEARTBEAT);
         cluster.turn("n1", raft -> {});
         List<AppendEntries> heartbeats = cluster.take(AppendEntries.class);
         long read = cluster.read("n1");
@@ -54,14 +54,14 @@ class ReadIndexTest {
     @Case("S35")
     @Test
     void aRefusalOfWhatItSaidInAnEarlierTermConfirmsNothing() {
-        Cluster cluster = ledBy("n1", 3);
+        TestCluster cluster = ledBy("n1", 3);
         cluster.read("n1");
         cluster.settle();
         cluster.read("n1");
         AppendEntries old = cluster.take(AppendEntries.class).get(0);
         cluster.elect("n2");
         cluster.elect("n1");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         long read = cluster.read("n1");
         assertThat(cluster.take(AppendEntries.class))
                 .isNotEmpty()
@@ -71,22 +71,22 @@ class ReadIndexTest {
         assertThat(refusals).hasSize(1);
         refusals.forEach(cluster::step);
         assertThat(cluster.answer("n1", read)).isNull();
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.answer("n1", read)).isNotNull();
     }
 
     @Test
     void aLostRoundIsMadeGoodByTheNextHeartbeat() {
-        Cluster cluster = ledBy("n1", 3);
+        TestCluster cluster = ledBy("n1", 3);
         long read = cluster.read("n1");
         cluster.network.clear();
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.answer("n1", read)).isNotNull();
     }
 
     @Test
     void readsOfOneTurnShareARound() {
-        Cluster cluster = ledBy("n1", 3);
+        TestCluster cluster = ledBy("n1", 3);
         cluster.safety.asked(1);
         cluster.safety.asked(2);
         cluster.turn("n1", raft -> {
@@ -101,7 +101,7 @@ class ReadIndexTest {
     @Case("S35")
     @Test
     void aNewLeaderAnswersNoReadBeforeAnEntryOfItsOwnTermIsCommitted() {
-        Cluster cluster = Cluster.of("n1: 1 1", "n2: 1 1", "n3");
+        TestCluster cluster = TestCluster.of("n1: 1 1", "n2: 1 1", "n3");
         cluster.lose(m -> m instanceof AppendReply);
         cluster.elect("n1");
         long read = cluster.read("n1");
@@ -109,20 +109,20 @@ class ReadIndexTest {
         assertThat(cluster.raft("n1").commit()).isEqualTo(1);
         assertThat(cluster.answer("n1", read)).isNull();
         cluster.heal();
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.answer("n1", read)).isEqualTo(new ReadGrant(read, 4L));
     }
 
     @Test
     void theOnlyVoterNeedsNoRound() {
-        Cluster cluster = ledBy("n1", 1);
+        TestCluster cluster = ledBy("n1", 1);
         long read = cluster.read("n1");
         assertThat(cluster.answer("n1", read)).isEqualTo(new ReadGrant(read, 2L));
     }
 
     @Test
     void aFollowerAsksTheLeaderAtOnce() {
-        Cluster cluster = ledBy("n1", 3);
+        TestCluster cluster = ledBy("n1", 3);
         long read = cluster.read("n2");
         cluster.settle();
         assertThat(cluster.answer("n2", read)).isEqualTo(new ReadGrant(read, 2L));
@@ -133,7 +133,7 @@ class ReadIndexTest {
 
     @Test
     void readsThatComeWhileTheLeaderIsAskedAreAskedForTogetherOnceItHasAnswered() {
-        Cluster cluster = ledBy("n1", 3);
+        TestCluster cluster = ledBy("n1", 3);
         long first = cluster.read("n2");
         long second = cluster.read("n2");
         long third = cluster.read("n2");
@@ -146,19 +146,19 @@ class ReadIndexTest {
 
     @Test
     void aQuestionThatIsLostIsAskedAgainAfterAHeartbeat() {
-        Cluster cluster = ledBy("n1", 3);
+        TestCluster cluster = ledBy("n1", 3);
         cluster.lose(m -> m instanceof ReadIndexRequest);
         long read = cluster.read("n2");
         cluster.settle();
         assertThat(cluster.answer("n2", read)).isNull();
         cluster.heal();
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.answer("n2", read)).isNotNull();
     }
 
     @Test
     void theAnswerToAnEarlierQuestionSettlesNoLaterRead() {
-        Cluster cluster = ledBy("n1", 3);
+        TestCluster cluster = ledBy("n1", 3);
         cluster.read("n2");
         ReadIndexRequest asked = cluster.take(ReadIndexRequest.class).get(0);
         long later = cluster.read("n2");
@@ -172,14 +172,14 @@ class ReadIndexTest {
     @ValueSource(ints = {-1, 1})
     void theAnswerToAnEarlierIncarnationSettlesNothing(int step) {
         long[] drawn = {1000};
-        Cluster cluster =
-                new Cluster(Cluster.SETTINGS, List.of("n1", "n2"), i -> bound -> drawn[0] += step);
+        TestCluster cluster = new TestCluster(
+                TestCluster.SETTINGS, List.of("n1", "n2"), i -> bound -> drawn[0] += step);
         cluster.elect("n1");
         cluster.read("n2");
         ReadIndexRequest asked = cluster.take(ReadIndexRequest.class).get(0);
         cluster.crash("n2");
         cluster.start("n2");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         long read = cluster.read("n2");
         cluster.step(new ReadIndexReply(asked.to(), asked.from(), 1, asked.context(), 2L));
         assertThat(cluster.answer("n2", read)).isNull();
@@ -187,52 +187,53 @@ class ReadIndexTest {
 
     @Test
     void anAnswerOfAnotherTermOrOfAnotherNodeSettlesNothing() {
-        Cluster cluster = ledBy("n1", 3);
+        TestCluster cluster = ledBy("n1", 3);
         long read = cluster.read("n2");
         ReadIndexRequest asked = cluster.take(ReadIndexRequest.class).get(0);
         cluster.step(new ReadIndexReply(asked.to(), asked.from(), 0, asked.context(), 2L));
-        cluster.step(new ReadIndexReply(Cluster.id("n3"), asked.from(), 1, asked.context(), 2L));
+        cluster.step(
+                new ReadIndexReply(TestCluster.id("n3"), asked.from(), 1, asked.context(), 2L));
         assertThat(cluster.answer("n2", read)).isNull();
     }
 
     @Test
     void aReadFailsWhereNoLeaderIsKnown() {
-        Cluster cluster = Cluster.of(3);
+        TestCluster cluster = TestCluster.of(3);
         long read = cluster.read("n2");
         assertThat(cluster.answer("n2", read)).isEqualTo(new ReadGrant(read, null));
     }
 
     @Test
     void aQuestionToWhomDoesNotLeadIsAnsweredInTheNegative() {
-        Cluster cluster = ledBy("n1", 3);
-        cluster.step(new ReadIndexRequest(Cluster.id("n3"), Cluster.id("n2"), 1, 5));
+        TestCluster cluster = ledBy("n1", 3);
+        cluster.step(new ReadIndexRequest(TestCluster.id("n3"), TestCluster.id("n2"), 1, 5));
         assertThat(cluster.take(ReadIndexReply.class))
                 .containsExactly(
-                        new ReadIndexReply(Cluster.id("n2"), Cluster.id("n3"), 1, 5, null));
+                        new ReadIndexReply(TestCluster.id("n2"), TestCluster.id("n3"), 1, 5, null));
     }
 
     @Case("S8")
     @Test
     void readsFailWithTheLeadership() {
-        Cluster cluster = ledBy("n1", 3);
+        TestCluster cluster = ledBy("n1", 3);
         cluster.isolate("n1");
         long own = cluster.read("n1");
-        cluster.elapse(2 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(2 * TestCluster.ELECTION_TIMEOUT);
         assertThat(cluster.answer("n1", own)).isEqualTo(new ReadGrant(own, null));
     }
 
     @Test
     void aFollowersReadsFailWhenItLosesItsLeader() {
-        Cluster cluster = ledBy("n1", 3);
+        TestCluster cluster = ledBy("n1", 3);
         cluster.isolate("n2");
         long read = cluster.read("n2");
-        cluster.elapse(2 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(2 * TestCluster.ELECTION_TIMEOUT);
         assertThat(cluster.answer("n2", read)).isEqualTo(new ReadGrant(read, null));
     }
 
     @Test
     void aFollowerMayReadBeforeTheLeaderTellsItOfTheCommit() {
-        Cluster cluster = ledBy("n1", 3);
+        TestCluster cluster = ledBy("n1", 3);
         cluster.propose("n1", "x");
         cluster.settle();
         assertThat(cluster.raft("n2").commit()).isEqualTo(2);
@@ -251,9 +252,9 @@ class ReadIndexTest {
     @ParameterizedTest
     @ValueSource(strings = {"n2@5: 1", "n2@5: 1 2"})
     void aReadIndexCommitsOnlyWhatIsKnownToAgree(String follower) {
-        Cluster cluster = Cluster.of(follower, "n1", "n3");
-        ReplicaId leader = Cluster.id("n1");
-        ReplicaId self = Cluster.id("n2");
+        TestCluster cluster = TestCluster.of(follower, "n1", "n3");
+        ReplicaId leader = TestCluster.id("n1");
+        ReplicaId self = TestCluster.id("n2");
         cluster.step(new AppendEntries(leader, self, 5, 2, 1, 2, 0, 0, List.of()));
         long read = cluster.read("n2");
         long context = cluster.take(ReadIndexRequest.class).get(0).context();

@@ -2,17 +2,17 @@ package io.raftd.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.raft.Reads.Reader;
-import io.raftd.raft.Reads.Round;
+import io.raftd.raft.LeaderReads.Reader;
+import io.raftd.raft.LeaderReads.Round;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ReadsQueueTest {
     private static final Reader A = new Reader(null, 1);
-    private static final Reader B = new Reader(Cluster.id("n2"), 2);
+    private static final Reader B = new Reader(TestCluster.id("n2"), 2);
     private static final Reader C = new Reader(null, 3);
 
-    private final Reads.Queue queue = new Reads.Queue();
+    private final LeaderReads.Queue queue = new LeaderReads.Queue();
 
     @Test
     void allThatWaitTakePartInTheNextRound() {
@@ -30,8 +30,8 @@ class ReadsQueueTest {
 
     @Test
     void ofAFollowerTheNewestQuestionStandsForAll() {
-        Reader again = new Reader(Cluster.id("n2"), 3);
-        Reader other = new Reader(Cluster.id("n3"), 2);
+        Reader again = new Reader(TestCluster.id("n2"), 3);
+        Reader other = new Reader(TestCluster.id("n3"), 2);
         queue.add(A);
         queue.add(B);
         queue.add(C);

@@ -22,17 +22,17 @@ import org.junit.jupiter.api.Test;
 
 /** A replica that has lost its log and kept its term and vote, until it has its log again. */
 class RebuildingTest {
-    private static final ReplicaId N1 = Cluster.id("n1");
-    private static final ReplicaId N2 = Cluster.id("n2");
-    private static final ReplicaId N3 = Cluster.id("n3");
+    private static final ReplicaId N1 = TestCluster.id("n1");
+    private static final ReplicaId N2 = TestCluster.id("n2");
+    private static final ReplicaId N3 = TestCluster.id("n3");
 
-    private final Cluster cluster = Cluster.of(3);
+    private final TestCluster cluster = TestCluster.of(3);
 
     /** n1 leads term 1, and all have its first entries. */
     private void led() {
         cluster.elect("n1");
         cluster.propose("n1", "a", "b", "c");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n3").commit()).isEqualTo(5);
     }
 
@@ -61,14 +61,14 @@ class RebuildingTest {
         cluster.rebuild("n3");
         assertThat(isRebuilding()).isTrue();
         assertThat(cluster.raft("n3").lastIndex()).isZero();
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(isRebuilding()).isFalse();
         assertThat(cluster.at("n3").disk.isRebuilding()).isFalse();
         assertThat(cluster.at("n3").disk.log()).isEqualTo(cluster.at("n1").disk.log());
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.at("n3").applied).isEqualTo(cluster.at("n1").applied);
         cluster.crash("n1");
-        cluster.elapse(3 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(3 * TestCluster.ELECTION_TIMEOUT);
         assertThat(cluster.leader()).isIn("n2", "n3");
     }
 
@@ -80,7 +80,7 @@ class RebuildingTest {
         assertThat(cluster.raft("n3").configuration().isVoter(N3)).isTrue();
         cluster.crash("n1");
         cluster.crash("n2");
-        cluster.elapse(10 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(10 * TestCluster.ELECTION_TIMEOUT);
         assertThat(cluster.raft("n3").roleName()).isEqualTo(RoleName.FOLLOWER);
         assertThat(cluster.raft("n3").term()).isEqualTo(1);
     }
@@ -103,7 +103,7 @@ class RebuildingTest {
     void itGrantsNoPreVote() {
         led();
         cluster.rebuild("n3");
-        cluster.skip(2 * Cluster.ELECTION_TIMEOUT);
+        cluster.skip(2 * TestCluster.ELECTION_TIMEOUT);
         cluster.step(preVote("n2", "n3", 2, cluster.log(1, 1)));
         assertThat(cluster.take(PreVoteReply.class))
                 .extracting(PreVoteReply::reason)
@@ -126,16 +126,16 @@ class RebuildingTest {
     void theLeaderHandsOverToNobodyWithoutItsLog() {
         lost();
         cluster.lose(m -> m.from().equals(N2) || m instanceof AppendEntries a && hasEntries(a));
-        cluster.elapse(2 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(2 * TestCluster.ELECTION_TIMEOUT);
         assertThat(cluster.leader()).isEqualTo("n1");
         assertThat(isRebuilding()).isTrue();
-        Transfer[] outcome = new Transfer[1];
+        TransferOutcome[] outcome = new TransferOutcome[1];
         cluster.turn("n1", raft -> outcome[0] = raft.transferLeadership(null));
-        assertThat(outcome[0]).isEqualTo(Transfer.NO_SUCCESSOR);
+        assertThat(outcome[0]).isEqualTo(TransferOutcome.NO_SUCCESSOR);
         cluster.heal();
-        cluster.elapse(3 * Cluster.HEARTBEAT);
+        cluster.elapse(3 * TestCluster.HEARTBEAT);
         cluster.turn("n1", raft -> outcome[0] = raft.transferLeadership(N3));
-        assertThat(outcome[0]).isEqualTo(Transfer.STARTED);
+        assertThat(outcome[0]).isEqualTo(TransferOutcome.STARTED);
     }
 
     @Test
@@ -146,11 +146,11 @@ class RebuildingTest {
         cluster.network.clear();
         cluster.step(append("n1", "n3", 1, 5, 5, cluster.at("n1").disk.log(), 5));
         assertThat(cluster.take(LogLost.class)).isEmpty();
-        cluster.skip(Cluster.HEARTBEAT);
+        cluster.skip(TestCluster.HEARTBEAT);
         cluster.step(append("n1", "n3", 1, 5, 5, cluster.at("n1").disk.log(), 5));
         assertThat(cluster.take(LogLost.class)).containsExactly(first);
         cluster.step(new LogEnd(N1, N3, 1, first.nonce(), 5));
-        cluster.skip(Cluster.HEARTBEAT);
+        cluster.skip(TestCluster.HEARTBEAT);
         cluster.step(append("n1", "n3", 1, 5, 5, cluster.at("n1").disk.log(), 5));
         assertThat(cluster.take(LogLost.class)).isEmpty();
         cluster.step(append("n2", "n3", 2, 5, 5, cluster.at("n1").disk.log(), 5));
@@ -174,7 +174,7 @@ class RebuildingTest {
         assertThat(late.match()).isEqualTo(6);
         cluster.rebuild("n3");
         cluster.lose(m -> m.to().equals(N2) || m instanceof AppendEntries a && hasEntries(a));
-        cluster.elapse(3 * Cluster.HEARTBEAT);
+        cluster.elapse(3 * TestCluster.HEARTBEAT);
         cluster.step(append("n1", "n3", 1, 0, 5, cluster.at("n1").disk.log(), 5));
         cluster.persist("n3");
         assertThat(cluster.raft("n3").commit()).isEqualTo(5);
@@ -184,7 +184,7 @@ class RebuildingTest {
         cluster.step(late);
         assertThat(cluster.raft("n1").commit()).isEqualTo(6);
         cluster.heal();
-        cluster.elapse(3 * Cluster.HEARTBEAT);
+        cluster.elapse(3 * TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n3").durableIndex()).isEqualTo(6);
         assertThat(isRebuilding()).isFalse();
     }
@@ -197,7 +197,7 @@ class RebuildingTest {
     void anAnswerToAnotherIncarnationOrOfAnotherTermSettlesNothing() {
         lost();
         LogLost asked = cluster.take(LogLost.class).get(0);
-        Log all = cluster.at("n1").disk.log();
+        TermLog all = cluster.at("n1").disk.log();
         cluster.step(append("n1", "n3", 1, 0, all, 5));
         cluster.persist("n3");
         assertThat(cluster.raft("n3").durableIndex()).isEqualTo(5);
@@ -217,7 +217,7 @@ class RebuildingTest {
         lost();
         LogLost asked = cluster.take(LogLost.class).get(0);
         cluster.step(new LogEnd(N1, N3, 1, asked.nonce(), 5));
-        Log all = cluster.at("n1").disk.log();
+        TermLog all = cluster.at("n1").disk.log();
         cluster.step(append("n2", "n3", 2, 0, all.and(2), 5));
         cluster.persist("n3");
         cluster.persist("n3");
@@ -232,11 +232,11 @@ class RebuildingTest {
     void itVotesOnlyWhenItsDiskKnowsThatItIsDone() {
         lost();
         LogLost asked = cluster.take(LogLost.class).get(0);
-        Log all = cluster.at("n1").disk.log();
+        TermLog all = cluster.at("n1").disk.log();
         cluster.step(append("n1", "n3", 1, 0, all, 5));
         cluster.persist("n3");
         cluster.step(new LogEnd(N1, N3, 1, asked.nonce(), 5));
-        cluster.skip(2 * Cluster.ELECTION_TIMEOUT);
+        cluster.skip(2 * TestCluster.ELECTION_TIMEOUT);
         cluster.step(requestVote("n2", "n3", 2, all));
         assertThat(cluster.take(VoteReply.class))
                 .extracting(VoteReply::reason)
@@ -287,7 +287,7 @@ class RebuildingTest {
         lost();
         cluster.network.clear();
         cluster.step(reply("n3", "n1", 1, 5));
-        cluster.elapse(3 * Cluster.HEARTBEAT);
+        cluster.elapse(3 * TestCluster.HEARTBEAT);
         assertThat(match()).isEqualTo(5);
         assertThat(cluster.raft("n3").durableIndex()).isEqualTo(5);
         assertThat(isRebuilding()).isFalse();
@@ -304,23 +304,23 @@ class RebuildingTest {
     @Test
     void whatTheLeadersLogNoLongerHoldsComesAsASnapshot() {
         Settings kept = new Settings(
-                Cluster.SETTINGS.electionTimeout(),
-                Cluster.SETTINGS.heartbeat(),
+                TestCluster.SETTINGS.electionTimeout(),
+                TestCluster.SETTINGS.heartbeat(),
                 1 << 20,
                 1 << 20,
                 1 << 20,
                 1 << 20,
                 64,
                 0);
-        Cluster cluster = new Cluster(kept, "n1", "n2", "n3");
+        TestCluster cluster = new TestCluster(kept, "n1", "n2", "n3");
         cluster.elect("n1");
         cluster.propose("n1", "a", "b", "c");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         for (String node : List.of("n1", "n2")) {
             cluster.takeSnapshot(node);
         }
         cluster.propose("n1", "d");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n1").firstIndex()).isGreaterThan(1);
         boolean[] sent = new boolean[1];
         cluster.rebuild("n3");
@@ -328,7 +328,7 @@ class RebuildingTest {
             sent[0] |= m instanceof InstallSnapshot;
             return false;
         });
-        cluster.elapse(3 * Cluster.HEARTBEAT);
+        cluster.elapse(3 * TestCluster.HEARTBEAT);
         assertThat(sent[0]).isTrue();
         assertThat(cluster.raft("n3").isRebuilding()).isFalse();
         assertThat(cluster.at("n3").applied).isEqualTo(cluster.at("n1").applied);
@@ -340,11 +340,11 @@ class RebuildingTest {
         led();
         cluster.takeSnapshot("n3");
         cluster.propose("n1", "d");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         cluster.rebuild("n3");
         assertThat(cluster.raft("n3").commit()).isEqualTo(5);
         assertThat(cluster.raft("n3").lastIndex()).isEqualTo(5);
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n3").lastIndex()).isEqualTo(6);
         assertThat(isRebuilding()).isFalse();
     }
@@ -357,7 +357,7 @@ class RebuildingTest {
         cluster.crash("n3");
         cluster.start("n3");
         assertThat(isRebuilding()).isTrue();
-        cluster.elapse(3 * Cluster.HEARTBEAT);
+        cluster.elapse(3 * TestCluster.HEARTBEAT);
         assertThat(isRebuilding()).isFalse();
         cluster.crash("n3");
         cluster.start("n3");

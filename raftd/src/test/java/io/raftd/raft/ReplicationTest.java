@@ -19,19 +19,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Log replication (paper 5.3; 3.5). */
 class ReplicationTest {
-    private static final ReplicaId N1 = Cluster.id("n1");
-    private static final ReplicaId N2 = Cluster.id("n2");
+    private static final ReplicaId N1 = TestCluster.id("n1");
+    private static final ReplicaId N2 = TestCluster.id("n2");
 
-    private static Cluster led(String... nodes) {
-        Cluster cluster = Cluster.of(nodes);
+    private static TestCluster led(String... nodes) {
+        TestCluster cluster = TestCluster.of(nodes);
         cluster.elect(cluster.replicas().iterator().next().id.node());
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         cluster.network.clear();
         return cluster;
     }
 
     /** Where the leader n1 thinks n2 is. */
-    private static Progress n2(Cluster cluster) {
+    private static Progress n2(TestCluster cluster) {
         Progress p = cluster.at("n1").role(Leader.class).progress(N2);
         assertThat(p).isNotNull();
         return p;
@@ -39,7 +39,7 @@ class ReplicationTest {
 
     @Test
     void aProposalGoesToAllFollowersAndToTheDiskAtOnce() {
-        Cluster cluster = led("n1", "n2", "n3");
+        TestCluster cluster = led("n1", "n2", "n3");
         Ready ready = cluster.turn(
                 "n1",
                 raft -> assertThat(raft.propose(List.of(new byte[] {1}, new byte[] {2})))
@@ -56,14 +56,14 @@ class ReplicationTest {
 
     @Test
     void onlyALeaderTakesProposals() {
-        Cluster cluster = led("n1", "n2", "n3");
+        TestCluster cluster = led("n1", "n2", "n3");
         assertThat(cluster.raft("n2").canPropose()).isFalse();
         assertThatIllegalStateException().isThrownBy(() -> cluster.propose("n2", "x"));
     }
 
     @Test
     void theNextEntriesDoNotWaitForTheAnswerToTheLast() {
-        Cluster cluster = led("n1", "n2", "n3");
+        TestCluster cluster = led("n1", "n2", "n3");
         cluster.propose("n1", "x");
         cluster.propose("n1", "y");
         assertThat(cluster.take(AppendEntries.class))
@@ -87,7 +87,7 @@ class ReplicationTest {
     })
     void entriesThatDoNotFollowTheLogAreRefusedWithAHint(
             String terms, long prevIndex, long prevTerm, String hint) {
-        Cluster cluster = Cluster.of("n1@5: " + terms, "n2", "n3");
+        TestCluster cluster = TestCluster.of("n1@5: " + terms, "n2", "n3");
         cluster.step(new AppendEntries(N2, N1, 5, prevIndex, prevTerm, 1, 0, 0, List.of()));
         cluster.persist("n1");
         List<AppendRejected> refused = cluster.take(AppendRejected.class);
@@ -115,8 +115,8 @@ class ReplicationTest {
         "1 2, 1 2 3, 1, '0 1 2 3'",
     })
     void onlyWhatConflictsIsReplaced(String terms, String leaders, long prev, String expected) {
-        Log log = Cluster.of("n2: " + leaders, "n1", "n3").at("n2").disk.log();
-        Cluster cluster = Cluster.of("n1@5: " + terms, "n2", "n3");
+        TermLog log = TestCluster.of("n2: " + leaders, "n1", "n3").at("n2").disk.log();
+        TestCluster cluster = TestCluster.of("n1@5: " + terms, "n2", "n3");
         cluster.step(
                 new AppendEntries(N2, N1, 5, prev, log.term(prev), 1, 0, 0, log.from(prev + 1)));
         cluster.persist("n1");
@@ -130,8 +130,8 @@ class ReplicationTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 5})
     void aDelayedMessageShortensNothing(long commit) {
-        Cluster cluster = Cluster.of("n1", "n2", "n3");
-        Log log = cluster.log(1, 1, 1, 1);
+        TestCluster cluster = TestCluster.of("n1", "n2", "n3");
+        TermLog log = cluster.log(1, 1, 1, 1);
         cluster.step(append("n2", "n1", 1, 1, log, commit));
         Ready ready = cluster.step(append("n2", "n1", 1, 2, 3, log, 1));
         assertThat(ready.write()).isNull();
@@ -156,7 +156,7 @@ class ReplicationTest {
             })
     void everyLogBecomesTheLeaders(String follower) {
         String name = "n2@7" + (follower.isEmpty() ? "" : ": " + follower);
-        Cluster cluster = Cluster.of("n1@7: 1 1 1 4 4 5 5 6 6 6", name, "n3@7");
+        TestCluster cluster = TestCluster.of("n1@7: 1 1 1 4 4 5 5 6 6 6", name, "n3@7");
         List<AppendRejected> refusals = new ArrayList<>();
         cluster.lose(m -> {
             if (m instanceof AppendRejected r && m.from().equals(N2)) {
@@ -166,8 +166,8 @@ class ReplicationTest {
         });
         cluster.elect("n1");
         cluster.propose("n1", "x");
-        cluster.elapse(Cluster.HEARTBEAT);
-        Log leaders = cluster.at("n1").disk.log();
+        cluster.elapse(TestCluster.HEARTBEAT);
+        TermLog leaders = cluster.at("n1").disk.log();
         assertThat(leaders.last()).isEqualTo(13);
         assertThat(cluster.at("n2").disk.log()).isEqualTo(leaders);
         assertThat(cluster.at("n2").applied).isEqualTo(leaders.entries());
@@ -180,7 +180,7 @@ class ReplicationTest {
     @Case("S13")
     @Test
     void longConflictsAreSteppedOverATermAtATime() {
-        Cluster cluster = Cluster.of(
+        TestCluster cluster = TestCluster.of(
                 "n1@9:" + " 1".repeat(3) + " 4".repeat(50) + " 9",
                 "n2@9:" + " 1".repeat(3) + " 2".repeat(50) + " 3".repeat(50),
                 "n3@9");
@@ -199,7 +199,7 @@ class ReplicationTest {
     @Case("S16")
     @Test
     void aRefusalThatComesLateIsIgnored() {
-        Cluster cluster = led("n1", "n2", "n3");
+        TestCluster cluster = led("n1", "n2", "n3");
         cluster.propose("n1", "x");
         cluster.propose("n1", "y");
         List<AppendEntries> sent = cluster.take(AppendEntries.class).stream()
@@ -219,7 +219,7 @@ class ReplicationTest {
 
     @Test
     void messagesThatOvertakeEachOtherDoNoHarm() {
-        Cluster cluster = led("n1", "n2", "n3");
+        TestCluster cluster = led("n1", "n2", "n3");
         for (String command : List.of("a", "b", "c", "d")) {
             cluster.propose("n1", command);
         }
@@ -233,12 +233,12 @@ class ReplicationTest {
 
     @Test
     void entriesThatAreLostAreSentAgainAfterAHeartbeat() {
-        Cluster cluster = led("n1", "n2", "n3");
+        TestCluster cluster = led("n1", "n2", "n3");
         cluster.lose(m -> m instanceof AppendEntries && m.to().equals(N2));
         cluster.propose("n1", "x");
         cluster.settle();
         cluster.heal();
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.at("n2").disk.log().last()).isEqualTo(3);
         assertThat(n2(cluster).match()).isEqualTo(3);
     }
@@ -246,7 +246,7 @@ class ReplicationTest {
     @Case("S19")
     @Test
     void aProbedFollowerStreamsAgainAfterAHeartbeat() {
-        Cluster cluster = led("n1", "n2", "n3");
+        TestCluster cluster = led("n1", "n2", "n3");
         cluster.propose("n1", "x");
         cluster.take(AppendEntries.class);
         cluster.step(new AppendRejected(N2, N1, 1, 3, 2, 1, 0));
@@ -254,7 +254,7 @@ class ReplicationTest {
         assertThat(n2(cluster).isProbing()).isTrue();
         cluster.propose("n1", "y");
         assertThat(cluster.take(AppendEntries.class)).noneMatch(m -> m.to().equals(N2));
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(n2(cluster).isProbing()).isFalse();
         assertThat(n2(cluster).match()).isEqualTo(4);
     }
@@ -266,7 +266,7 @@ class ReplicationTest {
     @Case("S16")
     @Test
     void aFollowerThatDeniesWhatItAcknowledgedIsProbedWithHeartbeatsOnly() {
-        Cluster cluster = led("n1", "n2", "n3");
+        TestCluster cluster = led("n1", "n2", "n3");
         cluster.step(new AppendRejected(N2, N1, 1, 2, 1, 0, 0));
         assertThat(cluster.network).isEmpty();
         cluster.propose("n1", "x");
@@ -283,10 +283,15 @@ class ReplicationTest {
     @Test
     void noMoreThanAWindowIsOnItsWayToAFollower() {
         Settings narrow = new Settings(
-                Cluster.SETTINGS.electionTimeout(), Cluster.SETTINGS.heartbeat(), 1, 200, 1, 1000);
-        Cluster cluster = new Cluster(narrow, "n1", "n2", "n3");
+                TestCluster.SETTINGS.electionTimeout(),
+                TestCluster.SETTINGS.heartbeat(),
+                1,
+                200,
+                1,
+                1000);
+        TestCluster cluster = new TestCluster(narrow, "n1", "n2", "n3");
         cluster.elect("n1");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         List<AppendEntries> sent = new ArrayList<>();
         cluster.lose(m -> {
             if (m instanceof AppendEntries a
@@ -298,11 +303,11 @@ class ReplicationTest {
         });
         for (int i = 0; i < 10; i++) {
             cluster.propose("n1", "0123456789");
-            cluster.elapse(Cluster.HEARTBEAT);
+            cluster.elapse(TestCluster.HEARTBEAT);
         }
         assertThat(sent).hasSize(4);
         cluster.heal();
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(n2(cluster).match()).isEqualTo(12);
         assertThat(cluster.at("n2").applied).hasSize(12);
     }
@@ -323,22 +328,22 @@ class ReplicationTest {
     void entriesAreSentInRunsWithoutAGapBySize(String sizes, int tailBytes) {
         int atOnce = 2 * (Entry.HEADER + 10);
         Settings settings = new Settings(
-                Cluster.SETTINGS.electionTimeout(),
-                Cluster.SETTINGS.heartbeat(),
+                TestCluster.SETTINGS.electionTimeout(),
+                TestCluster.SETTINGS.heartbeat(),
                 atOnce,
                 9999,
                 tailBytes,
                 9999);
-        Cluster cluster = new Cluster(settings, "n1", "n2", "n3");
+        TestCluster cluster = new TestCluster(settings, "n1", "n2", "n3");
         cluster.elect("n1");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         cluster.isolate("n2");
         cluster.propose(
                 "n1",
                 Stream.of(sizes.split(" ", -1))
                         .map(size -> "x".repeat(Integer.parseInt(size)))
                         .toArray(String[]::new));
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         List<Entry> sent = new ArrayList<>();
         cluster.lose(m -> {
             if (m instanceof AppendEntries a
@@ -351,7 +356,7 @@ class ReplicationTest {
             }
             return false;
         });
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(sent).isEqualTo(cluster.at("n1").disk.log().from(3)).hasSize(4);
         assertThat(cluster.at("n2").disk.log()).isEqualTo(cluster.at("n1").disk.log());
     }
@@ -359,8 +364,13 @@ class ReplicationTest {
     @Test
     void whatIsNoLongerInMemoryIsFetched() {
         Settings forgetful = new Settings(
-                Cluster.SETTINGS.electionTimeout(), Cluster.SETTINGS.heartbeat(), 150, 300, 0, 150);
-        Cluster cluster = new Cluster(forgetful, "n1", "n2", "n3");
+                TestCluster.SETTINGS.electionTimeout(),
+                TestCluster.SETTINGS.heartbeat(),
+                150,
+                300,
+                0,
+                150);
+        TestCluster cluster = new TestCluster(forgetful, "n1", "n2", "n3");
         cluster.elect("n1");
         cluster.isolate("n2");
         for (int i = 0; i < 20; i++) {
@@ -369,18 +379,18 @@ class ReplicationTest {
         }
         cluster.heal();
         cluster.at("n1").disk.stalled = true;
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(n2(cluster).match()).isEqualTo(2);
         assertThat(cluster.at("n1").disk.isIdle()).isFalse();
         cluster.at("n1").disk.stalled = false;
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.at("n2").disk.log()).isEqualTo(cluster.at("n1").disk.log());
     }
 
     /** Read for an earlier leadership, and since then the log has changed. */
     @Test
     void entriesThatTheLogNoLongerHoldsAreNotSent() {
-        Cluster cluster = Cluster.of("n1@4: 1 4 4", "n2@4: 1", "n3@4: 1 4 4");
+        TestCluster cluster = TestCluster.of("n1@4: 1 4 4", "n2@4: 1", "n3@4: 1 4 4");
         cluster.isolate("n2");
         cluster.elect("n1");
         cluster.heal();
@@ -403,10 +413,10 @@ class ReplicationTest {
     @Test
     void whoIsFarBehindIsFedInStepsWhileTheLogGrows() {
         String all = ": 1" + " 4".repeat(20);
-        Cluster cluster = Cluster.of("n1@4" + all, "n2@4: 1", "n3@4" + all);
+        TestCluster cluster = TestCluster.of("n1@4" + all, "n2@4: 1", "n3@4" + all);
         cluster.isolate("n2");
         cluster.elect("n1");
-        Log log = cluster.at("n1").disk.log();
+        TermLog log = cluster.at("n1").disk.log();
         cluster.step(new AppendRejected(N2, N1, 5, 22, 2, 1, 0));
         Fetch first = cluster.step(reply("n2", "n1", 5, 2)).fetches().get(0);
         cluster.skip(10);
@@ -430,7 +440,7 @@ class ReplicationTest {
     /** An answer to older messages has moved the follower on while the disk was at work. */
     @Test
     void entriesThatTheFollowerNoLongerWaitsForAreNotSent() {
-        Cluster cluster = Cluster.of("n1@4: 1 4 4", "n2@4: 1", "n3@4: 1 4 4");
+        TestCluster cluster = TestCluster.of("n1@4: 1 4 4", "n2@4: 1", "n3@4: 1 4 4");
         cluster.isolate("n2");
         cluster.elect("n1");
         cluster.step(new AppendRejected(N2, N1, 5, 4, 2, 1, 0));
@@ -446,9 +456,10 @@ class ReplicationTest {
     @Case("S26/truncation")
     @Test
     void aTruncatedConfigurationIsOutOfForceAndSaysSo() {
-        Cluster cluster = Cluster.of("n1", "n2", "n3");
-        Configuration four = Cluster.members(List.of("n1", "n2", "n3", "n4"));
-        Log log = cluster.log(1).and(EntryType.CONFIGURATION, 1, ConfigurationCodec.encode(four));
+        TestCluster cluster = TestCluster.of("n1", "n2", "n3");
+        Configuration four = TestCluster.members(List.of("n1", "n2", "n3", "n4"));
+        TermLog log =
+                cluster.log(1).and(EntryType.CONFIGURATION, 1, ConfigurationCodec.encode(four));
         Ready taken = cluster.step(append("n2", "n1", 1, 1, log, 1));
         assertThat(cluster.raft("n1").configuration()).isEqualTo(four);
         assertThat(taken.events()).contains(new Event.ConfigurationChanged(1, 3, four));
@@ -463,8 +474,8 @@ class ReplicationTest {
 
     @Test
     void whatTheDiskHasNotEndedIsNotAcknowledged() {
-        Cluster cluster = Cluster.of("n1@1", "n2", "n3");
-        Log log = cluster.log(1, 1, 1);
+        TestCluster cluster = TestCluster.of("n1@1", "n2", "n3");
+        TermLog log = cluster.log(1, 1, 1);
         cluster.step(append("n2", "n1", 1, 1, 3, log, 1));
         cluster.at("n1").disk.begin();
         cluster.step(append("n2", "n1", 1, 3, log, 1));
@@ -477,7 +488,7 @@ class ReplicationTest {
 
     @Test
     void whatIsHeldForASlowDiskIsOneAcknowledgementAndTheNewest() {
-        Cluster cluster = Cluster.of("n1", "n2", "n3");
+        TestCluster cluster = TestCluster.of("n1", "n2", "n3");
         for (long round = 1; round <= 100; round++) {
             cluster.step(new AppendEntries(N2, N1, 1, 1, 0, 1, round, 0, List.of()));
         }
@@ -490,7 +501,7 @@ class ReplicationTest {
     /** Trap 11: the write that is under way made another entry of that index durable. */
     @Test
     void theEndOfAWriteAcknowledgesNothingThatWasReplacedMeanwhile() {
-        Cluster cluster = Cluster.of("n1@1", "n2", "n3");
+        TestCluster cluster = TestCluster.of("n1@1", "n2", "n3");
         cluster.step(append("n2", "n1", 1, 1, cluster.log(1, 1), 1));
         cluster.at("n1").disk.begin();
         cluster.step(append("n3", "n1", 2, 1, cluster.log(2, 2), 1));

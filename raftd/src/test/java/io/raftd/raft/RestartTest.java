@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** What outlives a crash, and what a restarted replica makes of it (paper 5.1, 5.2; 3.8). */
 class RestartTest {
-    private final Cluster cluster = Cluster.of(3);
+    private final TestCluster cluster = TestCluster.of(3);
 
     private VoteReason answer(RequestVote m) {
         cluster.step(m);
@@ -37,7 +37,8 @@ class RestartTest {
         assertThat(cluster.take(VoteReply.class))
                 .extracting(VoteReply::reason)
                 .containsExactly(VoteReason.ALREADY_VOTED, VoteReason.GRANTED);
-        assertThat(cluster.at("n1").disk.hardState()).isEqualTo(new HardState(5, Cluster.id("n2")));
+        assertThat(cluster.at("n1").disk.hardState())
+                .isEqualTo(new HardState(5, TestCluster.id("n2")));
     }
 
     @Case("S2")
@@ -53,8 +54,8 @@ class RestartTest {
         cluster.step(requestVote("n3", "n1", 5, cluster.log()));
         cluster.persist("n1");
         assertThat(cluster.take(VoteReply.class))
-                .containsExactly(
-                        new VoteReply(Cluster.id("n1"), Cluster.id("n3"), 5, VoteReason.GRANTED));
+                .containsExactly(new VoteReply(
+                        TestCluster.id("n1"), TestCluster.id("n3"), 5, VoteReason.GRANTED));
     }
 
     @Case("S2")
@@ -62,7 +63,8 @@ class RestartTest {
     void aCandidacyThatIsNotDurableIsNotTold() {
         cluster.turn(
                 "n1",
-                raft -> raft.step(new Message.TimeoutNow(Cluster.id("n2"), Cluster.id("n1"), 0)));
+                raft -> raft.step(
+                        new Message.TimeoutNow(TestCluster.id("n2"), TestCluster.id("n1"), 0)));
         assertThat(cluster.raft("n1").term()).isEqualTo(1);
         assertThat(cluster.network).isEmpty();
         cluster.persist("n1");
@@ -78,8 +80,8 @@ class RestartTest {
         assertThat(cluster.network).isEmpty();
         cluster.persist("n1");
         assertThat(cluster.take(VoteReply.class))
-                .containsExactly(
-                        new VoteReply(Cluster.id("n1"), Cluster.id("n3"), 6, VoteReason.GRANTED));
+                .containsExactly(new VoteReply(
+                        TestCluster.id("n1"), TestCluster.id("n3"), 6, VoteReason.GRANTED));
     }
 
     @Test
@@ -93,7 +95,7 @@ class RestartTest {
 
     @Test
     void aRestartedReplicaFollowsAndKnowsOnlyTheGenesisEntryCommitted() {
-        Cluster cluster = Cluster.of("n1@4: 1 1 3", "n2");
+        TestCluster cluster = TestCluster.of("n1@4: 1 1 3", "n2");
         Raft n1 = cluster.raft("n1");
         assertThat(n1.roleName()).isEqualTo(Event.RoleName.FOLLOWER);
         assertThat(n1.leader()).isNull();
@@ -107,13 +109,13 @@ class RestartTest {
 
     @Test
     void whatItsDiskKnowsToBeCommittedIsAppliedAtOnce() {
-        Log log = cluster.log(1, 1, 3);
+        TermLog log = cluster.log(1, 1, 3);
         LogSummary all = log.summary();
         Raft raft = new Raft(
-                Cluster.id("n1"),
-                Cluster.SETTINGS,
+                TestCluster.id("n1"),
+                TestCluster.SETTINGS,
                 bound -> 0,
-                new Stored(
+                new StoredState(
                         new HardState(3, null),
                         null,
                         new LogSummary(
@@ -138,8 +140,8 @@ class RestartTest {
     /** 4.2.3: for it may have forgotten that it heard one a moment ago. */
     @Test
     void aRestartedReplicaActsAsIfItHadJustHeardALeader() {
-        cluster.elapse(Cluster.ELECTION_TIMEOUT - 1);
-        RequestVote m = new RequestVote(Cluster.id("n2"), Cluster.id("n1"), 1, 1, 0, false);
+        cluster.elapse(TestCluster.ELECTION_TIMEOUT - 1);
+        RequestVote m = new RequestVote(TestCluster.id("n2"), TestCluster.id("n1"), 1, 1, 0, false);
         assertThat(answer(m)).isEqualTo(VoteReason.LEADER_ALIVE);
         cluster.skip(1);
         assertThat(answer(m)).isEqualTo(VoteReason.GRANTED);
@@ -148,10 +150,11 @@ class RestartTest {
     @Test
     void anEmptyLogKnowsNothingCommitted() {
         Raft raft = new Raft(
-                Cluster.id("n1"),
-                Cluster.SETTINGS,
+                TestCluster.id("n1"),
+                TestCluster.SETTINGS,
                 bound -> 0,
-                new Stored(HardState.NONE, null, LogSummary.empty(Entry.chainSeed(Log.CLUSTER))),
+                new StoredState(
+                        HardState.NONE, null, LogSummary.empty(Entry.chainSeed(TermLog.CLUSTER))),
                 0);
         assertThat(raft.commit()).isZero();
         raft.advance(raft.nextTick(), 0);
@@ -162,18 +165,23 @@ class RestartTest {
     @Test
     void aLogOfATermThatTheHardStateDoesNotKnowIsRefused() {
         assertThatIllegalStateException()
-                .isThrownBy(() -> Cluster.of("n1@2: 1 3"))
+                .isThrownBy(() -> TestCluster.of("n1@2: 1 3"))
                 .withMessage("lastTerm 3 > term 2");
     }
 
     @Test
     void allIsAppliedAgainFromTheDiskInPieces() {
         Settings small = new Settings(
-                Cluster.SETTINGS.electionTimeout(), Cluster.SETTINGS.heartbeat(), 150, 300, 0, 150);
-        Cluster cluster = new Cluster(small, "n1: 1 1 1 1 1 1 1 1 1", "n2", "n3");
+                TestCluster.SETTINGS.electionTimeout(),
+                TestCluster.SETTINGS.heartbeat(),
+                150,
+                300,
+                0,
+                150);
+        TestCluster cluster = new TestCluster(small, "n1: 1 1 1 1 1 1 1 1 1", "n2", "n3");
         cluster.elect("n1");
-        cluster.elapse(Cluster.HEARTBEAT);
-        Log all = cluster.at("n1").disk.log();
+        cluster.elapse(TestCluster.HEARTBEAT);
+        TermLog all = cluster.at("n1").disk.log();
         assertThat(all.last()).isEqualTo(11);
         for (String node : List.of("n1", "n2", "n3")) {
             assertThat(cluster.at(node).applied).isEqualTo(all.entries());
@@ -183,15 +191,15 @@ class RestartTest {
     /** What came before its first entry was committed, so it agrees with any leader's. */
     @Test
     void aLogThatBeginsLaterTakesInWhatBeginsBefore() {
-        Log log = cluster.log(1, 1, 1, 1);
+        TermLog log = cluster.log(1, 1, 1, 1);
         LogSummary whole = log.summary();
         LogSummary stored = new LogSummary(
                 3, 1, 5, whole.lastCrc(), 0, List.of(new TermStart(3, 1)), List.of());
         Raft raft = new Raft(
-                Cluster.id("n1"),
-                Cluster.SETTINGS,
+                TestCluster.id("n1"),
+                TestCluster.SETTINGS,
                 bound -> 0,
-                new Stored(new HardState(1, null), log.snapshot(2), stored),
+                new StoredState(new HardState(1, null), log.snapshot(2), stored),
                 0);
         assertThat(raft.commit()).isEqualTo(2);
         raft.step(append("n2", "n1", 1, 1, log.and(1), 6));
@@ -203,11 +211,11 @@ class RestartTest {
 
     @Test
     void aFetchFromBeforeATruncationIsNotApplied() {
-        Cluster cluster = Cluster.of("n1: 1 1", "n2", "n3");
-        Replica n1 = cluster.at("n1");
+        TestCluster cluster = TestCluster.of("n1: 1 1", "n2", "n3");
+        TestReplica n1 = cluster.at("n1");
         cluster.turn("n1", raft -> {});
         n1.disk.begin();
-        Log leaders = cluster.log(2, 2);
+        TermLog leaders = cluster.log(2, 2);
         cluster.step(append("n2", "n1", 2, 1, leaders, 3));
         cluster.lose(m -> true);
         cluster.settle();

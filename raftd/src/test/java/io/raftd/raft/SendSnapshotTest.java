@@ -10,12 +10,12 @@ import org.junit.jupiter.api.Test;
 
 /** A snapshot that an operator wants a peer to have, although the log would do as well. */
 class SendSnapshotTest {
-    private static final ReplicaId N3 = Cluster.id("n3");
+    private static final ReplicaId N3 = TestCluster.id("n3");
 
     /** Chunks of 100 bytes, one entry kept behind a snapshot, hardly any in memory. */
     private static final Settings SMALL = new Settings(
-            Cluster.SETTINGS.electionTimeout(),
-            Cluster.SETTINGS.heartbeat(),
+            TestCluster.SETTINGS.electionTimeout(),
+            TestCluster.SETTINGS.heartbeat(),
             1000,
             1000,
             100,
@@ -23,21 +23,21 @@ class SendSnapshotTest {
             100,
             1);
 
-    private final Cluster cluster = new Cluster(SMALL, "n1", "n2", "n3");
+    private final TestCluster cluster = new TestCluster(SMALL, "n1", "n2", "n3");
 
     @BeforeEach
     void elect() {
         cluster.elect("n1");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
     }
 
     private static boolean bringsN3Entries(Message m) {
         return m instanceof AppendEntries a && a.to().equals(N3) && !a.entries().isEmpty();
     }
 
-    private SnapshotSending send(String to) {
-        SnapshotSending[] result = new SnapshotSending[1];
-        cluster.turn("n1", raft -> result[0] = raft.sendSnapshot(Cluster.id(to)));
+    private SnapshotSendOutcome send(String to) {
+        SnapshotSendOutcome[] result = new SnapshotSendOutcome[1];
+        cluster.turn("n1", raft -> result[0] = raft.sendSnapshot(TestCluster.id(to)));
         return result[0];
     }
 
@@ -46,7 +46,7 @@ class SendSnapshotTest {
             cluster.propose("n1", "entry " + i);
             cluster.settle();
         }
-        cluster.elapse(2 * Cluster.HEARTBEAT);
+        cluster.elapse(2 * TestCluster.HEARTBEAT);
     }
 
     /** n3 answers, and lacks ten entries, which the log of n1 still has. */
@@ -63,16 +63,16 @@ class SendSnapshotTest {
     void itGoesToAPeerThatLacksSomethingInIt() {
         Snapshot taken = leaveN3Behind();
         cluster.lose(m -> bringsN3Entries(m) || m instanceof InstallReply);
-        assertThat(send("n3")).isEqualTo(SnapshotSending.UNDER_WAY);
-        cluster.elapse(3 * Cluster.HEARTBEAT);
+        assertThat(send("n3")).isEqualTo(SnapshotSendOutcome.UNDER_WAY);
+        cluster.elapse(3 * TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n1").snapshotsInUse()).containsExactly(taken);
-        assertThat(send("n3")).as("again").isEqualTo(SnapshotSending.UNDER_WAY);
+        assertThat(send("n3")).as("again").isEqualTo(SnapshotSendOutcome.UNDER_WAY);
         assertThat(cluster.raft("n1").snapshotsInUse()).containsExactly(taken);
         cluster.lose(SendSnapshotTest::bringsN3Entries);
-        cluster.elapse(5 * Cluster.HEARTBEAT);
+        cluster.elapse(5 * TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n3").snapshot()).isEqualTo(taken);
         assertThat(cluster.raft("n1").snapshotsInUse()).isEmpty();
-        assertThat(send("n3")).isEqualTo(SnapshotSending.UNCHANGED);
+        assertThat(send("n3")).isEqualTo(SnapshotSendOutcome.UNCHANGED);
         cluster.heal();
         propose(1);
         assertThat(cluster.at("n3").applied).isEqualTo(cluster.at("n1").applied);
@@ -82,13 +82,13 @@ class SendSnapshotTest {
     @Test
     void itIsOverWhenTheLogWasQuicker() {
         leaveN3Behind();
-        assertThat(send("n3")).isEqualTo(SnapshotSending.UNDER_WAY);
+        assertThat(send("n3")).isEqualTo(SnapshotSendOutcome.UNDER_WAY);
         cluster.lose(m -> m instanceof InstallSnapshot);
-        cluster.elapse(3 * Cluster.HEARTBEAT);
+        cluster.elapse(3 * TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n3").snapshot()).isNull();
         assertThat(cluster.at("n3").applied).isEqualTo(cluster.at("n1").applied);
         assertThat(cluster.raft("n1").snapshotsInUse()).isEmpty();
-        assertThat(send("n3")).isEqualTo(SnapshotSending.UNCHANGED);
+        assertThat(send("n3")).isEqualTo(SnapshotSendOutcome.UNCHANGED);
     }
 
     @Test
@@ -99,18 +99,18 @@ class SendSnapshotTest {
             assertThat(m).isNotInstanceOf(InstallSnapshot.class);
             return false;
         });
-        assertThat(send("n3")).isEqualTo(SnapshotSending.UNCHANGED);
-        cluster.elapse(3 * Cluster.HEARTBEAT);
+        assertThat(send("n3")).isEqualTo(SnapshotSendOutcome.UNCHANGED);
+        cluster.elapse(3 * TestCluster.HEARTBEAT);
     }
 
     @Test
     void whoDoesNotAnswerIsNotWaitedFor() {
         cluster.isolate("n3");
         propose(3);
-        cluster.elapse(2 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(2 * TestCluster.ELECTION_TIMEOUT);
         cluster.takeSnapshot("n1");
         assertThat(cluster.raft("n1").roleName()).isEqualTo(Event.RoleName.LEADER);
-        assertThat(send("n3")).isEqualTo(SnapshotSending.SILENT);
+        assertThat(send("n3")).isEqualTo(SnapshotSendOutcome.SILENT);
         assertThat(cluster.raft("n1").firstIndex() > 1
                         || cluster.raft("n1").snapshotsInUse().isEmpty())
                 .isTrue();
@@ -118,11 +118,11 @@ class SendSnapshotTest {
 
     @Test
     void onlyALeaderSendsWhatItHasToAPeer() {
-        assertThat(send("n3")).isEqualTo(SnapshotSending.NO_SNAPSHOT);
+        assertThat(send("n3")).isEqualTo(SnapshotSendOutcome.NO_SNAPSHOT);
         propose(3);
         cluster.takeSnapshot("n1");
-        assertThat(send("n9")).isEqualTo(SnapshotSending.NO_PEER);
-        assertThat(send("n1")).isEqualTo(SnapshotSending.NO_PEER);
-        assertThat(cluster.raft("n2").sendSnapshot(N3)).isEqualTo(SnapshotSending.NOT_LEADER);
+        assertThat(send("n9")).isEqualTo(SnapshotSendOutcome.NO_PEER);
+        assertThat(send("n1")).isEqualTo(SnapshotSendOutcome.NO_PEER);
+        assertThat(cluster.raft("n2").sendSnapshot(N3)).isEqualTo(SnapshotSendOutcome.NOT_LEADER);
     }
 }

@@ -7,20 +7,20 @@ import org.junit.jupiter.api.Test;
 
 /** One large message fills a slow link for longer than an election timeout. */
 class SlowLinkTest {
-    private static final ReplicaId N1 = Cluster.id("n1");
+    private static final ReplicaId N1 = TestCluster.id("n1");
 
-    private final Cluster cluster = Cluster.of(3);
+    private final TestCluster cluster = TestCluster.of(3);
 
     /** For ten election timeouts nothing of n1 arrives whole; its bytes do at n2, if told so. */
     private void hideTheLeader(boolean bytesArrive) {
         cluster.elect("n1");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         cluster.lose(m -> m.from().equals(N1) || m.to().node().equals("n3"));
         for (int i = 0; i < 100; i++) {
             if (bytesArrive) {
                 cluster.turn("n2", raft -> raft.receiving(N1));
             }
-            cluster.elapse(Cluster.HEARTBEAT);
+            cluster.elapse(TestCluster.HEARTBEAT);
         }
     }
 
@@ -43,13 +43,13 @@ class SlowLinkTest {
     @Test
     void bytesThatArriveConfirmNoRead() {
         cluster.elect("n1");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         cluster.lose(m -> m.from().equals(N1));
         long read = cluster.read("n1");
         for (int i = 0; i < 20; i++) {
             cluster.turn("n2", raft -> raft.receiving(N1));
             cluster.turn("n3", raft -> raft.receiving(N1));
-            cluster.elapse(Cluster.HEARTBEAT);
+            cluster.elapse(TestCluster.HEARTBEAT);
         }
         assertThat(cluster.leader()).isEqualTo("n1");
         assertThat(cluster.answer("n1", read)).isNull();
@@ -58,11 +58,11 @@ class SlowLinkTest {
     @Test
     void bytesOfAnotherAreNoSignOfTheLeader() {
         cluster.elect("n1");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         cluster.lose(m -> m.from().equals(N1));
         for (int i = 0; i < 100; i++) {
-            cluster.turn("n2", raft -> raft.receiving(Cluster.id("n3")));
-            cluster.elapse(Cluster.HEARTBEAT);
+            cluster.turn("n2", raft -> raft.receiving(TestCluster.id("n3")));
+            cluster.elapse(TestCluster.HEARTBEAT);
         }
         assertThat(cluster.leader()).isNotEqualTo("n1");
     }

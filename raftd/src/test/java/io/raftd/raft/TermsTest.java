@@ -24,12 +24,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Terms as a logical clock (paper 5.1; 3.3). */
 class TermsTest {
-    private static final ReplicaId N1 = Cluster.id("n1");
-    private static final ReplicaId N2 = Cluster.id("n2");
+    private static final ReplicaId N1 = TestCluster.id("n1");
+    private static final ReplicaId N2 = TestCluster.id("n2");
 
     /** Of every kind but those that a pre-vote is made of, from n2 to n1 in the term given. */
     private static Stream<Message> messages(long term) {
-        Log log = Cluster.of(3).log(1);
+        TermLog log = TestCluster.of(3).log(1);
         return Stream.of(
                 requestVote("n2", "n1", term, log),
                 new VoteReply(N2, N1, term, VoteReason.LOG_BEHIND),
@@ -51,8 +51,8 @@ class TermsTest {
     }
 
     /** A cluster of three whose n1 has this role in term 3. */
-    private static Cluster with(RoleName role) {
-        Cluster cluster = Cluster.of("n1@2: 1", "n2@2: 1", "n3@2: 1");
+    private static TestCluster with(RoleName role) {
+        TestCluster cluster = TestCluster.of("n1@2: 1", "n2@2: 1", "n3@2: 1");
         if (role == RoleName.LEADER) {
             cluster.elect("n1");
         } else if (role == RoleName.CANDIDATE) {
@@ -63,7 +63,7 @@ class TermsTest {
         }
         cluster.settle();
         if (role == RoleName.PRECANDIDATE) {
-            cluster.skip(2 * Cluster.ELECTION_TIMEOUT);
+            cluster.skip(2 * TestCluster.ELECTION_TIMEOUT);
             cluster.turn("n1", raft -> {});
         }
         cluster.network.clear();
@@ -76,7 +76,7 @@ class TermsTest {
     @MethodSource("newer")
     void aNewerTermIsAdoptedInEveryRole(Message m) {
         for (RoleName role : RoleName.values()) {
-            Cluster cluster = with(role);
+            TestCluster cluster = with(role);
             cluster.step(m);
             Raft n1 = cluster.raft("n1");
             long campaign = m instanceof TimeoutNow ? 1 : 0;
@@ -92,7 +92,7 @@ class TermsTest {
     @MethodSource("stale")
     void aStaleTermChangesNothing(Message m) {
         for (RoleName role : RoleName.values()) {
-            Cluster cluster = with(role);
+            TestCluster cluster = with(role);
             Raft n1 = cluster.raft("n1");
             long last = n1.lastIndex();
             Ready ready = cluster.step(m);
@@ -106,22 +106,22 @@ class TermsTest {
 
     @Test
     void whoIsBehindIsToldSo() {
-        Cluster cluster = with(RoleName.FOLLOWER);
+        TestCluster cluster = with(RoleName.FOLLOWER);
         cluster.step(requestVote("n3", "n1", 2, cluster.log(1)));
         cluster.step(append("n3", "n1", 2, 2, cluster.log(1), 1));
         cluster.step(preVote("n3", "n1", 3, cluster.log(1)));
         assertThat(cluster.network)
                 .containsExactly(
-                        new VoteReply(N1, Cluster.id("n3"), 3, VoteReason.STALE_TERM),
-                        new AppendRejected(N1, Cluster.id("n3"), 3, 2, 0, 0, 0),
-                        new PreVoteReply(N1, Cluster.id("n3"), 3, 3, VoteReason.STALE_TERM));
+                        new VoteReply(N1, TestCluster.id("n3"), 3, VoteReason.STALE_TERM),
+                        new AppendRejected(N1, TestCluster.id("n3"), 3, 2, 0, 0, 0),
+                        new PreVoteReply(N1, TestCluster.id("n3"), 3, 3, VoteReason.STALE_TERM));
     }
 
     /** 9.6. Only who asks for opinions itself may give way to another that does. */
     @ParameterizedTest
     @EnumSource(RoleName.class)
     void aPreVoteRaisesNoTerm(RoleName role) {
-        Cluster cluster = with(role);
+        TestCluster cluster = with(role);
         cluster.step(preVote("n2", "n1", 99, cluster.log(1, 1)));
         assertThat(cluster.raft("n1").term()).isEqualTo(3);
         assertThat(cluster.raft("n1").roleName())
@@ -132,7 +132,7 @@ class TermsTest {
     @Test
     void aStrangersWordBeginsNoCampaign() {
         ReplicaId stranger = new ReplicaId("n2", new java.util.UUID(0, 99));
-        Cluster cluster = with(RoleName.FOLLOWER);
+        TestCluster cluster = with(RoleName.FOLLOWER);
         cluster.step(new TimeoutNow(stranger, N1, 3));
         assertThat(cluster.raft("n1").term()).isEqualTo(3);
         assertThat(cluster.network).isEmpty();
@@ -143,7 +143,7 @@ class TermsTest {
     @EnumSource(RoleName.class)
     void aStrangersRepliesRaiseNoTerm(RoleName role) {
         ReplicaId stranger = new ReplicaId("n2", new java.util.UUID(0, 99));
-        Cluster cluster = with(role);
+        TestCluster cluster = with(role);
         List.of(
                         new VoteReply(stranger, N1, 9, VoteReason.GRANTED),
                         new PreVoteReply(stranger, N1, 9, 4, VoteReason.GRANTED),
@@ -161,15 +161,15 @@ class TermsTest {
     /** It was elected by those who know it, though this replica does not yet. */
     @Test
     void aStrangerThatLeadsIsFollowed() {
-        Cluster cluster = with(RoleName.LEADER);
+        TestCluster cluster = with(RoleName.LEADER);
         cluster.step(append("n9", "n1", 4, 2, cluster.log(1), 1));
-        assertThat(cluster.raft("n1").leader()).isEqualTo(Cluster.id("n9"));
+        assertThat(cluster.raft("n1").leader()).isEqualTo(TestCluster.id("n9"));
         assertThat(cluster.raft("n1").term()).isEqualTo(4);
     }
 
     @Test
     void aMessageForAnotherDiskOfTheSameNodeIsNotTaken() {
-        Cluster cluster = with(RoleName.FOLLOWER);
+        TestCluster cluster = with(RoleName.FOLLOWER);
         ReplicaId lostDisk = new ReplicaId("n1", new java.util.UUID(0, 99));
         cluster.turn(
                 "n1",
@@ -180,9 +180,9 @@ class TermsTest {
 
     @Test
     void aHigherTermDoesNotPutOffTheNextElection() {
-        Cluster cluster = with(RoleName.FOLLOWER);
+        TestCluster cluster = with(RoleName.FOLLOWER);
         long due = cluster.raft("n1").nextTick();
-        cluster.skip(Cluster.HEARTBEAT);
+        cluster.skip(TestCluster.HEARTBEAT);
         cluster.step(new VoteReply(N2, N1, 5, VoteReason.LOG_BEHIND));
         cluster.step(new VoteReply(N2, N1, 6, VoteReason.LOG_BEHIND));
         assertThat(cluster.raft("n1").nextTick()).isEqualTo(due);
@@ -190,7 +190,7 @@ class TermsTest {
 
     @Test
     void timeDoesNotRunBackwards() {
-        Raft n1 = Cluster.of(1).raft("n1");
+        Raft n1 = TestCluster.of(1).raft("n1");
         n1.advance(10, 0);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> n1.advance(9, 0))

@@ -8,7 +8,7 @@ import java.util.List;
  * what came of it. Empty lines and those that begin with # are for the reader.
  *
  * <pre>
- *   nodes n1: 1 2 | n2@3       as {@link Cluster} describes them; genesis is applied
+ *   nodes n1: 1 2 | n2@3       as {@link TestCluster} describes them; genesis is applied
  *   wait 50                    the clock moves by so many ms, and nobody takes a turn
  *   tick n1                    the clock moves to when n1 is due, if it is not yet; n1 takes a turn
  *   deliver n1 n2              all that is on its way from n1 to n2, * being anybody
@@ -22,9 +22,9 @@ import java.util.List;
  * </pre>
  */
 final class Transcript {
-    private final Narrator narrator = new Narrator();
+    private final TurnPrinter narrator = new TurnPrinter();
     private final List<String> told = new ArrayList<>();
-    private Cluster cluster = Cluster.of();
+    private TestCluster cluster = TestCluster.of();
 
     /** The story again, told by what the replicas do now. */
     static List<String> retell(List<String> story) {
@@ -43,7 +43,7 @@ final class Transcript {
             return;
         }
         if (line.startsWith("nodes ")) {
-            cluster = Cluster.of(line.substring(6).split(" *\\| *", -1));
+            cluster = TestCluster.of(line.substring(6).split(" *\\| *", -1));
             cluster.settle();
             cluster.tell = this::tell;
             return;
@@ -65,7 +65,7 @@ final class Transcript {
                 cluster.turn(
                         first,
                         raft -> raft.transferLeadership(
-                                second.isEmpty() ? null : Cluster.id(second)));
+                                second.isEmpty() ? null : TestCluster.id(second)));
             case "crash" -> cluster.crash(first);
             case "forget" -> cluster.at(first).loseLog();
             case "start" -> cluster.start(first);
@@ -77,7 +77,7 @@ final class Transcript {
         }
     }
 
-    private void tell(Replica replica, Ready ready) {
+    private void tell(TestReplica replica, Ready ready) {
         narrator.tell(replica, ready).forEach(line -> told.add("  " + line));
     }
 

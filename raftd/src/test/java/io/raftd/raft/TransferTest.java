@@ -12,27 +12,28 @@ import org.junit.jupiter.api.Test;
 
 /** Leadership handed over by wish (3.10). */
 class TransferTest {
-    private static final ReplicaId N1 = Cluster.id("n1");
-    private static final ReplicaId N2 = Cluster.id("n2");
-    private static final ReplicaId N3 = Cluster.id("n3");
+    private static final ReplicaId N1 = TestCluster.id("n1");
+    private static final ReplicaId N2 = TestCluster.id("n2");
+    private static final ReplicaId N3 = TestCluster.id("n3");
 
-    private static Cluster led() {
-        Cluster cluster = Cluster.of(3);
+    private static TestCluster led() {
+        TestCluster cluster = TestCluster.of(3);
         cluster.elect("n1");
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         return cluster;
     }
 
-    private static Transfer transfer(Cluster cluster, String from, @Nullable ReplicaId to) {
-        Transfer[] outcome = new Transfer[1];
+    private static TransferOutcome transfer(
+            TestCluster cluster, String from, @Nullable ReplicaId to) {
+        TransferOutcome[] outcome = new TransferOutcome[1];
         cluster.turn(from, raft -> outcome[0] = raft.transferLeadership(to));
         return outcome[0];
     }
 
     @Test
     void theTargetCampaignsAtOnceAndIsElectedThoughTheLeaderIsHeard() {
-        Cluster cluster = led();
-        assertThat(transfer(cluster, "n1", N3)).isEqualTo(Transfer.STARTED);
+        TestCluster cluster = led();
+        assertThat(transfer(cluster, "n1", N3)).isEqualTo(TransferOutcome.STARTED);
         assertThat(cluster.network).containsExactly(new TimeoutNow(N1, N3, 1));
         cluster.settle();
         assertThat(cluster.leader()).isEqualTo("n3");
@@ -42,49 +43,50 @@ class TransferTest {
 
     @Test
     void withoutATargetTheFurthestFollowerIsChosen() {
-        Cluster cluster = led();
+        TestCluster cluster = led();
         cluster.lose(m -> m instanceof AppendEntries && m.to().equals(N2));
         cluster.propose("n1", "x");
         cluster.settle();
-        assertThat(transfer(cluster, "n1", null)).isEqualTo(Transfer.STARTED);
+        assertThat(transfer(cluster, "n1", null)).isEqualTo(TransferOutcome.STARTED);
         assertThat(cluster.take(TimeoutNow.class)).extracting(Message::to).containsExactly(N3);
     }
 
     @Test
     void withoutATargetNobodyIsChosenWhoHasNotAnsweredLately() {
-        Cluster cluster = led();
+        TestCluster cluster = led();
         cluster.lose(m -> m.from().equals(N2));
-        cluster.elapse(2 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(2 * TestCluster.ELECTION_TIMEOUT);
         assertThat(cluster.leader()).isEqualTo("n1");
-        assertThat(transfer(cluster, "n1", null)).isEqualTo(Transfer.STARTED);
+        assertThat(transfer(cluster, "n1", null)).isEqualTo(TransferOutcome.STARTED);
         assertThat(cluster.take(TimeoutNow.class)).extracting(Message::to).containsExactly(N3);
     }
 
     @Case("S34")
     @Test
     void whatCannotBeIsRefused() {
-        Cluster cluster = led();
-        assertThat(transfer(cluster, "n2", N3)).isEqualTo(Transfer.NOT_LEADER);
-        assertThat(transfer(cluster, "n1", N1)).isEqualTo(Transfer.ALREADY_LEADER);
-        assertThat(transfer(cluster, "n1", Cluster.id("n9"))).isEqualTo(Transfer.NOT_A_VOTER);
+        TestCluster cluster = led();
+        assertThat(transfer(cluster, "n2", N3)).isEqualTo(TransferOutcome.NOT_LEADER);
+        assertThat(transfer(cluster, "n1", N1)).isEqualTo(TransferOutcome.ALREADY_LEADER);
+        assertThat(transfer(cluster, "n1", TestCluster.id("n9")))
+                .isEqualTo(TransferOutcome.NOT_A_VOTER);
         assertThat(cluster.network).isEmpty();
         assertThat(cluster.raft("n1").canPropose()).isTrue();
-        Cluster alone = Cluster.of(1);
+        TestCluster alone = TestCluster.of(1);
         alone.elect("n1");
-        assertThat(transfer(alone, "n1", null)).isEqualTo(Transfer.NO_SUCCESSOR);
+        assertThat(transfer(alone, "n1", null)).isEqualTo(TransferOutcome.NO_SUCCESSOR);
     }
 
     @Case("S34")
     @Test
     void aTargetThatIsBehindCatchesUpFirst() {
-        Cluster cluster = led();
+        TestCluster cluster = led();
         cluster.lose(m -> m instanceof AppendEntries && m.to().equals(N3));
         cluster.propose("n1", "x");
         cluster.settle();
-        assertThat(transfer(cluster, "n1", N3)).isEqualTo(Transfer.STARTED);
+        assertThat(transfer(cluster, "n1", N3)).isEqualTo(TransferOutcome.STARTED);
         assertThat(cluster.take(TimeoutNow.class)).isEmpty();
         cluster.heal();
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.leader()).isEqualTo("n3");
         assertThat(cluster.raft("n3").commit()).isEqualTo(4);
     }
@@ -92,20 +94,20 @@ class TransferTest {
     @Case("S34")
     @Test
     void nothingCanBeProposedMeanwhileAndNoOtherTransferBegins() {
-        Cluster cluster = led();
+        TestCluster cluster = led();
         transfer(cluster, "n1", N3);
         assertThat(cluster.raft("n1").canPropose()).isFalse();
-        assertThat(transfer(cluster, "n1", N2)).isEqualTo(Transfer.IN_PROGRESS);
+        assertThat(transfer(cluster, "n1", N2)).isEqualTo(TransferOutcome.IN_PROGRESS);
     }
 
     @Case("S34")
     @Test
     void aTransferToADeadTargetIsGivenUpAfterATimeout() {
-        Cluster cluster = led();
+        TestCluster cluster = led();
         cluster.crash("n3");
-        cluster.elapse(Cluster.HEARTBEAT / 3);
+        cluster.elapse(TestCluster.HEARTBEAT / 3);
         transfer(cluster, "n1", N3);
-        cluster.elapse(Cluster.ELECTION_TIMEOUT - 1);
+        cluster.elapse(TestCluster.ELECTION_TIMEOUT - 1);
         assertThat(cluster.raft("n1").canPropose()).isFalse();
         cluster.elapse(1);
         assertThat(cluster.raft("n1").canPropose()).isTrue();
@@ -117,16 +119,16 @@ class TransferTest {
 
     @Test
     void aTimeoutNowThatIsLostIsSentAgain() {
-        Cluster cluster = led();
+        TestCluster cluster = led();
         transfer(cluster, "n1", N3);
         cluster.network.clear();
-        cluster.elapse(Cluster.HEARTBEAT);
+        cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.leader()).isEqualTo("n3");
     }
 
     @Test
     void aTimeoutNowOfAnotherTermIsIgnored() {
-        Cluster cluster = led();
+        TestCluster cluster = led();
         cluster.step(new TimeoutNow(N1, N2, 0));
         assertThat(cluster.raft("n2").roleName()).isEqualTo(RoleName.FOLLOWER);
         assertThat(cluster.raft("n2").term()).isEqualTo(1);
@@ -134,7 +136,7 @@ class TransferTest {
 
     @Test
     void theSuccessorStillNeedsAMajorityAndAGoodLog() {
-        Cluster cluster = led();
+        TestCluster cluster = led();
         cluster.lose(m -> m instanceof AppendEntries && m.to().equals(N3));
         cluster.propose("n1", "x");
         cluster.settle();
@@ -142,7 +144,7 @@ class TransferTest {
         cluster.step(new TimeoutNow(N1, N3, 1));
         cluster.settle();
         assertThat(cluster.raft("n3").roleName()).isEqualTo(RoleName.CANDIDATE);
-        cluster.elapse(4 * Cluster.ELECTION_TIMEOUT);
+        cluster.elapse(4 * TestCluster.ELECTION_TIMEOUT);
         assertThat(cluster.leader()).isIn("n1", "n2");
         assertThat(cluster.replicas())
                 .allSatisfy(r -> assertThat(r.raft().commit()).isEqualTo(4));
@@ -150,7 +152,7 @@ class TransferTest {
 
     @Test
     void readsGoOnWhileLeadershipIsHandedOver() {
-        Cluster cluster = led();
+        TestCluster cluster = led();
         cluster.crash("n3");
         transfer(cluster, "n1", N3);
         long read = cluster.read("n1");
@@ -160,7 +162,7 @@ class TransferTest {
 
     @Test
     void aTargetThatHasTheLogOnlyInMemoryIsNotUrged() {
-        Cluster cluster = led();
+        TestCluster cluster = led();
         cluster.at("n3").disk.stalled = true;
         cluster.propose("n1", "x");
         transfer(cluster, "n1", N3);

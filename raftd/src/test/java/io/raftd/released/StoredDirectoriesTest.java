@@ -3,23 +3,23 @@ package io.raftd.released;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.kv.Answer;
 import io.raftd.kv.Item;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.Query;
-import io.raftd.node.Recovered;
+import io.raftd.kv.QueryResult;
+import io.raftd.node.RecoveredState;
 import io.raftd.node.StateMachine;
 import io.raftd.node.journal.JournalPage;
 import io.raftd.raft.Configuration;
 import io.raftd.raft.Entry;
 import io.raftd.raft.HardState;
-import io.raftd.raft.Lease;
 import io.raftd.raft.Member;
+import io.raftd.raft.ReadLease;
 import io.raftd.raft.SnapshotPoint;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.DiskFiles;
-import io.raftd.storage.Remains;
+import io.raftd.storage.OfflineReplica;
 import io.raftd.storage.journal.JournalReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ class StoredDirectoriesTest {
     void allOfItIsReadWithoutAChange(String id) throws IOException {
         StoredNode node = StoredNode.in(directory, id);
         try (DiskFiles files = DiskFiles.openToRead(node.data())) {
-            Remains remains = Remains.read(files);
+            OfflineReplica remains = OfflineReplica.read(files);
             assertThat(remains.damage()).isEmpty();
             assertThat(facts(remains, events(files))).containsAllEntriesOf(node.facts());
             StateMachine replayed = remains.replay(files, new KeyValueStore());
@@ -70,7 +70,7 @@ class StoredDirectoriesTest {
                 DataDirectory.open(files, id, DataDirectory.Options.DEFAULT, UUID::randomUUID);
         try (DataDirectory storage = opened.storage()) {
             StateMachine machine = opened.restore(new KeyValueStore());
-            Recovered recovered = opened.recovered();
+            RecoveredState recovered = opened.recovered();
             SnapshotPoint snapshot = requireNonNull(recovered.snapshot()).point();
             long last = recovered.log().lastIndex();
             for (long next = snapshot.index() + 1; next <= last; ) {
@@ -87,7 +87,7 @@ class StoredDirectoriesTest {
     }
 
     /** As the release named them. */
-    private static Properties facts(Remains remains, int events) {
+    private static Properties facts(OfflineReplica remains, int events) {
         HardState hardState = requireNonNull(remains.hardState());
         SnapshotPoint end = requireNonNull(remains.end());
         Configuration configuration = end.configuration();
@@ -115,7 +115,7 @@ class StoredDirectoriesTest {
                 configuration.removed().stream()
                         .map(replica -> replica.node() + "/" + replica.disk())
                         .collect(Collectors.joining(",")));
-        Lease lease = configuration.lease();
+        ReadLease lease = configuration.lease();
         facts.setProperty("leaseMs", String.valueOf(lease == null ? null : lease.durationMs()));
         facts.setProperty("events", Integer.toString(events));
         return facts;
@@ -148,7 +148,7 @@ class StoredDirectoriesTest {
     private static List<String> keys(StateMachine machine) {
         byte[] all = {};
         Query scan = new Query.Scan(all, all, 0, Query.Scan.PAGE_BYTES);
-        Answer.Page page = (Answer.Page) ((KeyValueStore) machine).query(scan);
+        QueryResult.Page page = (QueryResult.Page) ((KeyValueStore) machine).query(scan);
         assertThat(page.more()).isFalse();
         return page.items().stream().map(StoredDirectoriesTest::line).toList();
     }

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.raftd.kv.Result;
+import io.raftd.kv.CommandResult;
 import io.raftd.node.Input;
 import io.raftd.node.Reply;
 import io.raftd.node.StateMachine;
@@ -38,15 +38,15 @@ class ClientConnectionTest {
         }
         List<Reply<StateMachine.Result>> replies = new ArrayList<>();
         server.inputs.forEach(i -> replies.add(((Input.Propose) i).reply()));
-        replies.get(2).done(new Result.Written(3, false, 0));
-        replies.get(0).done(new Result.Written(1, false, 0));
+        replies.get(2).done(new CommandResult.Written(3, false, 0));
+        replies.get(0).done(new CommandResult.Written(1, false, 0));
         assertThat(next(client)).as("nothing leaves before the turn ends").isNull();
         server.service.flush();
         expect(client, 3, ErrorCode.OK);
         expect(client, 1, ErrorCode.OK);
         assertThat(next(client)).isNull();
         assertThat(server.service.writesWaiting()).isEqualTo(1);
-        replies.get(1).done(new Result.Written(2, false, 0));
+        replies.get(1).done(new CommandResult.Written(2, false, 0));
         server.service.flush();
         expect(client, 2, ErrorCode.OK);
         assertThat(server.service.writesWaiting()).isZero();
@@ -59,7 +59,7 @@ class ClientConnectionTest {
         expect(client, 1, ErrorCode.BUSY);
         server.inboxFull = false;
         client.writeInbound(frame(1, put(1, "k"), VALUE));
-        server.write(new Result.Written(1, false, 0));
+        server.write(new CommandResult.Written(1, false, 0));
         expect(client, 1, ErrorCode.OK);
     }
 
@@ -67,8 +67,8 @@ class ClientConnectionTest {
     void onlyTheFirstOutcomeCounts() {
         client.writeInbound(frame(1, put(1, "k"), VALUE));
         Input.Propose propose = (Input.Propose) server.inputs.remove();
-        propose.reply().done(new Result.Written(1, false, 0));
-        propose.reply().done(new Result.Written(2, false, 0));
+        propose.reply().done(new CommandResult.Written(1, false, 0));
+        propose.reply().done(new CommandResult.Written(2, false, 0));
         server.service.flush();
         assertThat(expect(client, 1, ErrorCode.OK).getWritten().getRevision()).isEqualTo(1);
         assertThat(next(client)).isNull();
@@ -128,7 +128,7 @@ class ClientConnectionTest {
         }
         assertThat(client.config().isAutoRead()).isFalse();
         for (int i = 0; i < 5; i++) {
-            server.write(new Result.Written(1, false, 0));
+            server.write(new CommandResult.Written(1, false, 0));
         }
         assertThat(client.config().isAutoRead()).isTrue();
     }
@@ -154,7 +154,7 @@ class ClientConnectionTest {
         for (int id = 1; id <= 40; id++) {
             server.read(ServerFixture.got(large));
         }
-        server.write(new Result.Written(1, false, 0));
+        server.write(new CommandResult.Written(1, false, 0));
         int answered = 0;
         for (int id = 1; id <= 40; id++) {
             Frame frame = Objects.requireNonNull(next(client));
@@ -213,7 +213,7 @@ class ClientConnectionTest {
         expect(client, 1, ErrorCode.UNKNOWN_OUTCOME);
         expect(client, 2, ErrorCode.NO_QUORUM);
         assertThat(next(client)).isNull();
-        server.write(new Result.Written(1, false, 0));
+        server.write(new CommandResult.Written(1, false, 0));
         assertThat(next(client)).as("an outcome after its time").isNull();
 
         server.leader = null;
@@ -248,7 +248,7 @@ class ClientConnectionTest {
     void outcomesForAClosedConnectionGoNowhere() {
         client.writeInbound(frame(1, put(1, "k"), VALUE));
         client.close();
-        server.write(new Result.Written(1, false, 0));
+        server.write(new CommandResult.Written(1, false, 0));
         assertThat(next(client)).isNull();
         assertThat(server.service.writesWaiting()).isZero();
     }

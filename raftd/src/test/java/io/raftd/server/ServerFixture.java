@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.raftd.kv.Answer;
 import io.raftd.kv.CommandCodec;
+import io.raftd.kv.CommandResult;
 import io.raftd.kv.Item;
 import io.raftd.kv.Proposal;
-import io.raftd.kv.Result;
+import io.raftd.kv.QueryResult;
 import io.raftd.node.Input;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.NodeStatus.LogPosition;
@@ -28,8 +28,8 @@ import io.raftd.protocol.wire.Welcome;
 import io.raftd.raft.Configuration;
 import io.raftd.raft.Configuration.Half;
 import io.raftd.raft.Event.RoleName;
-import io.raftd.raft.Lease;
 import io.raftd.raft.Member;
+import io.raftd.raft.ReadLease;
 import io.raftd.raft.ReplicaId;
 import io.raftd.raft.Snapshot;
 import io.raftd.raft.SnapshotPoint;
@@ -90,7 +90,7 @@ final class ServerFixture {
     ServerFixture(boolean takesFaults) {
         faults = takesFaults ? new KeptFaults() : null;
         StatusReport report = new StatusReport(this::status, new FixedGauges(), faults, "1.2.3");
-        Requests requests = new Requests(
+        RequestDispatcher requests = new RequestDispatcher(
                 input -> !inboxFull && inputs.add(input),
                 report,
                 new EventJournal(N1, journal, writes::add, Runnable::run),
@@ -101,7 +101,7 @@ final class ServerFixture {
                 loop.eventLoop(), this::status, () -> WELCOME, requests, failures::add);
     }
 
-    private final class CountingServed implements Requests.Served {
+    private final class CountingServed implements RequestDispatcher.Served {
         @Override
         public void read() {
             served++;
@@ -116,7 +116,7 @@ final class ServerFixture {
 
     private final class KeptFaults implements FaultInjection {
         @Override
-        public Faults inForce() {
+        public Faults active() {
             return injected == null ? new Faults(Map.of(), 0) : injected;
         }
 
@@ -146,7 +146,7 @@ final class ServerFixture {
                 new Half(voters, List.of()),
                 null,
                 List.of(new ReplicaId("n9", new UUID(90, 91))),
-                new Lease(1000, 10_000));
+                new ReadLease(1000, 10_000));
         Snapshot snapshot =
                 new Snapshot(new SnapshotPoint(12, 2, 1, 1234, 5678, 1, configuration), 1000, "d");
         return new NodeStatus(
@@ -206,7 +206,7 @@ final class ServerFixture {
         }
 
         @Override
-        public Long forceP99Us() {
+        public Long fsyncP99Us() {
             return 250L;
         }
 
@@ -265,18 +265,18 @@ final class ServerFixture {
     }
 
     /** The node answers its oldest command, or read, and the turn ends. */
-    void write(Result result) {
+    void write(CommandResult result) {
         ((Input.Propose) inputs.remove()).reply().done(result);
         service.flush();
     }
 
-    void read(Answer answer) {
+    void read(QueryResult answer) {
         ((Input.Read) inputs.remove()).reply().done(answer);
         service.flush();
     }
 
-    static Answer got(byte[] value) {
-        return new Answer.Got(new Item(new byte[1], value, 2, 3, 4), 9);
+    static QueryResult got(byte[] value) {
+        return new QueryResult.Got(new Item(new byte[1], value, 2, 3, 4), 9);
     }
 
     static @Nullable Frame next(EmbeddedChannel client) {

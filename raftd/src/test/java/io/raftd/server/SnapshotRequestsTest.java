@@ -10,7 +10,7 @@ import io.raftd.node.NodeStatus;
 import io.raftd.node.Refusal;
 import io.raftd.node.Refusal.Reason;
 import io.raftd.node.SnapshotPart;
-import io.raftd.node.SnapshotSent;
+import io.raftd.node.SnapshotSendResult;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.Uuids;
@@ -75,7 +75,7 @@ class SnapshotRequestsTest {
         Input.SendSnapshot send = (Input.SendSnapshot) server.inputs.remove();
         assertThat(send.node()).isEqualTo("n3");
         assertThat(send.disk()).isEqualTo(disk);
-        send.reply().done(new SnapshotSent(false, newest(server.status())));
+        send.reply().done(new SnapshotSendResult(false, newest(server.status())));
         server.service.flush();
         var sent = expect(client, 1, ErrorCode.OK).getSnapshotSent();
         assertThat(sent.getUnchanged()).isFalse();

@@ -1,7 +1,7 @@
 package io.raftd.sim;
 
-import static io.raftd.sim.Plan.MILLISECOND;
-import static io.raftd.sim.Plan.SECOND;
+import static io.raftd.sim.SimPlan.MILLISECOND;
+import static io.raftd.sim.SimPlan.SECOND;
 
 import io.raftd.node.NodeStatus;
 import io.raftd.sim.SimFiles.Operation;
@@ -20,17 +20,17 @@ import java.util.SortedMap;
 final class DiskFaults {
     private DiskFaults() {}
 
-    static void slow(Harm harm) {
+    static void slow(FaultInstance harm) {
         SimNode node = harm.victim();
         node.slowDisk(harm.chance().between(MILLISECOND, 300 * MILLISECOND), harm::felt);
         harm.undo(node::calmDisk);
     }
 
-    static void stalled(Harm harm) {
+    static void stalled(FaultInstance harm) {
         harm.victim().stallDisk(harm.chance().between(SECOND / 10, 10 * SECOND), harm::felt);
     }
 
-    static void full(Harm harm) {
+    static void full(FaultInstance harm) {
         SimNode node = harm.victim();
         node.files().setFree(harm.chance().exponential(10_000), harm::felt);
         harm.undo(() -> {
@@ -39,19 +39,19 @@ final class DiskFaults {
         });
     }
 
-    static void failingForce(Harm harm) {
-        failing(harm, EnumSet.of(Operation.FORCE, Operation.FORCE_DIRECTORY));
+    static void failingFsync(FaultInstance harm) {
+        failing(harm, EnumSet.of(Operation.FSYNC, Operation.FSYNC_DIRECTORY));
     }
 
-    static void failingWrite(Harm harm) {
+    static void failingWrite(FaultInstance harm) {
         failing(harm, EnumSet.of(Operation.WRITE));
     }
 
-    static void failingRead(Harm harm) {
+    static void failingRead(FaultInstance harm) {
         failing(harm, EnumSet.of(Operation.READ));
     }
 
-    private static void failing(Harm harm, Set<Operation> operations) {
+    private static void failing(FaultInstance harm, Set<Operation> operations) {
         SimNode node = harm.victim();
         node.files().fail(operations, harm::felt);
         harm.undo(() -> {
@@ -60,7 +60,7 @@ final class DiskFaults {
         });
     }
 
-    static void flip(Harm harm) {
+    static void flip(FaultInstance harm) {
         damage(harm, (image, chance) -> {
             Place place = image.place(chance);
             byte[] bytes = image.files.get(place.file);
@@ -71,7 +71,7 @@ final class DiskFaults {
         });
     }
 
-    static void misdirected(Harm harm) {
+    static void misdirected(FaultInstance harm) {
         damage(harm, (image, chance) -> {
             Place place = image.place(chance);
             byte[] to = image.files.get(place.file);
@@ -86,7 +86,7 @@ final class DiskFaults {
         });
     }
 
-    static void shortened(Harm harm) {
+    static void shortened(FaultInstance harm) {
         damage(harm, (image, chance) -> {
             Place place = image.place(chance);
             byte[] bytes = image.files.get(place.file);
@@ -97,7 +97,7 @@ final class DiskFaults {
         });
     }
 
-    static void filesChanged(Harm harm) {
+    static void filesChanged(FaultInstance harm) {
         damage(harm, (image, chance) -> {
             String some = chance.pick(List.copyOf(image.files.keySet()));
             byte[] bytes = image.files.getOrDefault(some, new byte[0]);
@@ -111,7 +111,7 @@ final class DiskFaults {
         });
     }
 
-    static void foreignDirectory(Harm harm) {
+    static void foreignDirectory(FaultInstance harm) {
         SimNode other = harm.world().anyNode(harm.chance());
         if (isMember(other)) {
             damage(harm, (image, chance) -> {
@@ -121,7 +121,7 @@ final class DiskFaults {
         }
     }
 
-    static void wipe(Harm harm) {
+    static void wipe(FaultInstance harm) {
         SimNode node = harm.victim();
         if (!node.isLost() && harm.world().mayLose(node)) {
             node.lose();
@@ -131,7 +131,7 @@ final class DiskFaults {
         }
     }
 
-    static void rebuild(Harm harm) {
+    static void rebuild(FaultInstance harm) {
         SimNode node = harm.victim();
         NodeStatus status = node.status();
         if (!isMember(node)
@@ -159,7 +159,7 @@ final class DiskFaults {
 
     /** Does something to the files of a node. */
     private interface Damage {
-        void to(Image image, Chance chance);
+        void to(Image image, SeededRandom chance);
     }
 
     /**
@@ -169,14 +169,14 @@ final class DiskFaults {
      */
     private static final class Image {
         final SortedMap<String, byte[]> files;
-        private final Vouched log;
+        private final SegmentExtent log;
 
         Image(SimFiles disk) {
             files = disk.image();
-            log = Vouched.of(disk);
+            log = SegmentExtent.of(disk);
         }
 
-        Place place(Chance chance) {
+        Place place(SeededRandom chance) {
             String file = chance.pick(List.copyOf(files.keySet()));
             int size = files.getOrDefault(file, new byte[0]).length;
             if (!file.equals(log.newest())) {
@@ -188,7 +188,7 @@ final class DiskFaults {
         }
 
         /** Where it is vouched for. */
-        void damageLog(Chance chance) {
+        void damageLog(SeededRandom chance) {
             List<String> segments =
                     files.keySet().stream().filter(f -> f.startsWith("log/")).toList();
             String file = segments.isEmpty() ? "" : chance.pick(segments);
@@ -215,7 +215,7 @@ final class DiskFaults {
         return status != null && status.state() == NodeStatus.State.MEMBER;
     }
 
-    private static void damage(Harm harm, Damage damage) {
+    private static void damage(FaultInstance harm, Damage damage) {
         SimNode node = harm.victim();
         if (!isMember(node) || node.files().isFailing()) {
             return;

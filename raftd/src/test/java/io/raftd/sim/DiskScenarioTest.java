@@ -1,13 +1,13 @@
 package io.raftd.sim;
 
-import static io.raftd.sim.Plan.MILLISECOND;
-import static io.raftd.sim.Plan.SECOND;
 import static io.raftd.sim.Scenario.ELECTION_TIMEOUT;
 import static io.raftd.sim.Scenario.LONGEST_TIMEOUT;
 import static io.raftd.sim.Scenario.appliedIndex;
 import static io.raftd.sim.Scenario.lastIndex;
 import static io.raftd.sim.Scenario.replica;
 import static io.raftd.sim.Scenario.status;
+import static io.raftd.sim.SimPlan.MILLISECOND;
+import static io.raftd.sim.SimPlan.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
@@ -70,8 +70,8 @@ class DiskScenarioTest {
         Scenario cluster = Scenario.of(1);
         SimNode node = cluster.leader();
         SimFiles files = node.files();
-        files.fail(Set.of(Operation.FORCE), () -> files.fail(Set.of(), () -> {}));
-        Told<Result> write = cluster.put(node, "k");
+        files.fail(Set.of(Operation.FSYNC), () -> files.fail(Set.of(), () -> {}));
+        CapturedReply<Result> write = cluster.put(node, "k");
         cluster.await("it stops", SECOND, () -> !node.isUp());
         assertThat(write.isAnswered()).isFalse();
         cluster.world().settle();
@@ -85,14 +85,14 @@ class DiskScenarioTest {
         SimNode node = cluster.leader();
         cluster.write();
         long acknowledged = lastIndex(node);
-        node.files().failForces(true);
-        Told<Result> write = cluster.put(node, "k");
+        node.files().failFsyncs(true);
+        CapturedReply<Result> write = cluster.put(node, "k");
         cluster.await("it stops", SECOND, () -> !node.isUp());
         assertThat(write.isAnswered()).isFalse();
 
         cluster.run(10 * ELECTION_TIMEOUT);
         assertThat(node.isUp()).isFalse();
-        node.files().failForces(false);
+        node.files().failFsyncs(false);
         node.startIfDown();
         cluster.world().settle();
         assertThat(lastIndex(node)).isGreaterThan(acknowledged);
@@ -107,10 +107,10 @@ class DiskScenarioTest {
         SimNode node = cluster.leader();
         for (int i = 0; i < 10; i++) {
             cluster.write();
-            node.files().failForces(true);
+            node.files().failFsyncs(true);
             cluster.put(node, "k" + i);
             cluster.await("it stops", SECOND, () -> !node.isUp());
-            node.files().failForces(false);
+            node.files().failFsyncs(false);
             node.startIfDown();
             cluster.world().settle();
             cluster.write();
@@ -127,8 +127,8 @@ class DiskScenarioTest {
         Scenario cluster = Scenario.of(1);
         SimNode node = cluster.leader();
         fill(cluster, node);
-        Told<Result> refused = cluster.put(node, "k");
-        Told<Answer> read = cluster.get(node, "k0");
+        CapturedReply<Result> refused = cluster.put(node, "k");
+        CapturedReply<Answer> read = cluster.get(node, "k0");
         cluster.run(SECOND);
         assertThat(refused.refusal()).isEqualTo(Reason.NO_SPACE);
         assertThat(read.value()).isNotNull();
@@ -153,7 +153,7 @@ class DiskScenarioTest {
         });
         cluster.isolate(full);
         for (int i = 0; i < 100; i++) {
-            Told<Result> write = cluster.put(cluster.leader(), "k" + i, new byte[2_000]);
+            CapturedReply<Result> write = cluster.put(cluster.leader(), "k" + i, new byte[2_000]);
             cluster.await("it is written", SECOND, write::isAnswered);
         }
         other.kill();
@@ -174,7 +174,7 @@ class DiskScenarioTest {
     /** Writes to this leader until its disk has no room for new entries. */
     private static void fill(Scenario cluster, SimNode leader) {
         leader.files().setFree(0);
-        List<Told<Result>> writes = new ArrayList<>();
+        List<CapturedReply<Result>> writes = new ArrayList<>();
         cluster.await("the disk is full", 100 * SECOND, () -> {
             if (writes.isEmpty() || writes.get(writes.size() - 1).isAnswered()) {
                 writes.add(cluster.put(leader, "k" + writes.size()));
@@ -196,7 +196,7 @@ class DiskScenarioTest {
         });
         byte[] value = new byte[3_000];
         for (int i = 0; i < 100; i++) {
-            Told<Result> write = cluster.put(cluster.leader(), "k" + i % 10, value);
+            CapturedReply<Result> write = cluster.put(cluster.leader(), "k" + i % 10, value);
             cluster.await("a write", SECOND, () -> write.value() != null);
         }
         assertThat(full.isUp()).isTrue();
@@ -261,10 +261,10 @@ class DiskScenarioTest {
         node.stop(() -> {});
         node.halt();
         cluster.run(10 * SECOND);
-        node.files().failForces(true);
+        node.files().failFsyncs(true);
         node.goOn();
         cluster.await("it stops", SECOND, () -> !node.isUp());
-        node.files().failForces(false);
+        node.files().failFsyncs(false);
         cluster.await("it starts again", 10 * SECOND, node::isUp);
         cluster.world().settle();
         cluster.world().agree();
@@ -312,7 +312,7 @@ class DiskScenarioTest {
     private static int write(Scenario cluster, int atMost) {
         int written = 0;
         while (written < atMost && segments(cluster.leader()) == 1) {
-            Told<Result> told = cluster.put(cluster.leader(), "k", new byte[1_000]);
+            CapturedReply<Result> told = cluster.put(cluster.leader(), "k", new byte[1_000]);
             cluster.await("a write", SECOND, told::isAnswered);
             written++;
         }

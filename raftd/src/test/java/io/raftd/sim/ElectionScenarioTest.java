@@ -1,7 +1,5 @@
 package io.raftd.sim;
 
-import static io.raftd.sim.Plan.MILLISECOND;
-import static io.raftd.sim.Plan.SECOND;
 import static io.raftd.sim.Scenario.ELECTION_TIMEOUT;
 import static io.raftd.sim.Scenario.HEARTBEAT;
 import static io.raftd.sim.Scenario.LONGEST_TIMEOUT;
@@ -10,6 +8,8 @@ import static io.raftd.sim.Scenario.lastIndex;
 import static io.raftd.sim.Scenario.replica;
 import static io.raftd.sim.Scenario.status;
 import static io.raftd.sim.Scenario.term;
+import static io.raftd.sim.SimPlan.MILLISECOND;
+import static io.raftd.sim.SimPlan.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
@@ -78,7 +78,7 @@ class ElectionScenarioTest {
         assertThat(seen).isEmpty();
         assertThat(term(voter)).isEqualTo(5);
 
-        voter.files().failForces(true);
+        voter.files().failFsyncs(true);
         voter.stallDisk(0, () -> {});
         cluster.run(SECOND);
         assertThat(seen).isEmpty();
@@ -114,7 +114,7 @@ class ElectionScenarioTest {
         long before = term(candidate);
         List<Message> seen = cluster.watch(RequestVote.class::isInstance);
 
-        candidate.files().failForces(true);
+        candidate.files().failFsyncs(true);
         cluster.deliver(new TimeoutNow(replica(cluster.leader()), replica(candidate), before));
         cluster.await("it stops", SECOND, () -> !candidate.isUp());
         cluster.run(10 * ELECTION_TIMEOUT);
@@ -270,8 +270,8 @@ class ElectionScenarioTest {
         Scenario cluster = Scenario.of(3);
         SimNode leader = cluster.leader();
         cluster.isolate(leader);
-        Told<Result> write = cluster.put(leader, "k");
-        Told<Answer> read = cluster.get(leader, "k");
+        CapturedReply<Result> write = cluster.put(leader, "k");
+        CapturedReply<Answer> read = cluster.get(leader, "k");
         cluster.run(10 * MILLISECOND);
         assertThat(write.isAnswered() || read.isAnswered()).isFalse();
 

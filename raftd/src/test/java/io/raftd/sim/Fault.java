@@ -43,7 +43,7 @@ public enum Fault {
     /** Answers that confirm a leader to whoever reads arrive again, when there is another one. */
     LATE_CONFIRMATIONS(NetworkFaults::lateConfirmations),
     /** Replicas that are no members send what they like, except as leaders. */
-    STRANGERS(Strangers::visit),
+    STRANGERS(NonMemberMessages::visit),
 
     KILL(ProcessFaults::kill),
     KILL_ALL(ProcessFaults::killAll),
@@ -93,7 +93,7 @@ public enum Fault {
     SLOW_DISK(DiskFaults::slow),
     STALLED_DISK(DiskFaults::stalled),
     FULL_DISK(DiskFaults::full),
-    FAILING_FORCE(DiskFaults::failingForce),
+    FAILING_FSYNC(DiskFaults::failingFsync),
     /** A write gets some of its bytes to the disk, and fails. */
     FAILING_WRITE(DiskFaults::failingWrite),
     FAILING_READ(DiskFaults::failingRead),
@@ -113,13 +113,13 @@ public enum Fault {
     REBUILD(DiskFaults::rebuild);
 
     @SuppressWarnings("ImmutableEnumChecker") // a function, without state
-    private final Consumer<Harm> strike;
+    private final Consumer<FaultInstance> strike;
 
-    Fault(Consumer<Harm> strike) {
+    Fault(Consumer<FaultInstance> strike) {
         this.strike = strike;
     }
 
-    void strike(Harm harm) {
+    void strike(FaultInstance harm) {
         strike.accept(harm);
     }
 }

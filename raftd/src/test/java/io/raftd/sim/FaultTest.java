@@ -1,6 +1,6 @@
 package io.raftd.sim;
 
-import static io.raftd.sim.Plan.SECOND;
+import static io.raftd.sim.SimPlan.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
@@ -16,9 +16,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Each kind of fault by itself. */
 class FaultTest {
     /** A busy cluster, and time enough for some strikes. */
-    private static Plan plan(long seed) {
-        Plan calm = Plan.calm(seed, 5).withClients(3).withEagerSnapshots();
-        return new Plan(
+    private static SimPlan plan(long seed) {
+        SimPlan calm = SimPlan.calm(seed, 5).withClients(3).withEagerSnapshots();
+        return new SimPlan(
                 seed,
                 calm.nodes(),
                 calm.clients(),
@@ -51,7 +51,7 @@ class FaultTest {
     @ValueSource(longs = {1, 22})
     void lateConfirmationsMakeNoReadStale(long seed) {
         EnumSet<Fault> faults = EnumSet.of(Fault.LATE_CONFIRMATIONS, Fault.KILL, Fault.TRANSFER);
-        Tally run = new Simulator(plan(seed).withFaults(faults)).runPlan();
+        RunStatistics run = new Simulator(plan(seed).withFaults(faults)).runPlan();
         assertThat(run.struck()).containsKeys(Fault.LATE_CONFIRMATIONS, Fault.KILL);
     }
 

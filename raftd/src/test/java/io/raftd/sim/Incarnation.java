@@ -6,7 +6,7 @@ import io.raftd.node.Node;
 import io.raftd.node.NodeOptions;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.Ports;
-import io.raftd.node.Recovered;
+import io.raftd.node.RecoveredState;
 import io.raftd.node.StorageFailure;
 import io.raftd.raft.Configuration;
 import io.raftd.raft.Entry;
@@ -26,17 +26,17 @@ import org.jspecify.annotations.Nullable;
 final class Incarnation {
     private static final int READ_BYTES = 1 << 20;
     private static final int MAX_IDLE_TURNS = 50;
-    private static final long HAND_OVER = 2 * Plan.SECOND;
+    private static final long HAND_OVER = 2 * SimPlan.SECOND;
 
     private final SimNode machine;
     private final Simulator world;
-    private final Chance chance;
+    private final SeededRandom chance;
     private final DataDirectory storage;
     private final SimDisk disk;
     private final SimDisk background;
     private final SimWire wire;
     private final Invariants.Watched watched;
-    private final Recovered recovered;
+    private final RecoveredState recovered;
     private final Node node;
     private final List<Runnable> answers = new ArrayList<>();
 
@@ -52,7 +52,7 @@ final class Incarnation {
     private int idleTurns;
 
     /** Recovers what the directory holds; throws StorageFailure when it refuses to. */
-    Incarnation(SimNode machine, Simulator world, Chance chance) {
+    Incarnation(SimNode machine, Simulator world, SeededRandom chance) {
         this.machine = machine;
         this.world = world;
         this.chance = chance;
@@ -92,7 +92,7 @@ final class Incarnation {
                 world.settings(),
                 world.inboxBytes(),
                 world.plan().snapshots(),
-                Releases.traits(machine.release()),
+                MixedReleases.traits(machine.release()),
                 world.state());
         node = new Node(recovered, options, chance.fork("core"), ports, localNow());
     }
@@ -145,7 +145,7 @@ final class Incarnation {
             return;
         }
         stopping = true;
-        offer(new Input.Transfer(null, new Told<>()));
+        offer(new Input.Transfer(null, new CapturedReply<>()));
         world.agenda().after(chance.below(HAND_OVER), () -> {
             if (!dead) {
                 dead = true;
@@ -220,7 +220,7 @@ final class Incarnation {
     /** Another node says in the handshake which feature level it supports. */
     void met(ReplicaId peer, int release) {
         said.put(peer, release);
-        offer(new Input.Met(peer, Releases.traits(release)));
+        offer(new Input.Met(peer, MixedReleases.traits(release)));
     }
 
     void stallUntil(long time, Runnable felt) {
@@ -242,7 +242,7 @@ final class Incarnation {
         return wire;
     }
 
-    Recovered recovered() {
+    RecoveredState recovered() {
         return recovered;
     }
 

@@ -3,9 +3,9 @@ package io.raftd.sim;
 import static io.raftd.sim.Violation.unless;
 
 import io.raftd.kv.CommandCodec;
-import io.raftd.kv.Result;
-import io.raftd.kv.Result.Rejected;
-import io.raftd.kv.Stamp;
+import io.raftd.kv.CommandResult;
+import io.raftd.kv.CommandResult.Rejected;
+import io.raftd.kv.SessionStamp;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.NodeStatus.LogPosition;
 import io.raftd.raft.Configuration;
@@ -17,7 +17,7 @@ import io.raftd.raft.Message.PreVote;
 import io.raftd.raft.Message.RequestVote;
 import io.raftd.raft.ReplicaId;
 import io.raftd.raft.Snapshot;
-import io.raftd.sim.Ledger.Known;
+import io.raftd.sim.EntryTree.Known;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,16 +34,16 @@ import org.jspecify.annotations.Nullable;
  * apply, and by what went before (Raft paper, Figure 3; dissertation, chapter 3).
  *
  * <pre>
- *   I1  one leader a term                                  {@link Ledger#leads}
- *   I2  one vote a term of each replica, across crashes    {@link Campaigns#votes}
- *   I3  a vote leaves only when it is on the disk          {@link Campaigns#votes}
- *   I4  terms never decrease, and leave only from the disk sent, monotonic, {@link Shadow}
+ *   I1  one leader a term                                  {@link EntryTree#leads}
+ *   I2  one vote a term of each replica, across crashes    {@link ElectionInvariants#votes}
+ *   I3  a vote leaves only when it is on the disk          {@link ElectionInvariants#votes}
+ *   I4  terms never decrease, and leave only from the disk sent, monotonic, {@link DurableState}
  *   I5  a leader's log only grows                          appendOnly
- *   I6  (index, term) names one record and all before it   {@link Ledger#seen}: by the chain's CRC
- *   I7  terms in a log do not decrease; leaders make them  {@link Ledger#seen}, order
- *   I8  a leader has all that was committed before         {@link Ledger}, as it learns of entries
+ *   I6  (index, term) names one record and all before it   {@link EntryTree#seen}: by the chain's CRC
+ *   I7  terms in a log do not decrease; leaders make them  {@link EntryTree#seen}, order
+ *   I8  a leader has all that was committed before         {@link EntryTree}, as it learns of entries
  *   I9  committed is what a quorum has on its disks        committed
- *   I10 what is committed stays                            {@link Ledger#commit}, log
+ *   I10 what is committed stays                            {@link EntryTree#commit}, log
  *   I11 all apply the same in order, to the same state     applied, turned
  *   I12 applied <= commit <= lastIndex; commit is true     order, log
  *   I13 commit, applied never decrease                     monotonic
@@ -54,24 +54,24 @@ import org.jspecify.annotations.Nullable;
  *   I18 reads are fresh                                    {@link SimClient}
  *   I19 exactly once; sessions are part of the digest      executed, applied
  *   I20 sessions are a function of the log                 applied: digests are equal
- *   I21 configurations that follow each other overlap      {@link Ledger#seen}, oneAtATime
+ *   I21 configurations that follow each other overlap      {@link EntryTree#seen}, oneAtATime
  *   I22 the configuration is the log's newest              log
- *   I23 only voters count                                  {@link Campaigns#isMajority}
+ *   I23 only voters count                                  {@link ElectionInvariants#isMajority}
  *   I24 a snapshot is its log's prefix                     restored: by the digest there
- *   I25 a disk comes back with all, or is refused          {@link Shadow#recovered}, SimNode
- *   I26 who cannot win raises no term                      {@link Campaigns}, Simulator#rest
+ *   I25 a disk comes back with all, or is refused          {@link DurableState#recovered}, SimNode
+ *   I26 who cannot win raises no term                      {@link ElectionInvariants}, Simulator#rest
  *   I27 liveness, and no busy loop                         {@link Simulator}, {@link SimNode}
- *   I28 memory is bounded                                  {@link Bounds}, {@link Simulator}: rest
- *   I29 one answer of the right class                      {@link Told}, {@link SimClient}
- *   I30 one seed, one trace                                {@link Timeline#hash}
- *       who has lost its log neither votes nor leads, until  {@link Sends}, turned,
- *       it has all of it that counts                       {@link Shadow#rebuilt}
+ *   I28 memory is bounded                                  {@link MemoryBounds}, {@link Simulator}: rest
+ *   I29 one answer of the right class                      {@link CapturedReply}, {@link SimClient}
+ *   I30 one seed, one trace                                {@link EventTrace#hash}
+ *       who has lost its log neither votes nor leads, until  {@link MessageInvariants}, turned,
+ *       it has all of it that counts                       {@link DurableState#rebuilt}
  * </pre>
  */
 final class Invariants {
     /** One replica, a node with its disk, over all of its incarnations. */
     final class Watched {
-        private final Shadow shadow;
+        private final DurableState shadow;
         private @Nullable NodeStatus status;
         private @Nullable Configuration used;
         private @Nullable Configuration logged;
@@ -79,10 +79,10 @@ final class Invariants {
         private final List<Entry> unchecked = new ArrayList<>();
 
         private Watched(ReplicaId self) {
-            shadow = new Shadow(self, ledger);
+            shadow = new DurableState(self, ledger);
         }
 
-        Shadow shadow() {
+        DurableState shadow() {
             return shadow;
         }
 
@@ -120,7 +120,7 @@ final class Invariants {
                     digests.get((int) index - 1));
         }
 
-        void applied(Entry entry, Result result, long digest) {
+        void applied(Entry entry, CommandResult result, long digest) {
             unless(
                     entry.index() == applied + 1,
                     "%s applies %s after index %d",
@@ -140,20 +140,20 @@ final class Invariants {
     /** What names a write, however often it is proposed. */
     private record Request(UUID session, long sequence) {}
 
-    private final Bounds bounds;
-    private final Ledger ledger = new Ledger();
+    private final MemoryBounds bounds;
+    private final EntryTree ledger = new EntryTree();
     private final Map<ReplicaId, Watched> watched = new HashMap<>();
     private final List<Long> digests = new ArrayList<>();
     private final Map<ByteBuffer, Long> committedCommands = new HashMap<>();
-    private final Map<Request, Result> results = new HashMap<>();
-    private final Campaigns campaigns = new Campaigns();
-    private final Sends sends = new Sends(this);
+    private final Map<Request, CommandResult> results = new HashMap<>();
+    private final ElectionInvariants campaigns = new ElectionInvariants();
+    private final MessageInvariants sends = new MessageInvariants(this);
     private final Set<ReplicaId> strangers = new HashSet<>();
     private @Nullable UUID cluster;
     private long acknowledged;
     private boolean foreignHistory;
 
-    Invariants(Bounds bounds) {
+    Invariants(MemoryBounds bounds) {
         this.bounds = bounds;
     }
 
@@ -191,15 +191,15 @@ final class Invariants {
      * Exactly once: whatever comes again has the result of the first time, which names the revision
      * that it made, unless the session no longer remembers it.
      */
-    void executed(Entry entry, Result result) {
+    void executed(Entry entry, CommandResult result) {
         if (entry.type() != EntryType.COMMAND) {
             return;
         }
-        Stamp stamp = CommandCodec.decode(
+        SessionStamp stamp = CommandCodec.decode(
                         entry.buffer(), entry.payloadOffset(), entry.payloadLength())
                 .stamp();
         Request request = new Request(stamp.session(), stamp.sequence());
-        Result first = results.putIfAbsent(request, result);
+        CommandResult first = results.putIfAbsent(request, result);
         unless(
                 first == null
                         || first.equals(result)
@@ -213,7 +213,7 @@ final class Invariants {
 
     /** {@code message} is about to leave its sender. */
     void sent(Message message) {
-        Shadow disk = watch(message.from()).shadow;
+        DurableState disk = watch(message.from()).shadow;
         unless(
                 message instanceof PreVote || disk.hardState().term() >= message.term(),
                 "Durability: %s sends %s, but has only term %d on its disk",
@@ -223,11 +223,11 @@ final class Invariants {
         message.accept(sends);
     }
 
-    Campaigns campaigns() {
+    ElectionInvariants campaigns() {
         return campaigns;
     }
 
-    Ledger ledger() {
+    EntryTree ledger() {
         return ledger;
     }
 
@@ -473,8 +473,8 @@ final class Invariants {
     private boolean isQuorum(Known known, @Nullable Configuration leaders) {
         Predicate<ReplicaId> holds = r -> watch(r).shadow.hasHeld(known.entry());
         return known.index() == 1
-                || Campaigns.isMajority(known.configuration(), holds)
-                || leaders != null && Campaigns.isMajority(leaders, holds);
+                || ElectionInvariants.isMajority(known.configuration(), holds)
+                || leaders != null && ElectionInvariants.isMajority(leaders, holds);
     }
 
     /** What the log of a node must agree with; unless its end was neither sent nor stored yet. */
@@ -509,7 +509,7 @@ final class Invariants {
                 tip.configuration());
         for (NodeStatus.Peer peer : s.peers()) {
             Known match = peer.matchIndex() == 0 ? null : ledger.on(tip, peer.matchIndex());
-            Shadow disk = watch(peer.replica()).shadow;
+            DurableState disk = watch(peer.replica()).shadow;
             unless(
                     match == null
                             || disk.hasHeld(match.entry())

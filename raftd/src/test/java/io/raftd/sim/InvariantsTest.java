@@ -1,22 +1,22 @@
 package io.raftd.sim;
 
-import static io.raftd.sim.Plan.SECOND;
+import static io.raftd.sim.SimPlan.SECOND;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftd.kv.Command;
 import io.raftd.kv.CommandCodec;
+import io.raftd.kv.CommandResult.Rejected;
+import io.raftd.kv.CommandResult.Written;
 import io.raftd.kv.Proposal;
-import io.raftd.kv.Result.Rejected;
-import io.raftd.kv.Result.Written;
-import io.raftd.kv.Stamp;
+import io.raftd.kv.SessionStamp;
 import io.raftd.node.Input;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.NodeStatus.InHand;
 import io.raftd.node.NodeStatus.LogPosition;
 import io.raftd.node.NodeStatus.Peer;
-import io.raftd.node.Recovered;
+import io.raftd.node.RecoveredState;
 import io.raftd.node.StateMachine.Result;
 import io.raftd.node.Storage;
 import io.raftd.raft.Backlog;
@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What would break a rule is told; each rule on the nodes of a cluster at rest. */
 class InvariantsTest {
-    private final Simulator world = new Simulator(Plan.calm(1, 3));
+    private final Simulator world = new Simulator(SimPlan.calm(1, 3));
     private final Invariants invariants = world.invariants();
 
     @BeforeEach
@@ -223,11 +223,12 @@ class InvariantsTest {
         SimNode node = world.node(follower().self().node());
         ReplicaId self = follower().self();
         node.kill();
-        Shadow disk = invariants.watch(self).shadow();
+        DurableState disk = invariants.watch(self).shadow();
         disk.giveUp();
         HardState hardState = disk.hardState();
         disk.recovered(
-                new Recovered(self, leader().cluster(), hardState, null, LogSummary.empty(0), true),
+                new RecoveredState(
+                        self, leader().cluster(), hardState, null, LogSummary.empty(0), true),
                 List.of());
         Write done = new Write(1, null, null, List.of(), false);
         assertThatThrownBy(() -> disk.persist(List.of(done), new Willing()))
@@ -236,11 +237,11 @@ class InvariantsTest {
 
     @Test
     void aWriteThatTakesEffectTwice() {
-        Stamp stamp = new Stamp(new UUID(1, 2), 1, 1, 0);
+        SessionStamp stamp = new SessionStamp(new UUID(1, 2), 1, 1, 0);
         byte[] command = CommandCodec.encode(
                 new Proposal(stamp, new Command.Increment("k".getBytes(UTF_8), 1)));
         SimNode node = requireNonNull(world.leader());
-        Told<Result> told = new Told<>();
+        CapturedReply<Result> told = new CapturedReply<>();
         node.offer(new Input.Propose(command, told));
         world.await("the write", SECOND, () -> told.value() != null);
         long index = requireNonNull(invariants.committedAt(command));

@@ -1,18 +1,18 @@
 package io.raftd.sim;
 
-import static io.raftd.sim.Plan.MILLISECOND;
-import static io.raftd.sim.Plan.SECOND;
 import static io.raftd.sim.Scenario.ELECTION_TIMEOUT;
 import static io.raftd.sim.Scenario.status;
+import static io.raftd.sim.SimPlan.MILLISECOND;
+import static io.raftd.sim.SimPlan.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
-import io.raftd.kv.Answer.Got;
+import io.raftd.kv.QueryResult.Got;
 import io.raftd.node.Input;
 import io.raftd.node.MembershipChange.SetLease;
 import io.raftd.node.MembershipOutcome;
 import io.raftd.node.StateMachine.Answer;
-import io.raftd.raft.Lease;
+import io.raftd.raft.ReadLease;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,16 +30,16 @@ class LeaseScenarioTest {
     /** Clocks may differ by a fifth. */
     @BeforeEach
     void aLeaseIsOn() {
-        Lease lease = new Lease(PROMISED / MILLISECOND, 200_000);
-        Told<MembershipOutcome> told = new Told<>();
+        ReadLease lease = new ReadLease(PROMISED / MILLISECOND, 200_000);
+        CapturedReply<MembershipOutcome> told = new CapturedReply<>();
         old.offer(new Input.ChangeMembers(new SetLease(lease), null, false, false, told));
         cluster.await("a lease", SECOND, () -> told.value() != null);
         cluster.run(SECOND);
     }
 
     /** Reads at {@code node} for so long, one a millisecond. */
-    private List<Told<Answer>> read(SimNode node, long duration, Runnable between) {
-        List<Told<Answer>> reads = new ArrayList<>();
+    private List<CapturedReply<Answer>> read(SimNode node, long duration, Runnable between) {
+        List<CapturedReply<Answer>> reads = new ArrayList<>();
         for (long time = 0; time < duration; time += MILLISECOND) {
             reads.add(cluster.get(node, "k"));
             cluster.run(MILLISECOND);
@@ -65,9 +65,9 @@ class LeaseScenarioTest {
         cluster.run(SECOND);
         cluster.write();
         cluster.isolate(old);
-        List<Told<Answer>> stale = new ArrayList<>();
+        List<CapturedReply<Answer>> stale = new ArrayList<>();
         boolean[] written = new boolean[1];
-        Told<?>[] write = new Told<?>[1];
+        CapturedReply<?>[] write = new CapturedReply<?>[1];
         read(old, 8 * ELECTION_TIMEOUT, () -> {
             SimNode leader = cluster.world().leader();
             if (write[0] == null && leader != null && leader != old) {
@@ -90,7 +90,7 @@ class LeaseScenarioTest {
     void aLeaderThatWasHaltedServesNothingStale() {
         cluster.write();
         old.halt();
-        Told<Answer> waiting = cluster.get(old, "k");
+        CapturedReply<Answer> waiting = cluster.get(old, "k");
         cluster.await("another leader", 10 * ELECTION_TIMEOUT, () -> {
             SimNode leader = cluster.world().leader();
             return leader != null && leader != old;
@@ -109,7 +109,7 @@ class LeaseScenarioTest {
         cluster.write();
         cluster.isolate(old);
         old.suspend(() -> {});
-        Told<Answer> waiting = cluster.get(old, "k");
+        CapturedReply<Answer> waiting = cluster.get(old, "k");
         cluster.await("another leader", 10 * ELECTION_TIMEOUT, () -> {
             SimNode leader = cluster.world().leader();
             return leader != null && leader != old;

@@ -1,11 +1,11 @@
 package io.raftd.sim;
 
-import static io.raftd.sim.Plan.SECOND;
 import static io.raftd.sim.Scenario.ELECTION_TIMEOUT;
 import static io.raftd.sim.Scenario.HEARTBEAT;
 import static io.raftd.sim.Scenario.LONGEST_TIMEOUT;
 import static io.raftd.sim.Scenario.lastIndex;
 import static io.raftd.sim.Scenario.status;
+import static io.raftd.sim.SimPlan.SECOND;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -35,14 +35,14 @@ class MembershipScenarioTest {
         return new Name(node.id(), null);
     }
 
-    private static Told<MembershipOutcome> ask(SimNode node, MembershipChange change) {
-        Told<MembershipOutcome> told = new Told<>();
+    private static CapturedReply<MembershipOutcome> ask(SimNode node, MembershipChange change) {
+        CapturedReply<MembershipOutcome> told = new CapturedReply<>();
         node.offer(new Input.ChangeMembers(change, null, false, false, told));
         return told;
     }
 
     private MembershipOutcome done(SimNode node, MembershipChange change) {
-        Told<MembershipOutcome> told = ask(node, change);
+        CapturedReply<MembershipOutcome> told = ask(node, change);
         cluster.await("the change", SECOND, told::isAnswered);
         return requireNonNull(told.value(), () -> "refused: " + told.refusal());
     }
@@ -71,7 +71,7 @@ class MembershipScenarioTest {
     @Test
     void aLeaderThatDemotesItselfTellsThatItIsDone() {
         SimNode leader = cluster.leader();
-        Told<MembershipOutcome> told = ask(leader, new Demote(name(leader)));
+        CapturedReply<MembershipOutcome> told = ask(leader, new Demote(name(leader)));
         cluster.await("the change", SECOND, told::isAnswered);
         assertThat(nodes(requireNonNull(told.value()).configuration().current().learners()))
                 .containsExactly(leader.id());
@@ -120,7 +120,7 @@ class MembershipScenarioTest {
         cluster.network()
                 .drop(m -> m instanceof Message.AppendEntries a
                         && a.entries().stream().anyMatch(e -> e.index() > joint));
-        Told<MembershipOutcome> told = ask(leader, new Remove(name(leader)));
+        CapturedReply<MembershipOutcome> told = ask(leader, new Remove(name(leader)));
         cluster.await("it is left", SECOND, () -> status(leader).configurationIndex() > joint);
         cluster.run(3 * HEARTBEAT);
         assertThat(status(leader).log().commitIndex()).isEqualTo(joint);
@@ -135,7 +135,7 @@ class MembershipScenarioTest {
     @Test
     void onlyTheLeaderPlans() {
         SimNode other = cluster.followers().get(0);
-        Told<MembershipOutcome> told = ask(other, new Demote(name(other)));
+        CapturedReply<MembershipOutcome> told = ask(other, new Demote(name(other)));
         cluster.run(HEARTBEAT);
         assertThat(told.refusal()).isEqualTo(Reason.NOT_LEADER);
     }
@@ -147,7 +147,7 @@ class MembershipScenarioTest {
         SimNode live = cluster.followers().get(1);
         dead.kill();
         cluster.run(ELECTION_TIMEOUT + HEARTBEAT);
-        Told<MembershipOutcome> told = ask(leader, new Remove(name(live)));
+        CapturedReply<MembershipOutcome> told = ask(leader, new Remove(name(live)));
         cluster.await("the answer", SECOND, told::isAnswered);
         assertThat(told.refusal()).isEqualTo(Reason.UNSAFE);
         assertThat(done(leader, new Demote(name(dead))).after().reachable()).isEqualTo(2);
@@ -167,7 +167,7 @@ class MembershipScenarioTest {
         ReplicaId nobody = new ReplicaId(gone.id(), new UUID(9, 9));
         done(leader, new AddLearner(new Member(nobody, before.address()), false));
         cluster.write();
-        Told<MembershipOutcome> told = ask(leader, new Promote(name(gone)));
+        CapturedReply<MembershipOutcome> told = ask(leader, new Promote(name(gone)));
         cluster.await("the answer", SECOND, told::isAnswered);
         assertThat(told.refusal()).isEqualTo(Reason.UNSAFE);
         cluster.run(3 * LONGEST_TIMEOUT);
@@ -180,7 +180,7 @@ class MembershipScenarioTest {
         SimNode leader = cluster.leader();
         SimNode other = cluster.followers().get(0);
         cluster.isolate(leader);
-        Told<MembershipOutcome> told = ask(leader, new Demote(name(other)));
+        CapturedReply<MembershipOutcome> told = ask(leader, new Demote(name(other)));
         cluster.await("the answer", 2 * LONGEST_TIMEOUT, told::isAnswered);
         assertThat(told.refusal()).isEqualTo(Reason.NO_LEADER);
         assertThat(status(leader).configurationIndex()).isEqualTo(1);
@@ -192,9 +192,9 @@ class MembershipScenarioTest {
         SimNode other = cluster.followers().get(0);
         cluster.network()
                 .drop(m -> m instanceof Message.AppendEntries a && !a.entries().isEmpty());
-        Told<MembershipOutcome> told = ask(leader, new Demote(name(other)));
+        CapturedReply<MembershipOutcome> told = ask(leader, new Demote(name(other)));
         cluster.await("it is proposed", SECOND, () -> status(leader).configurationIndex() > 1);
-        Told<MembershipOutcome> second = ask(leader, new Demote(name(other)));
+        CapturedReply<MembershipOutcome> second = ask(leader, new Demote(name(other)));
         cluster.run(HEARTBEAT);
         assertThat(second.refusal()).isEqualTo(Reason.BUSY);
         cluster.isolate(leader);
@@ -210,7 +210,7 @@ class MembershipScenarioTest {
     /** Seed 4497517814433741811: its word was taken, and then the disk of another voter. */
     @Test
     void theOperatorTakesNoWordOfALeaderThatWasDeposedWithoutHearingOfIt() {
-        Operator operator = cluster.world().operator();
+        SimOperator operator = cluster.world().operator();
         SimNode deposed = cluster.leader();
         deposed.halt();
         cluster.await(

@@ -1,6 +1,6 @@
 package io.raftd.sim;
 
-import static io.raftd.sim.Plan.MILLISECOND;
+import static io.raftd.sim.SimPlan.MILLISECOND;
 
 import io.raftd.node.Input;
 import io.raftd.node.NodeStatus;
@@ -40,30 +40,30 @@ final class NetworkFaults {
                 || m instanceof ReadIndexReply;
     }
 
-    static void isolate(Harm harm) {
+    static void isolate(FaultInstance harm) {
         int lonely = harm.victim().place();
         harm.blockNodes((from, to, message) -> from == lonely || to == lonely);
     }
 
-    static void oneWay(Harm harm) {
+    static void oneWay(FaultInstance harm) {
         int place = harm.victim().place();
         boolean mute = harm.chance().once(0.5);
         harm.blockNodes((from, to, message) -> (mute ? from : to) == place);
     }
 
-    static void partition(Harm harm) {
+    static void partition(FaultInstance harm) {
         long side = harm.chance().bits();
         harm.blockNodes((from, to, message) -> (side >> from & 1) != (side >> to & 1));
     }
 
-    static void holes(Harm harm) {
+    static void holes(FaultInstance harm) {
         double share = harm.chance().unit();
         long cut = pairs(harm, share);
         harm.blockNodes((from, to, message) -> has(cut, from, to));
     }
 
     /** A set of ordered pairs of nodes, of which there are at most seven. */
-    private static long pairs(Harm harm, double share) {
+    private static long pairs(FaultInstance harm, double share) {
         long pairs = 0;
         for (int i = 0; i < 49; i++) {
             pairs |= harm.chance().once(share) ? 1L << i : 0;
@@ -75,19 +75,19 @@ final class NetworkFaults {
         return (pairs >> (7 * from + to) & 1) != 0;
     }
 
-    static void bridge(Harm harm) {
+    static void bridge(FaultInstance harm) {
         int bridge = harm.victim().place();
         long side = harm.chance().bits();
         harm.blockNodes((from, to, message) ->
                 from != bridge && to != bridge && (side >> from & 1) != (side >> to & 1));
     }
 
-    static void star(Harm harm) {
+    static void star(FaultInstance harm) {
         int centre = harm.victim().place();
         harm.blockNodes((from, to, message) -> from != centre && to != centre);
     }
 
-    static void ring(Harm harm) {
+    static void ring(FaultInstance harm) {
         int size = harm.world().size();
         List<Integer> places = new ArrayList<>();
         for (int place = 0; place < size; place++) {
@@ -100,9 +100,9 @@ final class NetworkFaults {
     }
 
     /** A node, or some links, come and go: between heartbeats, with them, or slowly. */
-    static void flapping(Harm harm) {
+    static void flapping(FaultInstance harm) {
         Simulator world = harm.world();
-        Chance chance = harm.chance();
+        SeededRandom chance = harm.chance();
         long timeout = world.settings().electionTimeout();
         long period = chance.once(0.3)
                 ? world.settings().heartbeat()
@@ -117,10 +117,10 @@ final class NetworkFaults {
                 && down.stops(from, to, message));
     }
 
-    static void storm(Harm harm) {
-        Chance chance = harm.chance();
+    static void storm(FaultInstance harm) {
+        SeededRandom chance = harm.chance();
         Simulator world = harm.world();
-        world.quality(new Plan.Network(
+        world.quality(new SimPlan.Network(
                 chance.between(MILLISECOND, 50 * MILLISECOND), chance.unit() / 2, 0.2, 0.5, 0));
         long before = world.network().sent();
         harm.undo(() -> {
@@ -129,7 +129,7 @@ final class NetworkFaults {
         });
     }
 
-    static void clog(Harm harm) {
+    static void clog(FaultInstance harm) {
         long some = pairs(harm, 0.3);
         int place = harm.victim().place();
         boolean one = harm.chance().once(0.5);
@@ -141,10 +141,10 @@ final class NetworkFaults {
     }
 
     /** Heartbeats fit in, at least. */
-    static void narrow(Harm harm) {
+    static void narrow(FaultInstance harm) {
         double share = harm.chance().unit();
         long some = pairs(harm, share);
-        long heartbeats = Plan.SECOND / harm.world().settings().heartbeat();
+        long heartbeats = SimPlan.SECOND / harm.world().settings().heartbeat();
         int rate = (int) (harm.chance().between(200, 2000) * heartbeats);
         harm.world().forLinks((from, to) -> {
             if (has(some, from, to)) {
@@ -154,14 +154,14 @@ final class NetworkFaults {
     }
 
     /** One side believes in its connection, to one other or to all; what it sends is gone. */
-    static void halfOpen(Harm harm) {
+    static void halfOpen(FaultInstance harm) {
         int from = harm.victim().place();
         int to = harm.world().anyNode(harm.chance()).place();
         harm.blockNodes((a, b, message) -> a == from && b == to);
     }
 
     /** A connection breaks: what it carried is lost, and until it is dialled again, all else. */
-    static void reset(Harm harm) {
+    static void reset(FaultInstance harm) {
         int a = harm.victim().place();
         int b = harm.world().anyNode(harm.chance()).place();
         harm.feltIf(harm.world().network().reset(a, b));
@@ -175,7 +175,7 @@ final class NetworkFaults {
         harm.world().agenda().after(pause, redialled);
     }
 
-    static void refused(Harm harm) {
+    static void refused(FaultInstance harm) {
         SimNode node = harm.victim();
         NodeStatus other = harm.world().anyNode(harm.chance()).status();
         if (other != null) {
@@ -183,20 +183,20 @@ final class NetworkFaults {
         }
     }
 
-    static void someMessages(Harm harm) {
+    static void someMessages(FaultInstance harm) {
         Predicate<Message> lost = harm.chance().pick(CLASSES);
         long some = pairs(harm, harm.chance().unit());
         harm.blockNodes((from, to, message) ->
                 message != null && has(some, from, to) && lost.test(message));
     }
 
-    static void clientsCutOff(Harm harm) {
+    static void clientsCutOff(FaultInstance harm) {
         int place = harm.victim().place();
         int nodes = harm.world().size();
         harm.block((from, to, message) -> from >= nodes && to == place);
     }
 
-    static void answersLost(Harm harm) {
+    static void answersLost(FaultInstance harm) {
         int place = harm.victim().place();
         int nodes = harm.world().size();
         double share = harm.chance().unit();
@@ -204,14 +204,14 @@ final class NetworkFaults {
                 to >= nodes && from == place && harm.chance().once(share));
     }
 
-    static void lateConfirmations(Harm harm) {
+    static void lateConfirmations(FaultInstance harm) {
         harm.repeat(
                 harm.about(harm.world().settings().heartbeat()),
                 () -> harm.feltIf(
                         harm.world().network().replayConfirmations(REPLAYED, harm.chance())));
     }
 
-    static void replay(Harm harm) {
+    static void replay(FaultInstance harm) {
         long pause = harm.world().settings().electionTimeout() / 2;
         harm.repeat(
                 harm.about(pause),

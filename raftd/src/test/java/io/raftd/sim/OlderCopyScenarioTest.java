@@ -1,6 +1,5 @@
 package io.raftd.sim;
 
-import static io.raftd.sim.Plan.SECOND;
 import static io.raftd.sim.Scenario.ELECTION_TIMEOUT;
 import static io.raftd.sim.Scenario.HEARTBEAT;
 import static io.raftd.sim.Scenario.LONGEST_TIMEOUT;
@@ -8,6 +7,7 @@ import static io.raftd.sim.Scenario.lastIndex;
 import static io.raftd.sim.Scenario.replica;
 import static io.raftd.sim.Scenario.status;
 import static io.raftd.sim.Scenario.term;
+import static io.raftd.sim.SimPlan.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
@@ -24,7 +24,7 @@ class OlderCopyScenarioTest {
     private final Scenario cluster = Scenario.of(3);
     private final SimNode node = cluster.followers().get(0);
     private final SimNode other = cluster.followers().get(1);
-    private final Shadow disk =
+    private final DurableState disk =
             cluster.world().invariants().watch(replica(node)).shadow();
     private final SortedMap<String, byte[]> files = node.files().image();
     private final List<Entry> log = disk.log();

@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.raftd.kv.Command;
 import io.raftd.kv.CommandCodec;
 import io.raftd.kv.Proposal;
-import io.raftd.kv.Stamp;
+import io.raftd.kv.SessionStamp;
 import io.raftd.node.Input;
 import io.raftd.node.MembershipChange;
 import io.raftd.node.MembershipOutcome;
-import io.raftd.raft.Lease;
+import io.raftd.raft.ReadLease;
 import io.raftd.sim.CrashPoints.Kind;
 import io.raftd.sim.CrashPoints.Point;
 import io.raftd.sim.SimFiles.Operation;
@@ -24,21 +24,21 @@ final class ProcessFaults {
 
     private ProcessFaults() {}
 
-    static void kill(Harm harm) {
+    static void kill(FaultInstance harm) {
         kill(harm, harm.victim());
     }
 
-    private static void kill(Harm harm, SimNode node) {
+    private static void kill(FaultInstance harm, SimNode node) {
         harm.feltIf(node.isUp());
         node.kill();
         harm.undo(node::startIfDown);
     }
 
-    static void killAll(Harm harm) {
+    static void killAll(FaultInstance harm) {
         harm.world().nodes().forEach(node -> kill(harm, node));
     }
 
-    static void killLeaders(Harm harm) {
+    static void killLeaders(FaultInstance harm) {
         long look = harm.world().settings().heartbeat();
         SimNode[] first = new SimNode[1];
         harm.repeat(() -> look, () -> {
@@ -53,23 +53,23 @@ final class ProcessFaults {
         });
     }
 
-    static void powerLoss(Harm harm) {
+    static void powerLoss(FaultInstance harm) {
         powerLoss(harm, harm.victim());
     }
 
-    private static void powerLoss(Harm harm, SimNode node) {
+    private static void powerLoss(FaultInstance harm, SimNode node) {
         harm.feltIf(node.isUp());
         node.losePower();
         harm.undo(node::startIfDown);
     }
 
-    static void powerLossOfAll(Harm harm) {
+    static void powerLossOfAll(FaultInstance harm) {
         harm.world().nodes().forEach(node -> powerLoss(harm, node));
     }
 
-    static void deathAtAWrite(Harm harm) {
+    static void deathAtAWrite(FaultInstance harm) {
         SimNode node = harm.victim();
-        Chance chance = harm.chance();
+        SeededRandom chance = harm.chance();
         node.whenDead(() -> {
             harm.felt();
             if (chance.once(0.5)) {
@@ -89,10 +89,10 @@ final class ProcessFaults {
         });
     }
 
-    static void deathInBirth(Harm harm) {
+    static void deathInBirth(FaultInstance harm) {
         SimNode node = harm.victim();
         if (!node.hasJoined()) {
-            List<Operation> first = List.of(Operation.CREATE, Operation.WRITE, Operation.FORCE);
+            List<Operation> first = List.of(Operation.CREATE, Operation.WRITE, Operation.FSYNC);
             dieTwice(
                     harm,
                     node,
@@ -101,7 +101,7 @@ final class ProcessFaults {
         }
     }
 
-    static void deathAtACut(Harm harm) {
+    static void deathAtACut(FaultInstance harm) {
         dieTwice(
                 harm,
                 harm.victim(),
@@ -110,7 +110,7 @@ final class ProcessFaults {
     }
 
     /** Cut off until the others' logs may begin too late for it, it is to be sent a snapshot. */
-    static void deathInTransfer(Harm harm) {
+    static void deathInTransfer(FaultInstance harm) {
         SimNode node = harm.victim();
         int place = node.place();
         Runnable heal = harm.world()
@@ -126,7 +126,7 @@ final class ProcessFaults {
                     new Point(Operation.WRITE, Kind.STAGED),
                     new Point(Operation.WRITE, Kind.STAGED),
                     new Point(Operation.RENAME, Kind.ASIDE),
-                    new Point(Operation.FORCE, Kind.ASIDE));
+                    new Point(Operation.FSYNC, Kind.ASIDE));
             Point first = harm.chance().pick(points);
             Point second = harm.chance().once(0.5)
                     ? new Point(Operation.DELETE, Kind.STAGED)
@@ -135,16 +135,16 @@ final class ProcessFaults {
         });
     }
 
-    private static void snapshotOfOthers(Harm harm, SimNode node) {
+    private static void snapshotOfOthers(FaultInstance harm, SimNode node) {
         for (SimNode other : harm.world().nodes()) {
             if (other != node) {
-                other.offer(new Input.TakeSnapshot(new Told<>()));
+                other.offer(new Input.TakeSnapshot(new CapturedReply<>()));
             }
         }
     }
 
     /** Another leader sends the snapshot that it has then. */
-    private static void sendAnother(Harm harm, SimNode node) {
+    private static void sendAnother(FaultInstance harm, SimNode node) {
         snapshotOfOthers(harm, node);
         SimNode leader = harm.world().leader();
         if (leader != null && leader != node) {
@@ -154,12 +154,12 @@ final class ProcessFaults {
         }
     }
 
-    private static void dieTwice(Harm harm, SimNode node, Point first, Point second) {
+    private static void dieTwice(FaultInstance harm, SimNode node, Point first, Point second) {
         dieTwice(harm, node, first, () -> {}, second);
     }
 
     private static void dieTwice(
-            Harm harm, SimNode node, Point first, Runnable between, Point second) {
+            FaultInstance harm, SimNode node, Point first, Runnable between, Point second) {
         node.whenDead(() -> {
             harm.felt();
             between.run();
@@ -173,7 +173,7 @@ final class ProcessFaults {
         });
     }
 
-    static void deathInRecovery(Harm harm) {
+    static void deathInRecovery(FaultInstance harm) {
         SimNode node = harm.victim();
         node.losePower();
         node.whenDead(harm::felt);
@@ -187,7 +187,7 @@ final class ProcessFaults {
         harm.undo(node::startIfDown);
     }
 
-    static void restartLoop(Harm harm) {
+    static void restartLoop(FaultInstance harm) {
         long timeout = harm.world().settings().electionTimeout();
         long period = harm.chance().between(timeout / 10, 3 * timeout);
         SimNode node = harm.victim();
@@ -198,27 +198,27 @@ final class ProcessFaults {
         });
     }
 
-    static void downgrade(Harm harm) {
+    static void downgrade(FaultInstance harm) {
         List<SimNode> nodes =
                 harm.chance().once(0.5) ? harm.world().nodes() : List.of(harm.victim());
         for (SimNode node : nodes) {
-            harm.feltIf(node.install(Releases.OLD));
-            harm.undo(() -> node.install(Releases.NEW));
+            harm.feltIf(node.install(MixedReleases.OLD));
+            harm.undo(() -> node.install(MixedReleases.NEW));
         }
     }
 
-    static void stop(Harm harm) {
+    static void stop(FaultInstance harm) {
         harm.victim().stop(harm::felt);
     }
 
-    static void halt(Harm harm) {
+    static void halt(FaultInstance harm) {
         SimNode node = harm.victim();
         node.halt(harm::felt);
         harm.undo(node::goOn);
     }
 
     /** A lease trusts clocks to go on: where there may be one, they do. */
-    static void suspend(Harm harm) {
+    static void suspend(FaultInstance harm) {
         if (harm.world().plan().faults().contains(Fault.LEASES)) {
             halt(harm);
             return;
@@ -228,31 +228,31 @@ final class ProcessFaults {
         harm.undo(node::goOn);
     }
 
-    static void clockRate(Harm harm) {
+    static void clockRate(FaultInstance harm) {
         SimNode node = harm.victim();
-        node.clockFaster((2 * harm.chance().unit() - 1) * Plan.FASTEST);
+        node.clockFaster((2 * harm.chance().unit() - 1) * SimPlan.FASTEST);
         harm.felt();
         harm.undo(() -> node.clockFaster(0));
     }
 
-    static void wallClockJump(Harm harm) {
+    static void wallClockJump(FaultInstance harm) {
         harm.victim().wallOffset(harm.chance().between(-HOUR, HOUR));
         harm.felt();
     }
 
-    static void flood(Harm harm) {
-        Chance chance = harm.chance();
+    static void flood(FaultInstance harm) {
+        SeededRandom chance = harm.chance();
         for (int i = chance.below(100); i > 0; i--) {
-            Stamp stamp = new Stamp(chance.uuid(), 1, 1, 0);
+            SessionStamp stamp = new SessionStamp(chance.uuid(), 1, 1, 0);
             Command write = new Command.Increment("flood".getBytes(UTF_8), 1);
             byte[] command = CommandCodec.encode(new Proposal(stamp, write));
             for (SimNode node : harm.world().nodes()) {
-                harm.feltIf(node.offer(new Input.Propose(command, new Told<>())));
+                harm.feltIf(node.offer(new Input.Propose(command, new CapturedReply<>())));
             }
         }
     }
 
-    static void remove(Harm harm) {
+    static void remove(FaultInstance harm) {
         SimNode node = harm.victim();
         Simulator world = harm.world();
         if (world.size() > 1 && world.isWhole() && world.operator().remove(node)) {
@@ -261,7 +261,7 @@ final class ProcessFaults {
         }
     }
 
-    static void demote(Harm harm) {
+    static void demote(FaultInstance harm) {
         SimNode node = harm.victim();
         if (harm.world().isWhole() && harm.world().operator().demote(node)) {
             harm.felt();
@@ -269,16 +269,16 @@ final class ProcessFaults {
         }
     }
 
-    static void leases(Harm harm) {
-        Chance chance = harm.chance();
-        Lease lease = chance.once(0.3) ? null : harm.world().plan().lease(chance);
-        List<Told<MembershipOutcome>> asked = new ArrayList<>();
+    static void leases(FaultInstance harm) {
+        SeededRandom chance = harm.chance();
+        ReadLease lease = chance.once(0.3) ? null : harm.world().plan().lease(chance);
+        List<CapturedReply<MembershipOutcome>> asked = new ArrayList<>();
         harm.repeat(() -> harm.world().settings().electionTimeout(), () -> {
             SimNode leader = harm.world().leader();
             if (asked.stream().anyMatch(told -> told.value() != null)) {
                 harm.felt();
             } else if (leader != null) {
-                asked.add(new Told<>());
+                asked.add(new CapturedReply<>());
                 leader.offer(new Input.ChangeMembers(
                         new MembershipChange.SetLease(lease),
                         null,
@@ -289,22 +289,22 @@ final class ProcessFaults {
         });
     }
 
-    static void snapshot(Harm harm) {
+    static void snapshot(FaultInstance harm) {
         for (SimNode node : harm.world().nodes()) {
             if (harm.chance().once(0.5)) {
-                harm.feltIf(node.offer(new Input.TakeSnapshot(new Told<>())));
+                harm.feltIf(node.offer(new Input.TakeSnapshot(new CapturedReply<>())));
             }
         }
     }
 
-    static void restore(Harm harm) {
+    static void restore(FaultInstance harm) {
         harm.world().restores().begin(harm.chance(), harm::felt);
     }
 
-    static void transfer(Harm harm) {
+    static void transfer(FaultInstance harm) {
         String target = harm.chance().once(0.5) ? null : harm.victim().id();
         for (SimNode node : harm.world().nodes()) {
-            harm.feltIf(node.offer(new Input.Transfer(target, new Told<>())));
+            harm.feltIf(node.offer(new Input.Transfer(target, new CapturedReply<>())));
         }
     }
 }

@@ -1,11 +1,11 @@
 package io.raftd.sim;
 
-import static io.raftd.sim.Plan.MILLISECOND;
-import static io.raftd.sim.Plan.SECOND;
+import static io.raftd.sim.SimPlan.MILLISECOND;
+import static io.raftd.sim.SimPlan.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
-import io.raftd.kv.Answer.Got;
+import io.raftd.kv.QueryResult.Got;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.StateMachine.Answer;
 import io.raftd.node.StateMachine.Result;
@@ -33,14 +33,14 @@ class ReadScenarioTest {
     void noReadIsServedFromAStateThatIsHalfReplayed(int size) {
         Scenario cluster = Scenario.of(size);
         for (int i = 0; i < WRITES; i++) {
-            Told<Result> told = cluster.put(cluster.leader(), "k", new byte[3_500]);
+            CapturedReply<Result> told = cluster.put(cluster.leader(), "k", new byte[3_500]);
             cluster.await("a write", SECOND, () -> told.value() != null);
         }
         cluster.nodes().forEach(SimNode::kill);
         cluster.nodes().forEach(node -> node.slowDisk(50 * MILLISECOND, () -> {}));
         cluster.nodes().forEach(SimNode::start);
 
-        List<Told<Answer>> reads = new ArrayList<>();
+        List<CapturedReply<Answer>> reads = new ArrayList<>();
         int duringReplay = 0;
         for (int i = 0; i < 1000; i++) {
             cluster.run(5 * MILLISECOND);
@@ -52,9 +52,9 @@ class ReadScenarioTest {
         cluster.run(SECOND);
 
         assertThat(duringReplay).isPositive();
-        assertThat(reads).allMatch(Told::isAnswered);
+        assertThat(reads).allMatch(CapturedReply::isAnswered);
         assertThat(reads)
-                .extracting(Told::value)
+                .extracting(CapturedReply::value)
                 .filteredOn(Objects::nonNull)
                 .isNotEmpty()
                 .allMatch(answer -> ((Got) answer).revision() == WRITES);

@@ -1,9 +1,9 @@
 package io.raftd.sim;
 
-import static io.raftd.sim.Plan.SECOND;
 import static io.raftd.sim.Scenario.LONGEST_TIMEOUT;
 import static io.raftd.sim.Scenario.lastIndex;
 import static io.raftd.sim.Scenario.status;
+import static io.raftd.sim.SimPlan.SECOND;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -25,23 +25,23 @@ class ReleaseScenarioTest {
     private final Scenario cluster = Scenario.ofReleases(3);
 
     /** A write that needs the newest feature level. */
-    private Told<Result> ask(SimNode node) {
-        Told<Result> told = new Told<>();
+    private CapturedReply<Result> ask(SimNode node) {
+        CapturedReply<Result> told = new CapturedReply<>();
         Command put = new Command.Put("k".getBytes(UTF_8), new byte[10]);
         byte[] command = CommandCodec.encode(new Proposal(cluster.stamp(node), put));
-        cluster.world().releases().needs(command, Releases.NEW);
-        node.offer(new Input.Propose(command, Releases.NEW, told));
+        cluster.world().releases().needs(command, MixedReleases.NEW);
+        node.offer(new Input.Propose(command, MixedReleases.NEW, told));
         return told;
     }
 
     private void done() {
-        Told<Result> told = ask(cluster.leader());
+        CapturedReply<Result> told = ask(cluster.leader());
         cluster.await("a write of the newest level", SECOND, told::isAnswered);
         assertThat(told.value()).as(() -> "refused: " + told.refusal()).isNotNull();
     }
 
     private void refused() {
-        Told<Result> told = ask(cluster.leader());
+        CapturedReply<Result> told = ask(cluster.leader());
         cluster.await("a refusal", SECOND, told::isAnswered);
         assertThat(told.refusal()).isEqualTo(Reason.UNSAFE);
     }
@@ -73,8 +73,8 @@ class ReleaseScenarioTest {
         assertThat(levels()).containsExactly(2, 2, 2);
         assertThat(formats()).containsExactly(2, 2, 2);
         SimNode other = cluster.followers().get(0);
-        other.install(Releases.OLD);
-        assertThat(other.release()).as("refuses the directory").isEqualTo(Releases.NEW);
+        other.install(MixedReleases.OLD);
+        assertThat(other.release()).as("refuses the directory").isEqualTo(MixedReleases.NEW);
         done();
         assertThat(lastIndex(cluster.leader())).isEqualTo(before + 3);
     }
@@ -84,7 +84,7 @@ class ReleaseScenarioTest {
     void theCommandWaitsUntilTheRaiseIsCommitted() {
         long before = lastIndex(cluster.leader());
         cluster.network().drop(Message.AppendReply.class::isInstance);
-        Told<Result> told = ask(cluster.leader());
+        CapturedReply<Result> told = ask(cluster.leader());
         cluster.run(3 * Scenario.HEARTBEAT);
         assertThat(lastIndex(cluster.leader())).isEqualTo(before + 1);
         assertThat(told.isAnswered()).isFalse();
@@ -97,13 +97,13 @@ class ReleaseScenarioTest {
     @Test
     void aMemberOfAnOlderReleaseHoldsTheLevelBack() {
         SimNode older = cluster.followers().get(0);
-        older.install(Releases.OLD);
+        older.install(MixedReleases.OLD);
         cluster.run(LONGEST_TIMEOUT);
         refused();
         cluster.write();
         assertThat(levels()).containsExactly(1, 1, 1);
         assertThat(formats()).containsExactly(1, 1, 1);
-        older.install(Releases.NEW);
+        older.install(MixedReleases.NEW);
         cluster.run(LONGEST_TIMEOUT);
         done();
     }
@@ -136,14 +136,14 @@ class ReleaseScenarioTest {
     void whoWentBackAfterItSpokeIsSentNothingNewer() {
         SimNode older = cluster.followers().get(0);
         cluster.isolate(older);
-        older.install(Releases.OLD);
+        older.install(MixedReleases.OLD);
         done();
         long last = lastIndex(older);
         cluster.network().heal();
         cluster.run(3 * LONGEST_TIMEOUT);
         assertThat(lastIndex(older)).isEqualTo(last);
-        assertThat(older.release()).isEqualTo(Releases.OLD);
-        older.install(Releases.NEW);
+        assertThat(older.release()).isEqualTo(MixedReleases.OLD);
+        older.install(MixedReleases.NEW);
         cluster.await(
                 "it has caught up",
                 3 * LONGEST_TIMEOUT,

@@ -1,12 +1,12 @@
 package io.raftd.sim;
 
-import static io.raftd.sim.Plan.SECOND;
 import static io.raftd.sim.Scenario.ELECTION_TIMEOUT;
 import static io.raftd.sim.Scenario.HEARTBEAT;
 import static io.raftd.sim.Scenario.ROUND_TRIP;
 import static io.raftd.sim.Scenario.appliedIndex;
 import static io.raftd.sim.Scenario.lastIndex;
 import static io.raftd.sim.Scenario.status;
+import static io.raftd.sim.SimPlan.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
@@ -22,13 +22,13 @@ class ReplicationScenarioTest {
         Scenario cluster = Scenario.of(3);
         SimNode leader = cluster.leader();
         leader.stallDisk(ELECTION_TIMEOUT / 2, () -> {});
-        Told<Result> both = cluster.put(leader, "k");
+        CapturedReply<Result> both = cluster.put(leader, "k");
         cluster.await("two followers commit", ELECTION_TIMEOUT / 4, () -> both.value() != null);
         assertThat(status(leader).log().durableIndex())
                 .isLessThan(status(leader).log().commitIndex());
 
         cluster.followers().get(0).stallDisk(ELECTION_TIMEOUT / 4, () -> {});
-        Told<Result> one = cluster.put(leader, "k");
+        CapturedReply<Result> one = cluster.put(leader, "k");
         cluster.run(ELECTION_TIMEOUT / 8);
         assertThat(one.isAnswered()).isFalse();
         cluster.await("the slow follower", ELECTION_TIMEOUT, () -> one.value() != null);
@@ -40,7 +40,7 @@ class ReplicationScenarioTest {
         Scenario cluster = Scenario.of(1);
         SimNode node = cluster.leader();
         node.stallDisk(10 * ELECTION_TIMEOUT, () -> {});
-        Told<Result> write = cluster.put(node, "k");
+        CapturedReply<Result> write = cluster.put(node, "k");
         cluster.run(9 * ELECTION_TIMEOUT);
         assertThat(write.isAnswered()).isFalse();
         cluster.await("its disk", 2 * ELECTION_TIMEOUT, () -> write.value() != null);
@@ -58,7 +58,7 @@ class ReplicationScenarioTest {
         int rate = (int) (value.length * SECOND / passing);
         cluster.world().forLinks((from, to) -> cluster.network().narrow(from, to, rate, () -> {}));
         for (int i = 0; i < 3; i++) {
-            Told<Result> write = cluster.put(leader, "k", value);
+            CapturedReply<Result> write = cluster.put(leader, "k", value);
             cluster.run(passing);
             assertThat(write.isAnswered()).isFalse();
             cluster.await("a write", passing, () -> write.value() != null);
@@ -73,7 +73,7 @@ class ReplicationScenarioTest {
         Scenario cluster = Scenario.of(3);
         SimNode leader = cluster.leader();
         cluster.network().drop(AppendReply.class::isInstance);
-        Told<Result> write = cluster.put(leader, "k");
+        CapturedReply<Result> write = cluster.put(leader, "k");
         cluster.run(ELECTION_TIMEOUT / 4);
         assertThat(write.isAnswered()).isFalse();
 

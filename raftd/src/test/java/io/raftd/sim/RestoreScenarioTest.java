@@ -1,23 +1,23 @@
 package io.raftd.sim;
 
-import static io.raftd.sim.Plan.SECOND;
 import static io.raftd.sim.Scenario.ELECTION_TIMEOUT;
 import static io.raftd.sim.Scenario.ROUND_TRIP;
+import static io.raftd.sim.SimPlan.SECOND;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.kv.Answer.Page;
+import io.raftd.kv.CommandResult.NotRestored;
+import io.raftd.kv.CommandResult.Written;
 import io.raftd.kv.Item;
 import io.raftd.kv.Query.Scan;
-import io.raftd.kv.Restore;
-import io.raftd.kv.Restore.Abort;
-import io.raftd.kv.Restore.Batch;
-import io.raftd.kv.Restore.Commit;
-import io.raftd.kv.Restore.Pair;
+import io.raftd.kv.QueryResult.Page;
+import io.raftd.kv.RestoreStep;
+import io.raftd.kv.RestoreStep.Abort;
+import io.raftd.kv.RestoreStep.Batch;
+import io.raftd.kv.RestoreStep.Commit;
+import io.raftd.kv.RestoreStep.Pair;
 import io.raftd.kv.RestoreTotals;
-import io.raftd.kv.Result.NotRestored;
-import io.raftd.kv.Result.Written;
-import io.raftd.kv.Stamp;
+import io.raftd.kv.SessionStamp;
 import io.raftd.node.Input;
 import io.raftd.node.StateMachine.Answer;
 import io.raftd.node.StateMachine.Result;
@@ -49,7 +49,7 @@ class RestoreScenarioTest {
         return pairs;
     }
 
-    private static Restore.Begin begin() {
+    private static RestoreStep.Begin begin() {
         RestoreTotals totals = new RestoreTotals();
         PAIRS.forEach(pair -> totals.add(pair.key(), pair.value()));
         return totals.begin(ID);
@@ -65,10 +65,10 @@ class RestoreScenarioTest {
     }
 
     /** Asks whoever leads, as one and the same write, until it is done or refused for good. */
-    private Result step(Restore step) {
-        Stamp stamp = cluster.stamp(leader());
+    private Result step(RestoreStep step) {
+        SessionStamp stamp = cluster.stamp(leader());
         for (int attempt = 0; attempt < 100; attempt++) {
-            Told<Result> told = cluster.propose(leader(), stamp, step);
+            CapturedReply<Result> told = cluster.propose(leader(), stamp, step);
             SimNode asked = cluster.leader();
             cluster.await(
                     "an answer, or another leader",
@@ -84,14 +84,14 @@ class RestoreScenarioTest {
     }
 
     private void takeSnapshot(SimNode node) {
-        Told<Snapshot> told = new Told<>();
+        CapturedReply<Snapshot> told = new CapturedReply<>();
         if (node.status() != null && node.offer(new Input.TakeSnapshot(told))) {
             cluster.await("a snapshot", 10 * SECOND, told::isAnswered);
         }
     }
 
     private Page read(SimNode node) {
-        Told<Answer> told = new Told<>();
+        CapturedReply<Answer> told = new CapturedReply<>();
         node.offer(new Input.Read(
                 new Scan(new byte[0], new byte[0], 0, Scan.PAGE_BYTES), false, told));
         cluster.await("a read", 10 * SECOND, told::isAnswered);
@@ -121,7 +121,7 @@ class RestoreScenarioTest {
     }
 
     /** Something happens between two steps. */
-    private void trouble(Chance chance) {
+    private void trouble(SeededRandom chance) {
         SimNode any = cluster.nodes().get(chance.below(cluster.nodes().size()));
         switch (chance.below(6)) {
             case 0 -> {
@@ -153,7 +153,7 @@ class RestoreScenarioTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void itGoesOnWhateverBecomesOfLeadersAndNodes(long seed) {
-        Chance chance = new Chance(seed);
+        SeededRandom chance = new SeededRandom(seed);
         cluster.write();
         long before = read(leader()).revision();
         int writes = 0;

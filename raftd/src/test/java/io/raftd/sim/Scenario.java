@@ -1,7 +1,7 @@
 package io.raftd.sim;
 
-import static io.raftd.sim.Plan.MILLISECOND;
-import static io.raftd.sim.Plan.SECOND;
+import static io.raftd.sim.SimPlan.MILLISECOND;
+import static io.raftd.sim.SimPlan.SECOND;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,7 +10,7 @@ import io.raftd.kv.Command;
 import io.raftd.kv.CommandCodec;
 import io.raftd.kv.Proposal;
 import io.raftd.kv.Query;
-import io.raftd.kv.Stamp;
+import io.raftd.kv.SessionStamp;
 import io.raftd.node.Input;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.StateBudget;
@@ -35,13 +35,13 @@ final class Scenario {
     static final long ROUND_TRIP = 10 * MILLISECOND;
 
     private final Simulator world;
-    private final Chance ids = new Chance(99);
+    private final SeededRandom ids = new SeededRandom(99);
 
-    private Scenario(Plan plan) {
+    private Scenario(SimPlan plan) {
         this(plan, StateBudget.UNLIMITED);
     }
 
-    private Scenario(Plan plan, StateBudget state) {
+    private Scenario(SimPlan plan, StateBudget state) {
         world = new Simulator(plan);
         world.state(state);
         world.start();
@@ -50,23 +50,23 @@ final class Scenario {
     }
 
     static Scenario of(int nodes) {
-        return new Scenario(Plan.calm(nodes, nodes));
+        return new Scenario(SimPlan.calm(nodes, nodes));
     }
 
     /** Nodes that take snapshots all the time, and keep no log behind them. */
     static Scenario ofForgetful(int nodes) {
-        return new Scenario(Plan.calm(nodes, nodes).withEagerSnapshots());
+        return new Scenario(SimPlan.calm(nodes, nodes).withEagerSnapshots());
     }
 
     /** Nodes that may go back to the first release. */
     static Scenario ofReleases(int nodes) {
-        return new Scenario(Plan.calm(nodes, nodes).withFaults(EnumSet.of(Fault.DOWNGRADE)));
+        return new Scenario(SimPlan.calm(nodes, nodes).withFaults(EnumSet.of(Fault.DOWNGRADE)));
     }
 
     /** The same, whose state may take so many bytes. */
     static Scenario ofForgetful(int nodes, long maxState) {
         return new Scenario(
-                Plan.calm(nodes, nodes).withEagerSnapshots(),
+                SimPlan.calm(nodes, nodes).withEagerSnapshots(),
                 new StateBudget(maxState, false, maxState));
     }
 
@@ -138,33 +138,33 @@ final class Scenario {
     }
 
     /** The stamp of the first write of a new session that knows the node's cluster time. */
-    Stamp stamp(SimNode node) {
-        return new Stamp(ids.uuid(), 1, 1, status(node).clusterTimeMs());
+    SessionStamp stamp(SimNode node) {
+        return new SessionStamp(ids.uuid(), 1, 1, status(node).clusterTimeMs());
     }
 
-    Told<Result> propose(SimNode node, Stamp stamp, Command command) {
-        Told<Result> told = new Told<>();
+    CapturedReply<Result> propose(SimNode node, SessionStamp stamp, Command command) {
+        CapturedReply<Result> told = new CapturedReply<>();
         byte[] encoded = CommandCodec.encode(new Proposal(stamp, command));
         assertThat(node.offer(new Input.Propose(encoded, told))).isTrue();
         return told;
     }
 
-    Told<Result> put(SimNode node, String key) {
+    CapturedReply<Result> put(SimNode node, String key) {
         return put(node, key, new byte[10]);
     }
 
-    Told<Result> put(SimNode node, String key, byte[] value) {
+    CapturedReply<Result> put(SimNode node, String key, byte[] value) {
         return propose(node, stamp(node), new Command.Put(key.getBytes(UTF_8), value));
     }
 
-    Told<Answer> get(SimNode node, String key) {
-        Told<Answer> told = new Told<>();
+    CapturedReply<Answer> get(SimNode node, String key) {
+        CapturedReply<Answer> told = new CapturedReply<>();
         node.offer(new Input.Read(new Query.Get(key.getBytes(UTF_8)), false, told));
         return told;
     }
 
-    Told<Long> transfer(SimNode node, @Nullable String target) {
-        Told<Long> told = new Told<>();
+    CapturedReply<Long> transfer(SimNode node, @Nullable String target) {
+        CapturedReply<Long> told = new CapturedReply<>();
         node.offer(new Input.Transfer(target, told));
         return told;
     }
@@ -177,7 +177,7 @@ final class Scenario {
 
     /** A write that the leader must do. */
     void write() {
-        Told<Result> told = put(leader(), "k");
+        CapturedReply<Result> told = put(leader(), "k");
         await("a write", SECOND, () -> told.value() != null);
     }
 

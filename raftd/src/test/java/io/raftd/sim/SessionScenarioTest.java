@@ -1,20 +1,20 @@
 package io.raftd.sim;
 
-import static io.raftd.sim.Plan.SECOND;
 import static io.raftd.sim.Scenario.ELECTION_TIMEOUT;
 import static io.raftd.sim.Scenario.ROUND_TRIP;
 import static io.raftd.sim.Scenario.lastIndex;
 import static io.raftd.sim.Scenario.status;
+import static io.raftd.sim.SimPlan.SECOND;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
 import io.raftd.kv.Command;
 import io.raftd.kv.CommandCodec;
+import io.raftd.kv.CommandResult.Rejected;
+import io.raftd.kv.CommandResult.Written;
 import io.raftd.kv.Proposal;
-import io.raftd.kv.Result.Rejected;
-import io.raftd.kv.Result.Written;
-import io.raftd.kv.Stamp;
+import io.raftd.kv.SessionStamp;
 import io.raftd.node.StateMachine.Result;
 import io.raftd.raft.Message.AppendReply;
 import org.junit.jupiter.api.Test;
@@ -31,13 +31,13 @@ class SessionScenarioTest {
 
     private final Scenario cluster = Scenario.of(3);
     private final SimNode first = cluster.leader();
-    private final Stamp stamp = cluster.stamp(first);
+    private final SessionStamp stamp = cluster.stamp(first);
 
-    private Told<Result> increment(SimNode node) {
+    private CapturedReply<Result> increment(SimNode node) {
         return cluster.propose(node, stamp, INCREMENT);
     }
 
-    private Result done(Told<Result> told) {
+    private Result done(CapturedReply<Result> told) {
         cluster.await("an answer", SECOND, told::isAnswered);
         assertThat(told.value()).isNotNull();
         return told.value();
@@ -80,8 +80,8 @@ class SessionScenarioTest {
     @Test
     void copiesInTheLogSideBySideHaveOneAnswer() {
         long before = lastIndex(first);
-        Told<Result> one = increment(first);
-        Told<Result> two = increment(first);
+        CapturedReply<Result> one = increment(first);
+        CapturedReply<Result> two = increment(first);
         assertThat(done(one)).isEqualTo(ONCE);
         assertThat(done(two)).isEqualTo(ONCE);
         assertThat(lastIndex(first)).isEqualTo(before + 2);
@@ -93,7 +93,7 @@ class SessionScenarioTest {
     void aCopyThatTheNextLeaderCommitsIsTheOneThatCounts() {
         long before = lastIndex(first);
         cluster.network().drop(AppendReply.class::isInstance);
-        Told<Result> lost = increment(first);
+        CapturedReply<Result> lost = increment(first);
         cluster.run(ROUND_TRIP);
         first.kill();
         assertThat(lost.isAnswered()).isFalse();
@@ -109,7 +109,7 @@ class SessionScenarioTest {
     void aCopyThatIsLostWithItsLeaderDoesNotCount() {
         long before = lastIndex(first);
         cluster.isolate(first);
-        Told<Result> lost = increment(first);
+        CapturedReply<Result> lost = increment(first);
         cluster.run(ROUND_TRIP);
         assertThat(lastIndex(first)).isEqualTo(before + 1);
         first.kill();
@@ -133,7 +133,7 @@ class SessionScenarioTest {
 
     private void lead(SimNode node) {
         if (cluster.leader() != node) {
-            Told<Long> told = cluster.transfer(cluster.leader(), node.id());
+            CapturedReply<Long> told = cluster.transfer(cluster.leader(), node.id());
             cluster.await("it leads", ELECTION_TIMEOUT, told::isAnswered);
         }
         assertThat(cluster.leader()).isSameAs(node);

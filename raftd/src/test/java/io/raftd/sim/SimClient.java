@@ -3,15 +3,15 @@ package io.raftd.sim;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.raftd.history.Call;
+import io.raftd.history.CallResult;
 import io.raftd.history.Operation;
-import io.raftd.history.Outcome;
-import io.raftd.kv.Answer;
 import io.raftd.kv.Command;
 import io.raftd.kv.CommandCodec;
+import io.raftd.kv.CommandResult;
 import io.raftd.kv.Proposal;
 import io.raftd.kv.Query;
-import io.raftd.kv.Result;
-import io.raftd.kv.Stamp;
+import io.raftd.kv.QueryResult;
+import io.raftd.kv.SessionStamp;
 import io.raftd.node.Input;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.Refusal;
@@ -27,12 +27,12 @@ import org.jspecify.annotations.Nullable;
  * same session and sequence, until it is told or gives up, and remembers what it was told.
  */
 final class SimClient {
-    private static final long PATIENCE = 6 * Plan.SECOND;
-    private static final long BACKOFF = 20 * Plan.MILLISECOND;
+    private static final long PATIENCE = 6 * SimPlan.SECOND;
+    private static final long BACKOFF = 20 * SimPlan.MILLISECOND;
 
     private final Simulator world;
     private final int place;
-    private final Chance chance;
+    private final SeededRandom chance;
     private final Workload workload;
     private UUID session;
     private long sessionTimeMs;
@@ -40,7 +40,7 @@ final class SimClient {
     private SimNode target;
     private @Nullable Task task;
 
-    SimClient(Simulator world, int place, Chance chance, Workload workload) {
+    SimClient(Simulator world, int place, SeededRandom chance, Workload workload) {
         this.world = world;
         this.place = place;
         this.chance = chance;
@@ -92,7 +92,7 @@ final class SimClient {
         private int attempts;
         private boolean uncertain;
         private boolean settled;
-        private @Nullable Result first;
+        private @Nullable CommandResult first;
 
         Task(Call asked) {
             this.asked = asked;
@@ -104,7 +104,7 @@ final class SimClient {
 
         private byte[] command() {
             sequence++;
-            Stamp stamp = new Stamp(session, sequence, sequence, sessionTimeMs);
+            SessionStamp stamp = new SessionStamp(session, sequence, sequence, sessionTimeMs);
             return CommandCodec.encode(new Proposal(stamp, order()));
         }
 
@@ -175,9 +175,9 @@ final class SimClient {
                             node.id(),
                             status.log().appliedIndex(),
                             floor);
-                    var item = ((Answer.Got) value).item();
+                    var item = ((QueryResult.Got) value).item();
                     String found = item == null ? null : new String(item.value(), UTF_8);
-                    answer(node, () -> settle(new Outcome.Found(found)));
+                    answer(node, () -> settle(new CallResult.Found(found)));
                 }
 
                 @Override
@@ -191,8 +191,8 @@ final class SimClient {
             return new Reply<>() {
                 @Override
                 public void done(StateMachine.Result value) {
-                    Result result = (Result) value;
-                    Outcome outcome = outcome(result);
+                    CommandResult result = (CommandResult) value;
+                    CallResult outcome = outcome(result);
                     if (outcome == null) {
                         answer(node, () -> {
                             uncertain = true;
@@ -221,15 +221,16 @@ final class SimClient {
         }
 
         /** Null when the session does not know, or no longer, what became of the write. */
-        private @Nullable Outcome outcome(Result result) {
-            if (result instanceof Result.Written w) {
+        private @Nullable CallResult outcome(CommandResult result) {
+            if (result instanceof CommandResult.Written w) {
                 return asked.kind() == Call.Kind.INCREMENT
-                        ? new Outcome.Sum(w.value(), w.existed())
-                        : new Outcome.Written(w.existed());
+                        ? new CallResult.Sum(w.value(), w.existed())
+                        : new CallResult.Written(w.existed());
             }
-            return result == Result.Rejected.SESSION_EXPIRED || result == Result.Rejected.STALE
+            return result == CommandResult.Rejected.SESSION_EXPIRED
+                            || result == CommandResult.Rejected.STALE
                     ? null
-                    : new Outcome.Failed();
+                    : new CallResult.Failed();
         }
 
         private void refused(int attempt, Reason reason, @Nullable String leader) {
@@ -242,7 +243,7 @@ final class SimClient {
             world.agenda().after(chance.exponential(BACKOFF), this::attempt);
         }
 
-        private void settle(Outcome outcome) {
+        private void settle(CallResult outcome) {
             if (!settled) {
                 record(outcome, world.agenda().now());
                 finish();
@@ -263,7 +264,7 @@ final class SimClient {
             finish();
         }
 
-        private void record(@Nullable Outcome outcome, long returned) {
+        private void record(@Nullable CallResult outcome, long returned) {
             workload.record(new Operation(place, asked, outcome, invoked, returned));
         }
 

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * a part of it has.
  */
 final class SimDisk implements Executor {
-    private final Agenda agenda;
-    private final Chance chance;
+    private final EventQueue agenda;
+    private final SeededRandom chance;
     private final SimFiles files;
     private final Runnable killed;
     private final Queue<Runnable> jobs = new ArrayDeque<>();
@@ -26,7 +26,7 @@ final class SimDisk implements Executor {
     private long operationsOfAJob = 4;
 
     /** {@code killed} hears that the process has died in the middle of a job. */
-    SimDisk(Agenda agenda, Chance chance, SimFiles files, Runnable killed) {
+    SimDisk(EventQueue agenda, SeededRandom chance, SimFiles files, Runnable killed) {
         this.agenda = agenda;
         this.chance = chance;
         this.files = files;

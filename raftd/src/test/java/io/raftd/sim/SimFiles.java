@@ -20,9 +20,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A data directory in memory that remembers what was forced, and so can lose the rest: by the rules
- * of {@link Files}, as unkindly as they allow. It can also break off in the middle of an operation,
- * fail and fill up.
+ * A data directory in memory that remembers what was fsynced, and so can lose the rest: by the
+ * rules of {@link Files}, as unkindly as they allow. It can also break off in the middle of an
+ * operation, fail and fill up.
  */
 final class SimFiles implements Files {
     /** Bytes free on a disk that is not full, for all that matters here. */
@@ -41,18 +41,18 @@ final class SimFiles implements Files {
         READ,
         CREATE,
         WRITE,
-        FORCE,
+        FSYNC,
         TRUNCATE,
         RENAME,
         DELETE,
         CREATE_DIRECTORY,
-        FORCE_DIRECTORY
+        FSYNC_DIRECTORY
     }
 
-    private static final Set<Operation> FORCES =
-            EnumSet.of(Operation.FORCE, Operation.FORCE_DIRECTORY);
+    private static final Set<Operation> FSYNCS =
+            EnumSet.of(Operation.FSYNC, Operation.FSYNC_DIRECTORY);
 
-    /** What a power loss spares of the changes that were not forced. */
+    /** What a power loss spares of the changes that were not fsynced. */
     private enum Spared {
         NONE,
         ALL,
@@ -96,7 +96,7 @@ final class SimFiles implements Files {
             }
         }
 
-        void force() {
+        void fsync() {
             for (Change c : changes) {
                 int from = Math.min(c.at, durableSize);
                 if (c.data == null) {
@@ -122,11 +122,11 @@ final class SimFiles implements Files {
          * After a failed fsync Linux still shows what was written, but counts it as clean: no later
          * fsync writes it. Some of it may have reached the disk before.
          */
-        void failForce(Chance chance) {
+        void failFsync(SeededRandom chance) {
             changes.removeIf(c -> c.data != null && chance.once(0.5));
         }
 
-        void losePower(Chance chance, Spared spared) {
+        void losePower(SeededRandom chance, Spared spared) {
             byte[] later = Arrays.copyOf(bytes, size);
             bytes = Arrays.copyOf(durable, durableSize);
             size = durableSize;
@@ -142,7 +142,7 @@ final class SimFiles implements Files {
             changes.clear();
         }
 
-        private void spare(Change c, Chance chance, Spared spared, boolean last) {
+        private void spare(Change c, SeededRandom chance, Spared spared, boolean last) {
             if (c.data == null) {
                 if (spared != Spared.ANY || chance.once(0.5)) {
                     cut(c.at);
@@ -156,7 +156,7 @@ final class SimFiles implements Files {
             }
         }
 
-        private void spareSectors(int at, byte[] data, Chance chance) {
+        private void spareSectors(int at, byte[] data, SeededRandom chance) {
             for (int from = 0; from < data.length; ) {
                 int length = Math.min(SECTOR - (at + from) % SECTOR, data.length - from);
                 if (chance.once(0.5)) {
@@ -190,7 +190,7 @@ final class SimFiles implements Files {
         }
     }
 
-    private final Chance chance;
+    private final SeededRandom chance;
     private final CrashPoints points;
     private SortedMap<String, Content> names = new TreeMap<>();
     private final SortedMap<String, Content> durableNames = new TreeMap<>();
@@ -200,7 +200,7 @@ final class SimFiles implements Files {
     private long operations;
     private long killAt = Long.MAX_VALUE;
     private @Nullable Point killAtNext;
-    private boolean forgetsForces;
+    private boolean forgetsFsyncs;
     private Set<Operation> failing = Set.of();
     private Runnable felt = () -> {};
     private Runnable full = () -> {};
@@ -208,7 +208,7 @@ final class SimFiles implements Files {
     private long free = ROOM;
 
     /** {@code points} counts what is done, and what was the last that a process did. */
-    SimFiles(Chance chance, CrashPoints points) {
+    SimFiles(SeededRandom chance, CrashPoints points) {
         this.chance = chance;
         this.points = points;
     }
@@ -234,16 +234,16 @@ final class SimFiles implements Files {
     }
 
     /**
-     * From now on a force reports success without doing anything: a disk that lies, outside of
+     * From now on a fsync reports success without doing anything: a disk that lies, outside of
      * Raft's model.
      */
-    void forgetForces(boolean forgets) {
-        forgetsForces = forgets;
+    void forgetFsyncs(boolean forgets) {
+        forgetsFsyncs = forgets;
     }
 
-    /** From now on every force fails. */
-    void failForces(boolean fails) {
-        fail(fails ? FORCES : Set.of(), () -> {});
+    /** From now on every fsync fails. */
+    void failFsyncs(boolean fails) {
+        fail(fails ? FSYNCS : Set.of(), () -> {});
     }
 
     /** From now on these operations fail, as {@code hits} hears each time. */
@@ -293,14 +293,14 @@ final class SimFiles implements Files {
         image.forEach((name, bytes) -> {
             Content content = new Content();
             content.change(new Change(0, bytes.clone()));
-            content.force();
+            content.fsync();
             names.put(name, content);
         });
         durableNames.clear();
         durableNames.putAll(names);
     }
 
-    /** Loses what was not forced, or some of it. */
+    /** Loses what was not fsynced, or some of it. */
     void losePower() {
         Spared spared = chance.pick(List.of(Spared.values()));
         for (Renaming r : renamings) {
@@ -443,16 +443,16 @@ final class SimFiles implements Files {
     }
 
     @Override
-    public void force(String file) throws IOException {
+    public void fsync(String file) throws IOException {
         Content content = content(file);
         try {
-            attempt(Operation.FORCE, file);
+            attempt(Operation.FSYNC, file);
         } catch (IOException e) {
-            content.failForce(chance);
+            content.failFsync(chance);
             throw e;
         }
-        if (!forgetsForces) {
-            content.force();
+        if (!forgetsFsyncs) {
+            content.fsync();
         }
     }
 
@@ -489,18 +489,18 @@ final class SimFiles implements Files {
     }
 
     @Override
-    public void forceDirectory(String directory) throws IOException {
-        attempt(Operation.FORCE_DIRECTORY, directory);
-        if (!forgetsForces) {
+    public void fsyncDirectory(String directory) throws IOException {
+        attempt(Operation.FSYNC_DIRECTORY, directory);
+        if (!forgetsFsyncs) {
             if (directory.isEmpty()) {
                 durableDirectories.addAll(directories);
             }
             renamings.removeIf(r -> {
-                boolean forced = directory(r.name).equals(directory);
-                if (forced) {
+                boolean fsynced = directory(r.name).equals(directory);
+                if (fsynced) {
                     r.apply(durableNames);
                 }
-                return forced;
+                return fsynced;
             });
         }
     }

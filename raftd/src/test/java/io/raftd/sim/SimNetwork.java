@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimNetwork {
     /** How much later, on average, some of what is repeated comes again: in another term. */
-    private static final long REPLAY = 3 * Plan.SECOND;
+    private static final long REPLAY = 3 * SimPlan.SECOND;
 
     /** What waits on a clogged link at most; a node drops what goes beyond. */
     private static final int MAX_CLOGGED = 500;
 
     /** How often a node is told, in ns, that a message is still coming in. */
-    private static final long PROGRESS = 10 * Plan.MILLISECOND;
+    private static final long PROGRESS = 10 * SimPlan.MILLISECOND;
 
     /** Of so many messages one is kept for a replay. */
     private static final int KEPT_OF = 16;
@@ -70,8 +70,8 @@ final class SimNetwork {
         }
     }
 
-    private final Agenda agenda;
-    private final Chance chance;
+    private final EventQueue agenda;
+    private final SeededRandom chance;
     private final Link[][] links;
     private final List<Raised> obstacles = new ArrayList<>();
     private final @Nullable Runnable[] past = new @Nullable Runnable[64];
@@ -81,7 +81,7 @@ final class SimNetwork {
     private long sent;
     private long repetitions;
 
-    SimNetwork(Agenda agenda, Chance chance, int places) {
+    SimNetwork(EventQueue agenda, SeededRandom chance, int places) {
         this.agenda = agenda;
         this.chance = chance;
         links = new Link[places][places];
@@ -103,7 +103,7 @@ final class SimNetwork {
             return;
         }
         if (sent % KEPT_OF == 0) {
-            past[(int) Long.remainderUnsigned(Chance.mix(sent), past.length)] = parcel.arrive;
+            past[(int) Long.remainderUnsigned(SeededRandom.mix(sent), past.length)] = parcel.arrive;
         }
         if (parcel.message instanceof AppendReply || parcel.message instanceof ReadIndexReply) {
             confirmations[confirmed++ % confirmations.length] = parcel.arrive;
@@ -120,7 +120,7 @@ final class SimNetwork {
     private void transmit(int from, int to, Parcel parcel, Bandwidth bandwidth) {
         Link link = links[from][to];
         long begin = Math.max(agenda.now(), link.busyUntil);
-        long end = begin + parcel.bytes * Plan.SECOND / bandwidth.bytesPerSecond;
+        long end = begin + parcel.bytes * SimPlan.SECOND / bandwidth.bytesPerSecond;
         link.busyUntil = end;
         for (long at = begin + PROGRESS; at < end; at += PROGRESS) {
             pass(link, at, () -> {
@@ -248,11 +248,11 @@ final class SimNetwork {
     }
 
     /** Up to so many messages of the run so far arrive again; true when there were any. */
-    boolean replay(int most, Chance by) {
+    boolean replay(int most, SeededRandom by) {
         return replay(past, most, by);
     }
 
-    private boolean replay(@Nullable Runnable[] of, int most, Chance by) {
+    private boolean replay(@Nullable Runnable[] of, int most, SeededRandom by) {
         boolean any = false;
         for (int i = 0; i < most; i++) {
             Runnable arrive = of[by.below(of.length)];
@@ -265,7 +265,7 @@ final class SimNetwork {
     }
 
     /** As {@link #replay}, of the latest messages that confirm a leader to somebody who reads. */
-    boolean replayConfirmations(int most, Chance by) {
+    boolean replayConfirmations(int most, SeededRandom by) {
         return replay(confirmations, most, by);
     }
 

@@ -26,12 +26,12 @@ final class SimNode {
     static final long DISK_LATENCY = 300_000;
 
     private static final Pattern NAMED = Pattern.compile("\\S+: offset \\d+: .+; .+");
-    private static final long RESTART = 300 * Plan.MILLISECOND;
+    private static final long RESTART = 300 * SimPlan.MILLISECOND;
 
     private final Simulator world;
     private final int place;
     private final NodeOptions.Listed listed;
-    private final Chance chance;
+    private final SeededRandom chance;
     private final SimFiles files;
     private SimClock clock = new SimClock(0, 0);
     private double drift;
@@ -61,7 +61,7 @@ final class SimNode {
     private int starts;
 
     /** The feature level that its release of raftd supports. */
-    private int release = Releases.NEW;
+    private int release = MixedReleases.NEW;
 
     private Runnable died = () -> {};
     private Runnable waitedFor = () -> {};
@@ -219,9 +219,9 @@ final class SimNode {
         asleepAt = null;
         files.takeFailed();
         try {
-            if (release == Releases.OLD && mustBeNew()) {
+            if (release == MixedReleases.OLD && mustBeNew()) {
                 note("has a directory that its release refuses, and gets the new one");
-                release = Releases.NEW;
+                release = MixedReleases.NEW;
             }
             process = new Incarnation(this, world, chance.fork("start " + starts++));
         } catch (StorageFailure failure) {
@@ -240,7 +240,7 @@ final class SimNode {
     /** The first release refuses a directory of a later format. */
     private boolean mustBeNew() {
         Identity identity = Identity.read(files);
-        return identity != null && identity.format() > Releases.OLD;
+        return identity != null && identity.format() > MixedReleases.OLD;
     }
 
     int release() {
@@ -311,7 +311,7 @@ final class SimNode {
      * The operator has a damaged log dropped, perhaps in two attempts, the first of which is cut
      * short. False when there is no need, or no way: then nothing was done.
      */
-    boolean giveUpLog(ReplicaId self, Chance by) {
+    boolean giveUpLog(ReplicaId self, SeededRandom by) {
         files.spareAgain();
         if (by.once(0.3)) {
             files.killAfter(by.below(12));
@@ -415,7 +415,7 @@ final class SimNode {
         }
     }
 
-    /** The machine loses power: what was not forced may be lost, and nobody is told. */
+    /** The machine loses power: what was not fsynced may be lost, and nobody is told. */
     void losePower() {
         die();
         note("loses power");
@@ -512,7 +512,7 @@ final class SimNode {
     }
 
     /**
-     * A failed disk ends the process, as it must; whether the data of a failed force is there
+     * A failed disk ends the process, as it must; whether the data of a failed fsync is there
      * nobody knows. A supervisor starts it again. Damage it names, and then stays down.
      */
     private void stopped(StorageFailure failure) {

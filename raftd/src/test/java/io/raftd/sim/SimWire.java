@@ -1,13 +1,12 @@
 package io.raftd.sim;
 
-import io.raftd.node.BirthMessage;
+import io.raftd.node.BootstrapMessage;
 import io.raftd.node.Input;
 import io.raftd.node.Transport;
 import io.raftd.raft.Member;
 import io.raftd.raft.Message;
 import io.raftd.raft.ReplicaId;
 import io.raftd.transport.Packet;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -121,11 +120,11 @@ final class SimWire implements Transport {
     }
 
     @Override
-    public void send(String address, BirthMessage message) {
+    public void send(String address, BootstrapMessage message) {
         SimNode to = world.nodeAt(address);
-        Packet<BirthMessage> packet = Packet.of(message);
+        Packet<BootstrapMessage> packet = Packet.of(message);
         unflushed.add(() -> world.network().send(from.place(), to.place(), () -> {
-            BirthMessage received = packet.open();
+            BootstrapMessage received = packet.open();
             world.timeline().add(to.id(), received, packet.checksum());
             to.offer(new Input.ReceivedBirth(received));
         }));

@@ -19,7 +19,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster with its clients, run by a {@link Plan}. */
+/** A cluster with its clients, run by a {@link SimPlan}. */
 public final class Simulator {
     /** The wall time at which all runs begin, in ms since 1970. */
     static final long EPOCH_MS = 1_700_000_000_000L;
@@ -32,47 +32,47 @@ public final class Simulator {
     private static final long INBOX_BYTES = 4 << 10;
 
     /** At which a node without a cluster tells each of its list that it is there, in ns. */
-    private static final long GREETING_INTERVAL = 100 * Plan.MILLISECOND;
+    private static final long GREETING_INTERVAL = 100 * SimPlan.MILLISECOND;
 
-    private final Plan plan;
-    private final Chance chance;
-    private final Agenda agenda = new Agenda();
-    private final Timeline timeline;
+    private final SimPlan plan;
+    private final SeededRandom chance;
+    private final EventQueue agenda = new EventQueue();
+    private final EventTrace timeline;
     private final Invariants invariants;
     private final SimNetwork network;
     private final List<Listed> bootstrap = new ArrayList<>();
     private final List<SimNode> nodes = new ArrayList<>();
     private final List<SimClient> clients = new ArrayList<>();
     private final Workload workload;
-    private final Releases releases;
+    private final MixedReleases releases;
     private final Map<Fault, Long> struck = new EnumMap<>(Fault.class);
-    private final Operator operator;
-    private final Restores restores = new Restores(this);
+    private final SimOperator operator;
+    private final RestoreClient restores = new RestoreClient(this);
     private final CrashPoints crashPoints = new CrashPoints();
-    private final List<Harm> harms = new ArrayList<>();
+    private final List<FaultInstance> harms = new ArrayList<>();
     private StateBudget state = StateBudget.UNLIMITED;
     private boolean faulty;
     private boolean working;
 
     /** The timeline remembers the last 200 events. */
-    public Simulator(Plan plan) {
+    public Simulator(SimPlan plan) {
         this(plan, LINES);
     }
 
     /** The timeline remembers the last {@code lines} events. */
-    public Simulator(Plan plan, int lines) {
+    public Simulator(SimPlan plan, int lines) {
         this.plan = plan;
-        timeline = new Timeline(agenda, lines);
-        invariants = new Invariants(new Bounds(plan.settings(), inboxBytes(), this::state));
-        chance = new Chance(plan.seed());
+        timeline = new EventTrace(agenda, lines);
+        invariants = new Invariants(new MemoryBounds(plan.settings(), inboxBytes(), this::state));
+        chance = new SeededRandom(plan.seed());
         network = new SimNetwork(agenda, chance.fork("network"), plan.nodes() + plan.clients());
         workload = new Workload(chance.fork("workload"));
-        releases = new Releases(plan.faults().contains(Fault.DOWNGRADE), nodes);
-        operator = new Operator(this, chance.fork("operator"));
+        releases = new MixedReleases(plan.faults().contains(Fault.DOWNGRADE), nodes);
+        operator = new SimOperator(this, chance.fork("operator"));
         for (int i = 0; i < plan.nodes(); i++) {
             bootstrap.add(new Listed("n" + (i + 1), "127.0.0.1:" + (FIRST_PORT + i)));
         }
-        Chance clocks = chance.fork("clocks");
+        SeededRandom clocks = chance.fork("clocks");
         for (int i = 0; i < plan.nodes(); i++) {
             SimNode node = new SimNode(this, i, bootstrap.get(i));
             double drift = (2 * clocks.unit() - 1) * plan.clocks().drift();
@@ -80,25 +80,25 @@ public final class Simulator {
             nodes.add(node);
         }
         for (int i = 0; i < plan.clients(); i++) {
-            Chance own = chance.fork("client " + i);
+            SeededRandom own = chance.fork("client " + i);
             clients.add(new SimClient(this, plan.nodes() + i, own, workload));
         }
         calmNetwork();
     }
 
-    Plan plan() {
+    SimPlan plan() {
         return plan;
     }
 
-    Chance chance() {
+    SeededRandom chance() {
         return chance;
     }
 
-    Agenda agenda() {
+    EventQueue agenda() {
         return agenda;
     }
 
-    Timeline timeline() {
+    EventTrace timeline() {
         return timeline;
     }
 
@@ -115,11 +115,11 @@ public final class Simulator {
         return network;
     }
 
-    Operator operator() {
+    SimOperator operator() {
         return operator;
     }
 
-    Restores restores() {
+    RestoreClient restores() {
         return restores;
     }
 
@@ -127,7 +127,7 @@ public final class Simulator {
         return workload;
     }
 
-    Releases releases() {
+    MixedReleases releases() {
         return releases;
     }
 
@@ -194,12 +194,12 @@ public final class Simulator {
                 Integer.parseInt(address.substring(address.indexOf(':') + 1)) - FIRST_PORT);
     }
 
-    SimNode anyNode(Chance by) {
+    SimNode anyNode(SeededRandom by) {
         return by.pick(nodes);
     }
 
     /** Any node, but the leader more often. */
-    SimNode victim(Chance by) {
+    SimNode victim(SeededRandom by) {
         SimNode leader = by.once(0.4) ? leader() : null;
         return leader == null ? anyNode(by) : leader;
     }
@@ -238,7 +238,7 @@ public final class Simulator {
                         .filter(Objects::nonNull)
                         .map(NodeStatus::configuration)
                         .filter(Objects::nonNull)
-                        .allMatch(c -> Campaigns.isMajority(c, r -> hasLog(r, status)));
+                        .allMatch(c -> ElectionInvariants.isMajority(c, r -> hasLog(r, status)));
     }
 
     private boolean hasLog(ReplicaId replica, NodeStatus without) {
@@ -266,8 +266,8 @@ public final class Simulator {
     }
 
     /** Gives all links one quality; a client's link, one connection an attempt, repeats nothing. */
-    void quality(Plan.Network quality) {
-        Chance skew = chance.fork("skew");
+    void quality(SimPlan.Network quality) {
+        SeededRandom skew = chance.fork("skew");
         for (int from = 0; from < network.places(); from++) {
             for (int to = 0; to < network.places(); to++) {
                 boolean client = from >= size() || to >= size();
@@ -351,7 +351,7 @@ public final class Simulator {
      * The whole plan: faults for its duration, then peace, in which everything must come to rest
      * and agree. Throws a {@link Violation} that tells the run when something did not hold.
      */
-    public Tally runPlan() {
+    public RunStatistics runPlan() {
         faulty = true;
         plan.faults().forEach(fault -> plan(fault, chance.fork("fault " + fault), 0));
         agenda.after(0, this::start);
@@ -367,12 +367,12 @@ public final class Simulator {
         working = false;
         await(
                 "the clients have their answers",
-                20 * Plan.SECOND,
+                20 * SimPlan.SECOND,
                 () -> clients.stream().allMatch(SimClient::isIdle));
         agree();
         rest();
         guarded(() -> workload.check(invariants));
-        return new Tally(
+        return new RunStatistics(
                 1,
                 agenda.done(),
                 agenda.now(),
@@ -386,7 +386,7 @@ public final class Simulator {
      * Each kind has a stream of its own, and so strikes at the same times without the others; the
      * first time, perhaps, before there is anything.
      */
-    private void plan(Fault fault, Chance own, int strikes) {
+    private void plan(Fault fault, SeededRandom own, int strikes) {
         boolean first = fault == Fault.DEATH_IN_BIRTH || fault == Fault.DOWNGRADE;
         boolean atOnce = strikes == 0 && (first || own.once(0.1));
         agenda.after(atOnce ? 0 : own.exponential(plan.faultEvery()), () -> {
@@ -398,9 +398,9 @@ public final class Simulator {
     }
 
     /** Lets {@code fault} strike now; it ends by itself, or with {@link #makePeace}. */
-    void strike(Fault fault, Chance by) {
+    void strike(Fault fault, SeededRandom by) {
         timeline.add("", "fault: " + fault);
-        Harm harm = new Harm(this, fault, by);
+        FaultInstance harm = new FaultInstance(this, fault, by);
         harms.add(harm);
         // An old release stays until clients have asked for what it does not support.
         int timeouts = fault == Fault.DOWNGRADE ? 30 : 3;
@@ -415,11 +415,11 @@ public final class Simulator {
     void makePeace() {
         guarded(() -> {
             timeline.add("", "peace");
-            List.copyOf(harms).forEach(Harm::end);
+            List.copyOf(harms).forEach(FaultInstance::end);
             harms.clear();
             network.heal();
             network.forgetRepeated();
-            quality(Plan.Network.GOOD);
+            quality(SimPlan.Network.GOOD);
             for (SimNode node : nodes) {
                 node.goOn();
                 node.killIfStopping();
@@ -435,7 +435,7 @@ public final class Simulator {
 
     /** How long the longest election timeout is, by the slowest clock. */
     long patience() {
-        int timeouts = plan.faults().contains(Fault.LEASES) ? 1 + Plan.LONGEST_LEASE : 2;
+        int timeouts = plan.faults().contains(Fault.LEASES) ? 1 + SimPlan.LONGEST_LEASE : 2;
         return (long)
                 (timeouts * settings().electionTimeout() / (1 - plan.clocks().drift()));
     }
@@ -472,11 +472,11 @@ public final class Simulator {
 
     /**
      * To all nodes, up to {@code index}. The smallest window carries an entry a round trip, which
-     * takes two messages, two turns, a read and a force.
+     * takes two messages, two turns, a read and a fsync.
      */
     private long transfer(long index) {
         long least = members().mapToLong(Simulator::applied).min().orElse(index);
-        long half = Plan.Network.GOOD.delay() + turnDelay() + SimNode.DISK_LATENCY;
+        long half = SimPlan.Network.GOOD.delay() + turnDelay() + SimNode.DISK_LATENCY;
         return 2 * half * (index - least + 2 * chunks());
     }
 

@@ -13,11 +13,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SimulatorTest {
     @Test
     void oneSeedIsOneRun() {
-        Simulator once = new Simulator(Plan.random(3));
+        Simulator once = new Simulator(SimPlan.random(3));
         once.runPlan();
-        Simulator again = new Simulator(Plan.random(3));
+        Simulator again = new Simulator(SimPlan.random(3));
         again.runPlan();
-        Simulator other = new Simulator(Plan.random(4));
+        Simulator other = new Simulator(SimPlan.random(4));
         other.runPlan();
 
         assertThat(again.timeline().hash()).isEqualTo(once.timeline().hash());
@@ -27,10 +27,10 @@ class SimulatorTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 5, 7})
     void aClusterIsBornOnceAndServes(int nodes) {
-        Simulator world = new Simulator(Plan.calm(nodes, nodes).withClients(3));
+        Simulator world = new Simulator(SimPlan.calm(nodes, nodes).withClients(3));
         world.start();
         world.settle();
-        world.await("writes", 10 * Plan.SECOND, () -> world.workload().done() > 100);
+        world.await("writes", 10 * SimPlan.SECOND, () -> world.workload().done() > 100);
         world.makePeace();
         world.agree();
         assertThat(world.invariants().campaigns().highestTerm()).isEqualTo(1);
@@ -38,17 +38,17 @@ class SimulatorTest {
 
     @Test
     void aDiskThatLiesIsFoundOut() {
-        Simulator world = new Simulator(Plan.calm(1, 3).withClients(3));
+        Simulator world = new Simulator(SimPlan.calm(1, 3).withClients(3));
         world.start();
         world.settle();
-        world.nodes().forEach(node -> node.files().forgetForces(true));
-        world.await("writes", 10 * Plan.SECOND, () -> world.workload().done() > 100);
+        world.nodes().forEach(node -> node.files().forgetFsyncs(true));
+        world.await("writes", 10 * SimPlan.SECOND, () -> world.workload().done() > 100);
 
         assertThatThrownBy(() -> {
                     for (int i = 0; i < 10; i++) {
                         world.nodes().forEach(SimNode::losePower);
                         world.makePeace();
-                        world.run(Plan.SECOND);
+                        world.run(SimPlan.SECOND);
                     }
                 })
                 .isInstanceOf(Violation.class)
@@ -60,24 +60,24 @@ class SimulatorTest {
     /** Else its appends, come again and again, pass a dead leader off as one that lives. */
     @Test
     void whatLinksRepeatDoesNotComeIntoThePeace() {
-        Simulator world = new Simulator(Plan.calm(1, 3));
-        world.quality(new Plan.Network(Plan.MILLISECOND / 4, 0, 1, 0, 0));
+        Simulator world = new Simulator(SimPlan.calm(1, 3));
+        world.quality(new SimPlan.Network(SimPlan.MILLISECOND / 4, 0, 1, 0, 0));
         AtomicInteger arrived = new AtomicInteger();
         for (int i = 0; i < 100; i++) {
             world.network().send(0, 1, arrived::incrementAndGet);
         }
-        world.run(Plan.SECOND);
+        world.run(SimPlan.SECOND);
         world.makePeace();
         int before = arrived.get();
         assertThat(before).isBetween(101, 199);
-        world.run(60 * Plan.SECOND);
+        world.run(60 * SimPlan.SECOND);
         assertThat(arrived).hasValue(before);
     }
 
     @Test
     void aPlanHasFaultsOfItsOwn() {
-        EnumSet<Fault> some = EnumSet.copyOf(Plan.random(1).faults());
-        assertThat(LongStream.range(2, 10).mapToObj(seed -> Plan.random(seed).faults()))
+        EnumSet<Fault> some = EnumSet.copyOf(SimPlan.random(1).faults());
+        assertThat(LongStream.range(2, 10).mapToObj(seed -> SimPlan.random(seed).faults()))
                 .anyMatch(faults -> !faults.equals(some));
     }
 
@@ -87,6 +87,6 @@ class SimulatorTest {
      */
     @Test
     void aLeaderMaySendAnEntryAfterOneThatOnlyItKnows() {
-        new Simulator(Plan.random(1042788638874047716L)).runPlan();
+        new Simulator(SimPlan.random(1042788638874047716L)).runPlan();
     }
 }

@@ -1,12 +1,12 @@
 package io.raftd.sim;
 
-import static io.raftd.sim.Plan.SECOND;
 import static io.raftd.sim.Scenario.LONGEST_TIMEOUT;
 import static io.raftd.sim.Scenario.ROUND_TRIP;
 import static io.raftd.sim.Scenario.appliedIndex;
 import static io.raftd.sim.Scenario.lastIndex;
 import static io.raftd.sim.Scenario.replica;
 import static io.raftd.sim.Scenario.status;
+import static io.raftd.sim.SimPlan.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
@@ -27,8 +27,8 @@ class SnapshotScenarioTest {
     private final Scenario cluster = Scenario.ofForgetful(3);
     private final SimNode first = cluster.leader();
 
-    private List<Told<Result>> proposeAtTheCutOffLeader() {
-        List<Told<Result>> waiting = new ArrayList<>();
+    private List<CapturedReply<Result>> proposeAtTheCutOffLeader() {
+        List<CapturedReply<Result>> waiting = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             waiting.add(cluster.put(first, "waiting"));
         }
@@ -51,9 +51,9 @@ class SnapshotScenarioTest {
     @Test
     void whatWaitsForAnEntryThatASnapshotHoldsIsAnsweredOnce() {
         cluster.isolate(first);
-        List<Told<Result>> waiting = proposeAtTheCutOffLeader();
+        List<CapturedReply<Result>> waiting = proposeAtTheCutOffLeader();
         cluster.run(SECOND / 10);
-        assertThat(waiting).noneMatch(Told::isAnswered);
+        assertThat(waiting).noneMatch(CapturedReply::isAnswered);
         first.halt();
         othersGoOn();
         first.goOn();
@@ -63,7 +63,7 @@ class SnapshotScenarioTest {
                 3 * LONGEST_TIMEOUT,
                 () -> appliedIndex(first) >= appliedIndex(cluster.leader()));
         assertThat(status(first).snapshot()).isNotNull();
-        assertThat(waiting).extracting(Told::refusal).containsOnly(Reason.UNKNOWN);
+        assertThat(waiting).extracting(CapturedReply::refusal).containsOnly(Reason.UNKNOWN);
         cluster.write();
         cluster.run(SECOND);
         cluster.world().agree();
@@ -78,7 +78,7 @@ class SnapshotScenarioTest {
                         && a.to().equals(replica(behind))
                         && !a.entries().isEmpty());
         cluster.write();
-        Told<Answer> read = cluster.get(behind, "k");
+        CapturedReply<Answer> read = cluster.get(behind, "k");
         cluster.run(10 * ROUND_TRIP);
         assertThat(read.isAnswered()).isFalse();
         long missing = appliedIndex(behind) + 1;

@@ -1,6 +1,6 @@
 package io.raftd.sim;
 
-import static io.raftd.sim.Plan.SECOND;
+import static io.raftd.sim.SimPlan.SECOND;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,7 +20,8 @@ class StateLimitScenarioTest {
     /** Writes values until one is refused. */
     private Reason fill() {
         while (true) {
-            Told<Result> told = cluster.put(cluster.leader(), "key" + keys++, new byte[3_000]);
+            CapturedReply<Result> told =
+                    cluster.put(cluster.leader(), "key" + keys++, new byte[3_000]);
             cluster.await("an answer", SECOND, told::isAnswered);
             if (told.refusal() != null) {
                 return told.refusal();
@@ -31,7 +32,7 @@ class StateLimitScenarioTest {
 
     private void delete(int key) {
         Command delete = new Command.Delete(("key" + key).getBytes(UTF_8));
-        Told<Result> told =
+        CapturedReply<Result> told =
                 cluster.propose(cluster.leader(), cluster.stamp(cluster.leader()), delete);
         cluster.await("a deletion", SECOND, () -> told.value() != null);
     }

@@ -26,9 +26,10 @@ class TransferScenarioTest {
     void aTransferToTheLeaderIsDoneAndToAStrangerRefused() {
         Scenario cluster = Scenario.of(3);
         SimNode leader = cluster.leader();
-        Told<Long> self = cluster.transfer(leader, leader.id());
-        Told<Long> stranger = cluster.transfer(leader, "n9");
-        Told<Long> fromFollower = cluster.transfer(cluster.followers().get(0), leader.id());
+        CapturedReply<Long> self = cluster.transfer(leader, leader.id());
+        CapturedReply<Long> stranger = cluster.transfer(leader, "n9");
+        CapturedReply<Long> fromFollower =
+                cluster.transfer(cluster.followers().get(0), leader.id());
         cluster.run(HEARTBEAT);
         assertThat(self.value()).isEqualTo(term(leader));
         assertThat(stranger.refusal()).isEqualTo(Reason.NOT_FOUND);
@@ -46,8 +47,8 @@ class TransferScenarioTest {
                         && a.to().equals(replica(target))
                         && !a.entries().isEmpty());
         cluster.write();
-        Told<Long> told = cluster.transfer(cluster.leader(), target.id());
-        Told<Long> second = cluster.transfer(cluster.leader(), null);
+        CapturedReply<Long> told = cluster.transfer(cluster.leader(), target.id());
+        CapturedReply<Long> second = cluster.transfer(cluster.leader(), null);
         cluster.run(ELECTION_TIMEOUT / 3);
         assertThat(told.isAnswered()).isFalse();
         assertThat(second.refusal()).isEqualTo(Reason.BUSY);
@@ -65,9 +66,9 @@ class TransferScenarioTest {
         SimNode leader = cluster.leader();
         SimNode target = cluster.followers().get(0);
         target.kill();
-        Told<Long> told = cluster.transfer(leader, target.id());
+        CapturedReply<Long> told = cluster.transfer(leader, target.id());
         cluster.run(HEARTBEAT);
-        Told<Result> during = cluster.put(leader, "k");
+        CapturedReply<Result> during = cluster.put(leader, "k");
         cluster.await("it is given up", ELECTION_TIMEOUT, told::isAnswered);
         assertThat(told.refusal()).isEqualTo(Reason.UNSAFE);
         assertThat(during.refusal()).isEqualTo(Reason.BUSY);
@@ -85,7 +86,7 @@ class TransferScenarioTest {
         SimNode third = cluster.followers().get(1);
         target.kill();
         cluster.network().drop(TimeoutNow.class::isInstance);
-        Told<Long> told = cluster.transfer(leader, named ? target.id() : null);
+        CapturedReply<Long> told = cluster.transfer(leader, named ? target.id() : null);
         cluster.run(HEARTBEAT);
         cluster.deliver(new TimeoutNow(replica(leader), replica(third), term(leader)));
         cluster.await("the answer", LONGEST_TIMEOUT, told::isAnswered);
@@ -105,7 +106,7 @@ class TransferScenarioTest {
         cluster.network()
                 .drop(m -> m instanceof TimeoutNow
                         || m instanceof PreVote && !m.from().equals(self));
-        Told<Long> told = cluster.transfer(leader, null);
+        CapturedReply<Long> told = cluster.transfer(leader, null);
         cluster.run(HEARTBEAT);
         assertThat(told.isAnswered()).isFalse();
 

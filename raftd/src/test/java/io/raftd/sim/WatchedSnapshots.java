@@ -1,6 +1,6 @@
 package io.raftd.sim;
 
-import io.raftd.node.Snapshots;
+import io.raftd.node.SnapshotStore;
 import io.raftd.node.StateMachine;
 import io.raftd.raft.Snapshot;
 import io.raftd.raft.SnapshotPoint;
@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The real snapshots; what is reported as kept is what the disk is bound to hold. */
-record WatchedSnapshots(Snapshots snapshots, Shadow shadow, Timeline timeline)
-        implements Snapshots {
+record WatchedSnapshots(SnapshotStore snapshots, DurableState shadow, EventTrace timeline)
+        implements SnapshotStore {
     /** A snapshot that is on the disk now. */
     private record Kept(Snapshot snapshot) {
         @Override

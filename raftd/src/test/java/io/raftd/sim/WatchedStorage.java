@@ -8,7 +8,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The real storage; what it reports as done is what the disk is bound to hold, and told. */
-record WatchedStorage(Storage storage, Shadow shadow, Timeline timeline) implements Storage {
+record WatchedStorage(Storage storage, DurableState shadow, EventTrace timeline)
+        implements Storage {
     /** Writes that are on the disk now. */
     private record Durable(List<Write> writes) {
         @Override

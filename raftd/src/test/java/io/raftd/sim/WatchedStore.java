@@ -3,7 +3,6 @@ package io.raftd.sim;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.node.StateMachine;
 import io.raftd.raft.Entry;
-
 import java.io.IOException;
 import java.io.InputStream;
 
@@ -26,12 +25,12 @@ final class WatchedStore implements StateMachine {
     }
 
     @Override
-    public io.raftd.kv.Result apply(Entry entry) {
+    public io.raftd.kv.CommandResult apply(Entry entry) {
         if (fresh) {
             fresh = false;
             watched.restored(entry.index() - 1, store.digest());
         }
-        io.raftd.kv.Result result = store.apply(entry);
+        io.raftd.kv.CommandResult result = store.apply(entry);
         watched.applied(entry, result, store.digest());
         return result;
     }

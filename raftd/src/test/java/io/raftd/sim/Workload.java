@@ -3,7 +3,6 @@ package io.raftd.sim;
 import io.raftd.history.Call;
 import io.raftd.history.Linearizability;
 import io.raftd.history.Operation;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -12,14 +11,14 @@ import java.util.stream.IntStream;
 final class Workload {
     private static final int KEYS_IN_USE = 4;
 
-    private final Chance chance;
+    private final SeededRandom chance;
     private final List<Operation> history = new ArrayList<>();
     private final List<byte[]> refused = new ArrayList<>();
     private int nextValue;
     private long done;
     private long unknown;
 
-    Workload(Chance chance) {
+    Workload(SeededRandom chance) {
         this.chance = chance;
     }
 

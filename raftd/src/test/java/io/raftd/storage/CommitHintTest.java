@@ -1,9 +1,9 @@
 package io.raftd.storage;
 
-import static io.raftd.storage.Records.N1;
-import static io.raftd.storage.Records.entries;
-import static io.raftd.storage.Records.write;
 import static io.raftd.storage.TestDirectory.open;
+import static io.raftd.storage.TestRecords.N1;
+import static io.raftd.storage.TestRecords.entries;
+import static io.raftd.storage.TestRecords.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;

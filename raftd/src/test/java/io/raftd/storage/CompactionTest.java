@@ -1,15 +1,15 @@
 package io.raftd.storage;
 
-import static io.raftd.storage.Records.CLUSTER;
-import static io.raftd.storage.Records.GENESIS;
-import static io.raftd.storage.Records.N1;
-import static io.raftd.storage.Records.N2;
-import static io.raftd.storage.Records.entries;
-import static io.raftd.storage.Records.last;
-import static io.raftd.storage.Records.write;
 import static io.raftd.storage.TestDirectory.FIRST;
 import static io.raftd.storage.TestDirectory.open;
 import static io.raftd.storage.TestDirectory.refused;
+import static io.raftd.storage.TestRecords.CLUSTER;
+import static io.raftd.storage.TestRecords.GENESIS;
+import static io.raftd.storage.TestRecords.N1;
+import static io.raftd.storage.TestRecords.N2;
+import static io.raftd.storage.TestRecords.entries;
+import static io.raftd.storage.TestRecords.last;
+import static io.raftd.storage.TestRecords.write;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -50,13 +50,15 @@ class CompactionTest {
     }
 
     private Snapshot snapshot(long index) throws IOException {
-        return d.storage().snapshots().write(Taken.point(entry(index)), Blob.behind(entry(index)));
+        return d.storage()
+                .snapshots()
+                .write(PeerSnapshot.point(entry(index)), BlobMachine.behind(entry(index)));
     }
 
     private Snapshot installed(Entry behind) throws IOException {
-        Taken taken = Taken.behind(behind);
+        PeerSnapshot taken = PeerSnapshot.behind(behind);
         d.storage().snapshots().stage(taken.snapshot(), 0, taken.bytes());
-        assertThat(d.storage().snapshots().install(taken.snapshot(), new Blob(new byte[0])))
+        assertThat(d.storage().snapshots().install(taken.snapshot(), new BlobMachine(new byte[0])))
                 .isNotNull();
         return taken.snapshot();
     }
@@ -239,7 +241,7 @@ class CompactionTest {
 
     @Test
     void invariantsOfABeginning() throws IOException {
-        Taken taken = Taken.behind(last(entries(GENESIS, 1, 9, 10)));
+        PeerSnapshot taken = PeerSnapshot.behind(last(entries(GENESIS, 1, 9, 10)));
         assertThatThrownBy(() -> d.storage()
                         .persist(List.of(new Write(1, null, taken.snapshot(), List.of()))))
                 .isInstanceOf(IllegalStateException.class)
@@ -274,9 +276,9 @@ class CompactionTest {
         DataDirectory storage = open(files).storage();
         storage.form(CLUSTER, null);
         List<Entry> theirs = entries(GENESIS, 1, 30, 100);
-        Taken taken = Taken.behind(theirs.get(19));
+        PeerSnapshot taken = PeerSnapshot.behind(theirs.get(19));
         storage.snapshots().stage(taken.snapshot(), 0, taken.bytes());
-        storage.snapshots().install(taken.snapshot(), new Blob(new byte[0]));
+        storage.snapshots().install(taken.snapshot(), new BlobMachine(new byte[0]));
         storage.persist(List.of(
                 new Write(1, new HardState(1, null), taken.snapshot(), theirs.subList(20, 30))));
         assertThat(all(open(files.powerLost()))).isEqualTo(theirs.subList(20, 30));

@@ -1,10 +1,10 @@
 package io.raftd.storage;
 
-import static io.raftd.storage.Records.CLUSTER;
-import static io.raftd.storage.Records.GENESIS;
-import static io.raftd.storage.Records.N1;
-import static io.raftd.storage.Records.entries;
-import static io.raftd.storage.Records.last;
+import static io.raftd.storage.TestRecords.CLUSTER;
+import static io.raftd.storage.TestRecords.GENESIS;
+import static io.raftd.storage.TestRecords.N1;
+import static io.raftd.storage.TestRecords.entries;
+import static io.raftd.storage.TestRecords.last;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
@@ -50,7 +50,7 @@ class CrashTest {
             DataDirectory directory = open;
             if (directory == null) {
                 Opened opened =
-                        DataDirectory.open(files, "n1", SMALL, Records.ids(files.operations()));
+                        DataDirectory.open(files, "n1", SMALL, TestRecords.ids(files.operations()));
                 notes.addAll(opened.notes());
                 directory = opened.storage();
                 open = directory;
@@ -134,11 +134,11 @@ class CrashTest {
     }
 
     private static void check(CrashableFiles image, Life life, String when) {
-        Opened opened = DataDirectory.open(image, "n1", SMALL, Records.ids(7));
+        Opened opened = DataDirectory.open(image, "n1", SMALL, TestRecords.ids(7));
         DataDirectory storage = opened.storage();
         if (opened.recovered().cluster() == null) {
             assertThat(life.formed).as("%s: no cluster", when).isFalse();
-            assertThat(DataDirectory.open(image.powerLost(), "n1", SMALL, Records.ids(6))
+            assertThat(DataDirectory.open(image.powerLost(), "n1", SMALL, TestRecords.ids(6))
                             .recovered())
                     .as(when)
                     .isEqualTo(opened.recovered());
@@ -161,7 +161,7 @@ class CrashTest {
                     .as("%s: %s behind %d", when, tail, agreed)
                     .isTrue();
         }
-        Opened again = DataDirectory.open(image.powerLost(), "n1", SMALL, Records.ids(7));
+        Opened again = DataDirectory.open(image.powerLost(), "n1", SMALL, TestRecords.ids(7));
         assertThat(again.recovered())
                 .as("%s: and power lost then", when)
                 .isEqualTo(opened.recovered());
@@ -174,9 +174,9 @@ class CrashTest {
                 .isEqualTo(last(found).crc());
         long term = Math.max(9, hardState.term());
         List<Entry> more = entries(last(found), term, 2, 50);
-        storage.persist(Records.write(new HardState(term, null), more));
+        storage.persist(TestRecords.write(new HardState(term, null), more));
         CrashableFiles later = image.powerLost();
-        List<Entry> all = DataDirectory.open(later, "n1", SMALL, Records.ids(8))
+        List<Entry> all = DataDirectory.open(later, "n1", SMALL, TestRecords.ids(8))
                 .storage()
                 .read(last(found).index(), Integer.MAX_VALUE);
         assertThat(all).as(when).hasSize(3).startsWith(last(found)).endsWith(last(more));
@@ -230,7 +230,7 @@ class CrashTest {
     private static void recoverTwice(Life life, CrashableFiles image, int n, int at) {
         image.crashAt(at);
         try {
-            DataDirectory.open(image, "n1", SMALL, Records.ids(n));
+            DataDirectory.open(image, "n1", SMALL, TestRecords.ids(n));
         } catch (Crash crash) {
             String when = "change " + n + ", then change " + at + " of the recovery";
             check(image.killed(), life, when + ", killed");
@@ -239,7 +239,7 @@ class CrashTest {
         }
     }
 
-    /** The process ends at each force and rename, before it has taken effect. */
+    /** The process ends at each fsync and rename, before it has taken effect. */
     @Case("S39")
     @Test
     void killedAtEveryForceAndRename() {
@@ -249,7 +249,7 @@ class CrashTest {
             Life life = new Life(new CrashableFiles());
             int[] left = {n};
             life.files.watch((operation, file) -> {
-                boolean counts = operation.startsWith("force") || operation.equals("rename");
+                boolean counts = operation.startsWith("fsync") || operation.equals("rename");
                 if (counts && --left[0] == 0) {
                     seen.add(operation + " " + file.replaceAll("\\d{20}", "N"));
                     throw new Crash();
@@ -260,19 +260,19 @@ class CrashTest {
                 live(life);
             } catch (Crash crash) {
                 crashed = true;
-                check(life.files.killed(), life, "force " + n);
+                check(life.files.killed(), life, "fsync " + n);
             }
         }
         assertThat(seen)
                 .contains(
-                        "force identity.tmp",
+                        "fsync identity.tmp",
                         "rename identity",
-                        "forceDirectory ",
-                        "force log/N.log.tmp",
+                        "fsyncDirectory ",
+                        "fsync log/N.log.tmp",
                         "rename log/N.log",
-                        "forceDirectory log",
-                        "force log/N.log",
-                        "force hardstate");
+                        "fsyncDirectory log",
+                        "fsync log/N.log",
+                        "fsync hardstate");
     }
 
     @Test

@@ -13,7 +13,7 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * Files in memory that remember what was not forced. A crash takes the form of a copy: what a new
+ * Files in memory that remember what was not fsynced. A crash takes the form of a copy: what a new
  * process would find, were this one killed, or the power lost, at this moment.
  */
 public final class CrashableFiles implements Files {
@@ -28,7 +28,7 @@ public final class CrashableFiles implements Files {
     private final Map<String, Content> names = new TreeMap<>();
     private final List<String> directories = new ArrayList<>(List.of(""));
 
-    /** What has been done and not been forced, in order. */
+    /** What has been done and not been fsynced, in order. */
     private final List<Change> changes = new ArrayList<>();
 
     private long capacity = Long.MAX_VALUE;
@@ -37,7 +37,7 @@ public final class CrashableFiles implements Files {
     private Watch watch = (operation, file) -> {};
 
     /**
-     * Sees each operation that changes something, once it has been done and before it is forced.
+     * Sees each operation that changes something, once it has been done and before it is fsynced.
      */
     public interface Watch {
         void on(String operation, String file) throws IOException;
@@ -69,7 +69,7 @@ public final class CrashableFiles implements Files {
 
     private record MadeDirectory(String directory) implements Change {}
 
-    /** What of the unforced survives. */
+    /** What of the unsynced survives. */
     private interface Fate {
         boolean survives();
 
@@ -113,7 +113,7 @@ public final class CrashableFiles implements Files {
         return seen.values().stream().mapToLong(c -> c.now.length).sum();
     }
 
-    /** The bytes of a file; changes to them are forced at once. */
+    /** The bytes of a file; changes to them are fsynced at once. */
     public byte[] bytes(String file) {
         Content content = seen.get(file);
         if (content == null) {
@@ -123,7 +123,7 @@ public final class CrashableFiles implements Files {
         return content.now;
     }
 
-    /** Puts a file there, forced, with its name. */
+    /** Puts a file there, fsynced, with its name. */
     public void put(String file, byte[] bytes) {
         Content content = new Content();
         content.now = bytes.clone();
@@ -132,13 +132,13 @@ public final class CrashableFiles implements Files {
         names.put(file, content);
     }
 
-    /** Takes a file away, forced. */
+    /** Takes a file away, fsynced. */
     public void remove(String file) {
         seen.remove(file);
         names.remove(file);
     }
 
-    /** What a killed process leaves: everything, and what was not forced still is not. */
+    /** What a killed process leaves: everything, and what was not fsynced still is not. */
     public CrashableFiles killed() {
         CrashableFiles files = new CrashableFiles();
         Map<Content, Content> copies = new HashMap<>();
@@ -172,12 +172,12 @@ public final class CrashableFiles implements Files {
         });
     }
 
-    /** What a power loss leaves at least: all that was forced. */
+    /** What a power loss leaves at least: all that was fsynced. */
     public CrashableFiles powerLost() {
         return crashed(() -> false);
     }
 
-    /** What a power loss may leave: any of the unforced sectors, sizes and names. */
+    /** What a power loss may leave: any of the unsynced sectors, sizes and names. */
     public CrashableFiles powerLost(Random random) {
         return crashed(new Fate() {
             @Override
@@ -194,7 +194,7 @@ public final class CrashableFiles implements Files {
         });
     }
 
-    /** All names, and of the unforced writes the first so many bytes. */
+    /** All names, and of the unsynced writes the first so many bytes. */
     public CrashableFiles powerLostAfter(int bytes) {
         int[] left = {bytes};
         return crashed(new Fate() {
@@ -212,7 +212,7 @@ public final class CrashableFiles implements Files {
         });
     }
 
-    /** All names, and of each unforced write the first so many bytes of each sector. */
+    /** All names, and of each unsynced write the first so many bytes of each sector. */
     public CrashableFiles powerLostEachAfter(int bytes) {
         return crashed(new Fate() {
             @Override
@@ -228,20 +228,20 @@ public final class CrashableFiles implements Files {
     }
 
     /**
-     * What a failed force may do to a file: it is still seen as it was written, and no later force
+     * What a failed fsync may do to a file: it is still seen as it was written, and no later fsync
      * writes it.
      */
-    public void dropUnforced(String file) throws IOException {
-        dropUnforced(content(file));
+    public void dropUnsynced(String file) throws IOException {
+        dropUnsynced(content(file));
     }
 
-    private void dropUnforced(Content content) {
+    private void dropUnsynced(Content content) {
         changes.removeIf(c -> (c instanceof Written w && w.file == content)
                 || (c instanceof Resized r && r.file == content));
     }
 
-    /** Bytes written and not forced. */
-    public int unforced() {
+    /** Bytes written and not fsynced. */
+    public int unsynced() {
         return changes.stream()
                 .mapToInt(c -> c instanceof Written w ? w.bytes.length : 0)
                 .sum();
@@ -398,9 +398,9 @@ public final class CrashableFiles implements Files {
     }
 
     @Override
-    public void force(String file) throws IOException {
+    public void fsync(String file) throws IOException {
         Content content = content(file);
-        changed("force", file);
+        changed("fsync", file);
         for (Change c : changes) {
             if (c instanceof Written w && w.file == content) {
                 content.durable = put(content.durable.clone(), w.position, w.bytes);
@@ -408,7 +408,7 @@ public final class CrashableFiles implements Files {
                 content.durable = Arrays.copyOf(content.durable, r.size);
             }
         }
-        dropUnforced(content);
+        dropUnsynced(content);
     }
 
     @Override
@@ -445,11 +445,11 @@ public final class CrashableFiles implements Files {
     }
 
     @Override
-    public void forceDirectory(String directory) throws IOException {
+    public void fsyncDirectory(String directory) throws IOException {
         if (!directories.contains(directory)) {
             throw new NoSuchFileException(directory);
         }
-        changed("forceDirectory", directory);
+        changed("fsyncDirectory", directory);
         names.keySet().removeIf(name -> directory(name).equals(directory));
         seen.forEach((name, content) -> {
             if (directory(name).equals(directory)) {

@@ -1,10 +1,10 @@
 package io.raftd.storage;
 
-import static io.raftd.storage.Records.CLUSTER;
 import static io.raftd.storage.TestDirectory.FIRST;
 import static io.raftd.storage.TestDirectory.all;
 import static io.raftd.storage.TestDirectory.open;
 import static io.raftd.storage.TestDirectory.refused;
+import static io.raftd.storage.TestRecords.CLUSTER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -110,7 +110,7 @@ class DamageTest {
      */
     @Test
     void whatWasVouchedForStaysSoWhenTheLogIsCutBehindIt() {
-        d.storage().persist(Records.write(Records.entries(d.log.get(14), 1, 1, 80)));
+        d.storage().persist(TestRecords.write(TestRecords.entries(d.log.get(14), 1, 1, 80)));
         String file = d.newest();
         int from = d.position(file, d.log.get(12));
         refusedAtEveryByte(
@@ -121,11 +121,11 @@ class DamageTest {
     @Test
     void everyByteOfAMarkBeforeAnother() {
         Opened again = open(d.files);
-        again.storage().persist(Records.write(Records.entries(d.log.get(15), 1, 2, 80)));
+        again.storage().persist(TestRecords.write(TestRecords.entries(d.log.get(15), 1, 2, 80)));
         String file = d.newest();
         int from = d.position(file, d.log.get(15)) + d.log.get(15).length();
 
-        refusedAtEveryByte(file, from, from + Mark.BYTES, 1);
+        refusedAtEveryByte(file, from, from + FsyncMark.BYTES, 1);
     }
 
     /** As an idle one does: nothing that it has written looks torn when it has changed since. */
@@ -180,7 +180,8 @@ class DamageTest {
                 int at = which * HardStateFile.COPY + i;
                 CrashableFiles image = changed(f -> f.bytes(HardStateFile.NAME)[at] ^= 0x20);
                 Opened opened = open(image);
-                assertThat(opened.recovered().hardState()).isEqualTo(new HardState(1, Records.N1));
+                assertThat(opened.recovered().hardState())
+                        .isEqualTo(new HardState(1, TestRecords.N1));
                 assertThat(opened.notes()).singleElement().asString().contains("hardstate: offset");
                 assertThat(open(image.powerLost()).notes()).isEmpty();
             }
@@ -201,8 +202,8 @@ class DamageTest {
     @Test
     void theNewerCopyOfHardStateCounts() {
         byte[] old = d.files.bytes(HardStateFile.NAME).clone();
-        HardState next = new HardState(7, Records.N2);
-        d.storage().persist(Records.write(next, List.of()));
+        HardState next = new HardState(7, TestRecords.N2);
+        d.storage().persist(TestRecords.write(next, List.of()));
         for (int which = 0; which < 2; which++) {
             byte[] mixed = d.files.bytes(HardStateFile.NAME).clone();
             int at = which * HardStateFile.COPY;
@@ -239,8 +240,8 @@ class DamageTest {
     void hardStateOlderThanTheLog() {
         byte[] old = d.files.bytes(HardStateFile.NAME).clone();
         d.storage()
-                .persist(Records.write(
-                        new HardState(2, null), Records.entries(d.log.get(15), 2, 1, 1)));
+                .persist(TestRecords.write(
+                        new HardState(2, null), TestRecords.entries(d.log.get(15), 2, 1, 1)));
         assertThat(refused(changed(f -> f.put(HardStateFile.NAME, old))))
                 .hasMessageStartingWith(
                         "hardstate: offset 0: term 1 < 2, the term of the last entry of the log");
@@ -334,7 +335,7 @@ class DamageTest {
     @Test
     void aRecordOfAnotherHistoryIsDamage() {
         Entry replaced = d.log.get(12);
-        Entry other = Records.entry(d.log.get(11), 1, new byte[replaced.payloadLength()]);
+        Entry other = TestRecords.entry(d.log.get(11), 1, new byte[replaced.payloadLength()]);
         int at = d.position(d.newest(), replaced);
         assertThat(refused(changed(f -> System.arraycopy(
                         other.buffer(), 0, f.bytes(d.newest()), at, other.length()))))

@@ -1,16 +1,16 @@
 package io.raftd.storage;
 
-import static io.raftd.storage.Records.CLUSTER;
-import static io.raftd.storage.Records.GENESIS;
-import static io.raftd.storage.Records.N1;
-import static io.raftd.storage.Records.N2;
-import static io.raftd.storage.Records.entries;
-import static io.raftd.storage.Records.last;
-import static io.raftd.storage.Records.write;
 import static io.raftd.storage.TestDirectory.FIRST;
 import static io.raftd.storage.TestDirectory.all;
 import static io.raftd.storage.TestDirectory.open;
 import static io.raftd.storage.TestDirectory.refused;
+import static io.raftd.storage.TestRecords.CLUSTER;
+import static io.raftd.storage.TestRecords.GENESIS;
+import static io.raftd.storage.TestRecords.N1;
+import static io.raftd.storage.TestRecords.N2;
+import static io.raftd.storage.TestRecords.entries;
+import static io.raftd.storage.TestRecords.last;
+import static io.raftd.storage.TestRecords.write;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -47,8 +47,8 @@ class DataDirectoryTest {
         assertThat(first.recovered().self().node()).isEqualTo("n1");
         assertThat(open(files.powerLost()).recovered().self())
                 .isEqualTo(first.recovered().self());
-        Opened other =
-                DataDirectory.open(new CrashableFiles(), "n1", Options.DEFAULT, Records.ids(99));
+        Opened other = DataDirectory.open(
+                new CrashableFiles(), "n1", Options.DEFAULT, TestRecords.ids(99));
         assertThat(other.recovered().self().disk())
                 .isNotEqualTo(first.recovered().self().disk());
     }
@@ -57,7 +57,7 @@ class DataDirectoryTest {
     void aDirectoryOfAnotherNode() {
         StorageFailure failure = catchThrowableOfType(
                 StorageFailure.class,
-                () -> DataDirectory.open(d.files, "n2", TestDirectory.SMALL, Records.ids(1)));
+                () -> DataDirectory.open(d.files, "n2", TestDirectory.SMALL, TestRecords.ids(1)));
         assertThat(failure.kind()).isEqualTo(Kind.FOREIGN);
         assertThat(failure)
                 .hasMessageStartingWith(
@@ -207,10 +207,10 @@ class DataDirectoryTest {
     @Test
     void statsNameTheSegments() {
         d.append(2, 30_000).append(1, 30_000).idle();
-        LogStats stats = requireNonNull(d.storage().stats());
+        LogUsage stats = requireNonNull(d.storage().stats());
         assertThat(stats.sealed()).hasSize(1);
         assertThat(stats.sealed().get(0))
-                .isEqualTo(new LogStats.Segment(FIRST, 1, 3, d.files.bytes(FIRST).length));
+                .isEqualTo(new LogUsage.Segment(FIRST, 1, 3, d.files.bytes(FIRST).length));
         assertThat(stats.active().firstIndex()).isEqualTo(4);
         assertThat(stats.active().lastIndex()).isEqualTo(4);
         assertThat(stats.bytes())

@@ -1,7 +1,7 @@
 package io.raftd.storage;
 
-import static io.raftd.storage.Records.CLUSTER;
-import static io.raftd.storage.Records.GENESIS;
+import static io.raftd.storage.TestRecords.CLUSTER;
+import static io.raftd.storage.TestRecords.GENESIS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.Files.newDirectoryStream;
 import static java.nio.file.Files.readSymbolicLink;
@@ -49,10 +49,10 @@ class DiskFilesTest {
     @TempDir
     private Path temp;
 
-    private final List<Long> forces = new ArrayList<>();
+    private final List<Long> fsyncs = new ArrayList<>();
 
     private DiskFiles open(Path directory) throws IOException {
-        return DiskFiles.open(directory, forces::add);
+        return DiskFiles.open(directory, fsyncs::add);
     }
 
     private static ByteBuffer bytes(String text) {
@@ -74,7 +74,7 @@ class DiskFilesTest {
             for (int i = 0; i < 100; i++) {
                 files.create("f" + i);
                 files.write("f" + i, 0, bytes("x"));
-                files.force("f" + i);
+                files.fsync("f" + i);
             }
             for (int i = 0; i < 100; i++) {
                 assertThat(read(files, "f" + i, 0, 1)).isEqualTo("x");
@@ -109,11 +109,11 @@ class DiskFilesTest {
             assertThat(files.list("log")).isEmpty();
             files.createDirectory("log");
             files.createDirectory("log");
-            files.forceDirectory("");
+            files.fsyncDirectory("");
             files.create("log/x");
             files.write("log/x", 0, bytes("hello"));
             files.write("log/x", 8, bytes("there"));
-            files.force("log/x");
+            files.fsync("log/x");
             assertThat(files.size("log/x")).isEqualTo(13);
             assertThat(read(files, "log/x", 0, 20)).isEqualTo("hello\0\0\0there");
             assertThat(read(files, "log/x", 13, 5)).isEmpty();
@@ -122,7 +122,7 @@ class DiskFilesTest {
             assertThat(read(files, "log/x", 0, 9)).isEqualTo("hell");
             files.create("log/y");
             files.rename("log/x", "log/y");
-            files.forceDirectory("log");
+            files.fsyncDirectory("log");
             assertThat(files.list("log")).containsExactly("y");
             assertThat(files.list("")).containsExactly("lock", "log");
             assertThat(read(files, "log/y", 0, 9)).isEqualTo("hell");
@@ -131,28 +131,28 @@ class DiskFilesTest {
             files.delete("log/y");
             assertThat(files.list("log")).isEmpty();
             assertThat(files.freeBytes()).isPositive();
-            assertThat(forces).hasSize(1).allMatch(ns -> ns > 0);
+            assertThat(fsyncs).hasSize(1).allMatch(ns -> ns > 0);
         }
     }
 
-    /** By the JVM's own record of the forces that reached the system. */
+    /** By the JVM's own record of the fsyncs that reached the system. */
     @Case("S40")
     @Test
     void everyForceReachesTheSystem() throws IOException {
         Path root = temp.toRealPath();
-        Path recorded = root.resolve("forces.jfr");
+        Path recorded = root.resolve("fsyncs.jfr");
         try (Recording recording = new Recording()) {
             recording.enable("jdk.FileForce").withoutThreshold();
             recording.start();
             try (DiskFiles files = open(root.resolve("data"))) {
                 files.create("x");
                 files.write("x", 0, bytes("hello"));
-                files.force("x");
+                files.fsync("x");
                 files.write("x", 0, bytes("there"));
-                files.force("x");
+                files.fsync("x");
                 files.truncate("x", 1);
-                files.force("x");
-                files.forceDirectory("");
+                files.fsync("x");
+                files.fsyncDirectory("");
             }
             recording.stop();
             recording.dump(recorded);
@@ -180,12 +180,12 @@ class DiskFilesTest {
                     .isInstanceOf(NoSuchFileException.class);
             assertThatThrownBy(() -> files.write("x", 0, bytes("a")))
                     .isInstanceOf(NoSuchFileException.class);
-            assertThatThrownBy(() -> files.force("x")).isInstanceOf(NoSuchFileException.class);
+            assertThatThrownBy(() -> files.fsync("x")).isInstanceOf(NoSuchFileException.class);
             assertThatThrownBy(() -> files.delete("x")).isInstanceOf(NoSuchFileException.class);
             assertThatThrownBy(() -> files.rename("x", "y"))
                     .isInstanceOf(NoSuchFileException.class);
             assertThatThrownBy(() -> files.create("d/x")).isInstanceOf(NoSuchFileException.class);
-            assertThatThrownBy(() -> files.forceDirectory("d"))
+            assertThatThrownBy(() -> files.fsyncDirectory("d"))
                     .isInstanceOf(NoSuchFileException.class);
             assertThat(files.list("")).containsExactly("lock");
         }
@@ -198,7 +198,7 @@ class DiskFilesTest {
                 files.create("f" + i);
                 files.write("f" + i, 0, bytes("content " + i));
                 if (i % 2 == 0) {
-                    files.force("f" + i);
+                    files.fsync("f" + i);
                 }
             }
             for (int i = 0; i < 200; i++) {
@@ -284,7 +284,8 @@ class DiskFilesTest {
         }
         assertThat(DirectoryLayout.foreign(temp)).isEmpty();
         try (DiskFiles files = open(temp)) {
-            Opened opened = DataDirectory.open(files, "n1", TestDirectory.SMALL, Records.ids(1));
+            Opened opened =
+                    DataDirectory.open(files, "n1", TestDirectory.SMALL, TestRecords.ids(1));
             opened.storage().form(CLUSTER, GENESIS);
         }
         assertThat(temp.resolve("log/lost+found")).exists();
@@ -336,12 +337,12 @@ class DiskFilesTest {
         files.createDirectory("snapshots");
         other.create("snapshots/x");
         other.write("snapshots/x", 0, bytes("hello"));
-        other.force("snapshots/x");
+        other.fsync("snapshots/x");
         other.rename("snapshots/x", "snapshots/y");
-        other.forceDirectory("snapshots");
+        other.fsyncDirectory("snapshots");
         assertThat(files.list("snapshots")).containsExactly("y");
         assertThat(read(files, "snapshots/y", 0, 9)).isEqualTo("hello");
-        assertThat(forces).isEmpty();
+        assertThat(fsyncs).isEmpty();
         other.close();
         assertThat(catchThrowableOfType(StorageFailure.class, () -> open(temp)).kind())
                 .isEqualTo(Kind.IN_USE);
@@ -369,13 +370,14 @@ class DiskFilesTest {
     @Test
     void anInterruptIsFinal() throws IOException {
         DiskFiles files = open(temp);
-        DataDirectory storage = DataDirectory.open(files, "n1", TestDirectory.SMALL, Records.ids(1))
+        DataDirectory storage = DataDirectory.open(
+                        files, "n1", TestDirectory.SMALL, TestRecords.ids(1))
                 .storage();
         storage.form(CLUSTER, GENESIS);
         Thread.currentThread().interrupt();
         StorageFailure failure = catchThrowableOfType(
                 StorageFailure.class,
-                () -> storage.persist(Records.write(new HardState(1, null), List.of())));
+                () -> storage.persist(TestRecords.write(new HardState(1, null), List.of())));
         assertThat(Thread.interrupted()).isTrue();
         assertThat(failure.kind()).isEqualTo(Kind.FAILED);
         assertThatThrownBy(storage::idle).isSameAs(failure);
@@ -387,7 +389,7 @@ class DiskFilesTest {
         List<Entry> log = new ArrayList<>(List.of(GENESIS));
         try (DataDirectory storage = directory().storage()) {
             storage.form(CLUSTER, GENESIS);
-            storage.persist(Records.write(new HardState(1, null), List.of()));
+            storage.persist(TestRecords.write(new HardState(1, null), List.of()));
         }
         for (int round = 0; round < 3; round++) {
             Opened opened = directory();
@@ -395,14 +397,14 @@ class DiskFilesTest {
             try (DataDirectory storage = opened.storage()) {
                 assertThat(storage.read(1, Integer.MAX_VALUE)).isEqualTo(log);
                 log.subList(Math.max(1, log.size() - 4), log.size()).clear();
-                List<Entry> more = Records.entries(Records.last(log), 1, 20, 10_000);
-                storage.persist(Records.write(more));
+                List<Entry> more = TestRecords.entries(TestRecords.last(log), 1, 20, 10_000);
+                storage.persist(TestRecords.write(more));
                 storage.idle();
                 log.addAll(more);
                 assertThat(storage.read(1, Integer.MAX_VALUE)).isEqualTo(log);
             }
         }
-        assertThat(forces).isNotEmpty();
+        assertThat(fsyncs).isNotEmpty();
     }
 
     /** And closing the storage does not wait for a snapshot that is being written. */
@@ -410,23 +412,23 @@ class DiskFilesTest {
     void snapshotsBesideALogThatGoesOn() throws Exception {
         DataDirectory storage = directory().storage();
         storage.form(CLUSTER, GENESIS);
-        storage.persist(Records.write(new HardState(1, null), List.of()));
+        storage.persist(TestRecords.write(new HardState(1, null), List.of()));
         List<Entry> log = new ArrayList<>(List.of(GENESIS));
-        log.addAll(Records.entries(GENESIS, 1, 5, 100));
-        storage.persist(Records.write(log.subList(1, 6)));
+        log.addAll(TestRecords.entries(GENESIS, 1, 5, 100));
+        storage.persist(TestRecords.write(log.subList(1, 6)));
         ExecutorService background = Executors.newSingleThreadExecutor();
         try {
-            Future<Snapshot> written = background.submit(
-                    () -> storage.snapshots().write(Taken.point(log.get(3)), Blob.of(1, 30 << 20)));
+            Future<Snapshot> written = background.submit(() -> storage.snapshots()
+                    .write(PeerSnapshot.point(log.get(3)), BlobMachine.of(1, 30 << 20)));
             while (!written.isDone()) {
-                List<Entry> more = Records.entries(Records.last(log), 1, 20, 1000);
-                storage.persist(Records.write(more));
+                List<Entry> more = TestRecords.entries(TestRecords.last(log), 1, 20, 1000);
+                storage.persist(TestRecords.write(more));
                 storage.idle();
                 log.addAll(more);
             }
             CountDownLatch begun = new CountDownLatch(1);
             Future<Snapshot> endless = background.submit(() -> storage.snapshots()
-                    .write(Taken.point(log.get(4)), out -> {
+                    .write(PeerSnapshot.point(log.get(4)), out -> {
                         for (byte[] some = new byte[1000]; true; begun.countDown()) {
                             out.write(some);
                         }
@@ -436,7 +438,8 @@ class DiskFilesTest {
             assertThatThrownBy(endless::get).hasRootCauseMessage("the storage is closed");
             Opened opened = directory();
             assertThat(opened.recovered().snapshot()).isEqualTo(written.get());
-            assertThat(opened.restore(new Blob(new byte[0]))).isEqualTo(Blob.of(1, 30 << 20));
+            assertThat(opened.restore(new BlobMachine(new byte[0])))
+                    .isEqualTo(BlobMachine.of(1, 30 << 20));
             assertThat(opened.storage().read(1, Integer.MAX_VALUE)).isEqualTo(log);
             opened.storage().close();
         } finally {
@@ -446,6 +449,6 @@ class DiskFilesTest {
 
     private Opened directory() throws IOException {
         return DataDirectory.open(
-                open(temp), "n1", TestDirectory.SMALL, Records.ids(forces.size()));
+                open(temp), "n1", TestDirectory.SMALL, TestRecords.ids(fsyncs.size()));
     }
 }

@@ -1,14 +1,14 @@
 package io.raftd.storage;
 
-import static io.raftd.storage.Records.CLUSTER;
-import static io.raftd.storage.Records.GENESIS;
-import static io.raftd.storage.Records.last;
 import static io.raftd.storage.TestDirectory.open;
+import static io.raftd.storage.TestRecords.CLUSTER;
+import static io.raftd.storage.TestRecords.GENESIS;
+import static io.raftd.storage.TestRecords.last;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
-import io.raftd.node.Snapshots;
+import io.raftd.node.SnapshotStore;
 import io.raftd.raft.Configuration;
 import io.raftd.raft.ConfigurationCodec;
 import io.raftd.raft.Entry;
@@ -48,14 +48,14 @@ class FeatureLevelTest {
 
     private Entry next(Configuration configuration) {
         byte[] payload = ConfigurationCodec.encode(configuration);
-        return Records.entry(last(d.log), 1, EntryType.CONFIGURATION, payload);
+        return TestRecords.entry(last(d.log), 1, EntryType.CONFIGURATION, payload);
     }
 
     @Case("S33/level")
     @Test
     void itRisesBeforeTheEntryIsWritten() {
         List<Integer> formats = formatsAt("log/");
-        d.storage().persist(Records.write(List.of(next(SECOND))));
+        d.storage().persist(TestRecords.write(List.of(next(SECOND))));
         assertThat(formats).isNotEmpty().containsOnly(2);
         assertThat(images)
                 .allSatisfy(
@@ -68,11 +68,12 @@ class FeatureLevelTest {
         Entry entry = last(d.log);
         SnapshotPoint point =
                 new SnapshotPoint(entry.index() + 5, 1, 7, 0, 0, entry.index() + 4, SECOND);
-        Taken taken = Taken.of(CLUSTER, point, Blob.behind(entry));
-        Snapshots snapshots = d.storage().snapshots();
+        PeerSnapshot taken = PeerSnapshot.of(CLUSTER, point, BlobMachine.behind(entry));
+        SnapshotStore snapshots = d.storage().snapshots();
         snapshots.stage(taken.snapshot(), 0, taken.bytes());
         List<Integer> formats = formatsAt("snapshots");
-        assertThat(snapshots.install(taken.snapshot(), new Blob(new byte[0]))).isNotNull();
+        assertThat(snapshots.install(taken.snapshot(), new BlobMachine(new byte[0])))
+                .isNotNull();
         assertThat(formats).isNotEmpty().containsOnly(2);
         assertThat(images)
                 .allSatisfy(
@@ -81,13 +82,13 @@ class FeatureLevelTest {
 
     @Test
     void itStaysWhileTheLevelDoes() {
-        d.storage().persist(Records.write(List.of(next(FIRST))));
+        d.storage().persist(TestRecords.write(List.of(next(FIRST))));
         assertThat(format(d.files)).isEqualTo(1);
     }
 
     @Test
     void itStaysWhenTheReplicaIsRetired() {
-        d.storage().persist(Records.write(List.of(next(SECOND))));
+        d.storage().persist(TestRecords.write(List.of(next(SECOND))));
         d.storage().retire();
         assertThat(format(d.files.powerLost())).isEqualTo(2);
     }

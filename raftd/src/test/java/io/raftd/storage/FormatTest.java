@@ -128,7 +128,7 @@ class FormatTest {
     void hardState() {
         CrashableFiles files = new CrashableFiles();
         Identity identity = new Identity("n1", DISK, CLUSTER);
-        HardStateFile file = HardStateFile.create(new Disk(files), identity);
+        HardStateFile file = HardStateFile.create(new FailStopFiles(files), identity);
         file.write(new HardState(0x0102, new ReplicaId("n2", DISK)));
         byte[] bytes = files.bytes(HardStateFile.NAME);
         assertThat(bytes).hasSize(2 * HardStateFile.COPY);
@@ -193,17 +193,17 @@ class FormatTest {
 
     @Test
     void mark() {
-        Mark mark = new Mark(0x1122334455667788L, 0x0102, 0xCAFEBABE);
+        FsyncMark mark = new FsyncMark(0x1122334455667788L, 0x0102, 0xCAFEBABE);
         byte[] bytes = mark.encode(0x1000);
         assertThat(hex(bytes, 0, bytes.length))
                 .isEqualTo(
                         "4d41524b" // magic
                                 + "4891851a" // CRC
                                 + "1122334455667788" // nonce
-                                + "0000000000000102" // forced
+                                + "0000000000000102" // fsynced
                                 + "cafebabe"); // chain
-        assertThat(Mark.decode(bytes, 0, 0x1000)).isEqualTo(mark);
-        assertThat(Mark.decode(bytes, 0, 0x1001)).as("at another offset").isNull();
-        assertThat(Mark.MAGIC).isGreaterThan(Entry.MAX_BYTES);
+        assertThat(FsyncMark.decode(bytes, 0, 0x1000)).isEqualTo(mark);
+        assertThat(FsyncMark.decode(bytes, 0, 0x1001)).as("at another offset").isNull();
+        assertThat(FsyncMark.MAGIC).isGreaterThan(Entry.MAX_BYTES);
     }
 }

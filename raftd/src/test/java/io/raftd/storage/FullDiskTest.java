@@ -34,7 +34,7 @@ class FullDiskTest {
             d.append(1, 1000).idle();
         }
         d.append(5, 1000);
-        d.storage().persist(Records.write(new HardState(2, Records.N2), List.of()));
+        d.storage().persist(TestRecords.write(new HardState(2, TestRecords.N2), List.of()));
         assertThat(d.storage().read(1, Integer.MAX_VALUE)).isEqualTo(d.log);
         assertThat(all(open(d.files.powerLost()))).isEqualTo(d.log);
         d.idle();
@@ -95,8 +95,8 @@ class FullDiskTest {
     void noSpaceInAnAppendIsFinalAndCleanOnRestart() {
         d.idle();
         d.files.limit(d.files.used());
-        List<Entry> large = Records.entries(d.log.get(0), 1, 1, 200_000);
-        StorageFailure first = failure(() -> d.storage().persist(Records.write(large)));
+        List<Entry> large = TestRecords.entries(d.log.get(0), 1, 1, 200_000);
+        StorageFailure first = failure(() -> d.storage().persist(TestRecords.write(large)));
         assertThat(first.kind()).isEqualTo(Kind.FAILED);
         assertThat(first)
                 .hasMessageStartingWith("cannot write " + TestDirectory.FIRST)
@@ -111,7 +111,8 @@ class FullDiskTest {
         CrashableFiles files = new CrashableFiles();
         DataDirectory storage = open(files).storage();
         files.limit(10_000);
-        assertThat(failure(() -> storage.form(Records.CLUSTER, Records.GENESIS)).kind())
+        assertThat(failure(() -> storage.form(TestRecords.CLUSTER, TestRecords.GENESIS))
+                        .kind())
                 .isEqualTo(Kind.FAILED);
         files.limit(Long.MAX_VALUE);
         assertThat(open(files.killed()).recovered().cluster()).isNull();
@@ -138,8 +139,9 @@ class FullDiskTest {
             StorageFailure failure = failure(() -> {
                 t.append(2, 30_000).idle().append(2, 30_000);
                 t.storage()
-                        .persist(Records.write(
-                                new HardState(2, null), Records.entries(t.log.get(1), 2, 1, 5)));
+                        .persist(TestRecords.write(
+                                new HardState(2, null),
+                                TestRecords.entries(t.log.get(1), 2, 1, 5)));
             });
             more = failure != null;
             if (more) {
@@ -157,13 +159,13 @@ class FullDiskTest {
         }
         assertThat(failed)
                 .contains(
-                        "force",
+                        "fsync",
                         "write",
                         "create",
                         "rename",
                         "delete",
                         "truncate",
-                        "forceDirectory");
+                        "fsyncDirectory");
     }
 
     /**
@@ -174,9 +176,9 @@ class FullDiskTest {
     @Test
     void whatAFailedForceDroppedIsWrittenAgain() {
         d.idle().idle().idle().idle();
-        failForces();
-        List<Entry> more = Records.entries(Records.last(d.log), 1, 3, 15_000);
-        assertThat(failure(() -> d.storage().persist(Records.write(more)))).isNotNull();
+        failFsyncs();
+        List<Entry> more = TestRecords.entries(TestRecords.last(d.log), 1, 3, 15_000);
+        assertThat(failure(() -> d.storage().persist(TestRecords.write(more)))).isNotNull();
         recoversDurably(more);
     }
 
@@ -185,9 +187,9 @@ class FullDiskTest {
     @Test
     void theMarkThatAFailedForceDroppedIsWrittenAgain() {
         d.append(1, 500);
-        failForces();
-        List<Entry> more = Records.entries(Records.last(d.log), 1, 3, 500);
-        assertThat(failure(() -> d.storage().persist(Records.write(more)))).isNotNull();
+        failFsyncs();
+        List<Entry> more = TestRecords.entries(TestRecords.last(d.log), 1, 3, 500);
+        assertThat(failure(() -> d.storage().persist(TestRecords.write(more)))).isNotNull();
         recoversDurably(more);
     }
 
@@ -196,15 +198,15 @@ class FullDiskTest {
     @Test
     void theMarkOfAnIdleNodeIsWrittenAgain() {
         d.append(1, 500);
-        failForces();
+        failFsyncs();
         assertThat(failure(() -> d.storage().idle())).isNotNull();
         recoversDurably(List.of());
     }
 
-    private void failForces() {
+    private void failFsyncs() {
         d.files.watch((operation, file) -> {
-            if (operation.equals("force")) {
-                d.files.dropUnforced(file);
+            if (operation.equals("fsync")) {
+                d.files.dropUnsynced(file);
                 throw new IOException("Input/output error");
             }
         });
@@ -220,8 +222,8 @@ class FullDiskTest {
         Opened again = open(image);
         assertThat(all(again)).isEqualTo(d.log);
         assertThat(all(open(image.powerLost()))).isEqualTo(d.log);
-        List<Entry> later = Records.entries(Records.last(d.log), 1, 3, 100);
-        again.storage().persist(Records.write(later));
+        List<Entry> later = TestRecords.entries(TestRecords.last(d.log), 1, 3, 100);
+        again.storage().persist(TestRecords.write(later));
         again.storage().close();
         d.log.addAll(later);
         assertThat(all(open(image.powerLost()))).isEqualTo(d.log);
@@ -231,9 +233,9 @@ class FullDiskTest {
     @Case("S41")
     @Test
     void aHardStateThatAFailedForceDroppedIsWrittenAgain() {
-        failForces();
-        HardState next = new HardState(4, Records.N2);
-        assertThat(failure(() -> d.storage().persist(Records.write(next, List.of()))))
+        failFsyncs();
+        HardState next = new HardState(4, TestRecords.N2);
+        assertThat(failure(() -> d.storage().persist(TestRecords.write(next, List.of()))))
                 .isNotNull();
         CrashableFiles image = d.files.killed();
         assertThat(open(image).recovered().hardState()).isEqualTo(next);

@@ -2,7 +2,6 @@ package io.raftd.storage;
 
 import io.raftd.raft.Entry;
 import io.raftd.storage.DataDirectory.Inspected;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -28,8 +27,8 @@ final class Inspection implements LogVisitor {
     }
 
     @Override
-    public void mark(Mark mark, long position) {
-        seen.add("mark " + mark.forced());
+    public void mark(FsyncMark mark, long position) {
+        seen.add("mark " + mark.fsynced());
     }
 
     @Override

@@ -1,13 +1,13 @@
 package io.raftd.storage;
 
-import static io.raftd.storage.Records.CLUSTER;
-import static io.raftd.storage.Records.GENESIS;
-import static io.raftd.storage.Records.N1;
-import static io.raftd.storage.Records.entries;
-import static io.raftd.storage.Records.last;
 import static io.raftd.storage.TestDirectory.FIRST;
 import static io.raftd.storage.TestDirectory.open;
 import static io.raftd.storage.TestDirectory.refused;
+import static io.raftd.storage.TestRecords.CLUSTER;
+import static io.raftd.storage.TestRecords.GENESIS;
+import static io.raftd.storage.TestRecords.N1;
+import static io.raftd.storage.TestRecords.entries;
+import static io.raftd.storage.TestRecords.last;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -56,7 +56,7 @@ class LogBeginningTest {
         return image;
     }
 
-    private static void put(CrashableFiles image, Taken taken) {
+    private static void put(CrashableFiles image, PeerSnapshot taken) {
         image.put(taken.file(), taken.bytes());
     }
 
@@ -67,12 +67,12 @@ class LogBeginningTest {
     }
 
     /** A snapshot whose point is that of an entry, except for some of it. */
-    private static Taken behind(long index, long term, int chain, long clusterTimeMs) {
-        SnapshotPoint genesis = Taken.point(GENESIS);
-        return Taken.of(
+    private static PeerSnapshot behind(long index, long term, int chain, long clusterTimeMs) {
+        SnapshotPoint genesis = PeerSnapshot.point(GENESIS);
+        return PeerSnapshot.of(
                 CLUSTER,
                 new SnapshotPoint(index, term, chain, clusterTimeMs, 0, 1, genesis.configuration()),
-                Blob.of(index, 100));
+                BlobMachine.of(index, 100));
     }
 
     private void assertKept(CrashableFiles image, long first, Snapshot snapshot) {
@@ -110,7 +110,7 @@ class LogBeginningTest {
     @Test
     void aLogThatReachesPastTheSnapshotStays() {
         for (int index = 1; index <= 13; index++) {
-            Taken taken = Taken.behind(entry(index));
+            PeerSnapshot taken = PeerSnapshot.behind(entry(index));
             assertKept(changed(image -> put(image, taken)), 1, taken.snapshot());
         }
     }
@@ -119,7 +119,7 @@ class LogBeginningTest {
     @Test
     void aLogThatBeginsUpToTheSnapshotStays() {
         for (int index = 6; index <= 13; index++) {
-            Taken taken = Taken.behind(entry(index));
+            PeerSnapshot taken = PeerSnapshot.behind(entry(index));
             CrashableFiles image = changed(files -> {
                 put(files, taken);
                 remove(files, 1, 4);
@@ -132,7 +132,7 @@ class LogBeginningTest {
     @Test
     void aLogThatBeginsFurtherOnIsDamaged() {
         for (int index = 1; index < 6; index++) {
-            Taken taken = Taken.behind(entry(index));
+            PeerSnapshot taken = PeerSnapshot.behind(entry(index));
             StorageFailure failure = refused(changed(image -> {
                 put(image, taken);
                 remove(image, 1, 4);
@@ -152,7 +152,7 @@ class LogBeginningTest {
     @Test
     void segmentsMissingInTheMiddleAreDamageWhereverTheSnapshotStands() {
         for (int index = 1; index <= 13; index++) {
-            Taken taken = Taken.behind(entry(index));
+            PeerSnapshot taken = PeerSnapshot.behind(entry(index));
             assertThat(refused(changed(image -> {
                         put(image, taken);
                         remove(image, 4, 7);
@@ -166,7 +166,7 @@ class LogBeginningTest {
     @Test
     void aLogWithoutASegmentIsDamaged() {
         assertThat(refused(changed(image -> {
-                    put(image, Taken.behind(entry(13)));
+                    put(image, PeerSnapshot.behind(entry(13)));
                     remove(image, 1, 4, 7, 10, 13);
                 })))
                 .hasMessageStartingWith("log: offset 0: the log has no segment");
@@ -189,7 +189,7 @@ class LogBeginningTest {
     void aLogThatEndsBeforeTheSnapshotBeginsAnew() {
         List<Entry> ahead = entries(entry(13), 1, 30, 10);
         for (int index : new int[] {14, 15, 43}) {
-            Taken taken = Taken.behind(ahead.get(index - 14));
+            PeerSnapshot taken = PeerSnapshot.behind(ahead.get(index - 14));
             assertBegunAnew(
                     changed(image -> put(image, taken)),
                     taken.snapshot(),
@@ -202,8 +202,8 @@ class LogBeginningTest {
     @Test
     void aLogThatHoldsAnotherEntryThereBeginsAnew() {
         for (int index = 2; index <= 13; index++) {
-            Entry other = Records.entry(entry(index - 1), 2, new byte[7]);
-            Taken taken = Taken.behind(other);
+            Entry other = TestRecords.entry(entry(index - 1), 2, new byte[7]);
+            PeerSnapshot taken = PeerSnapshot.behind(other);
             CrashableFiles image = changed(files -> put(files, taken));
             assertBegunAnew(
                     image,
@@ -219,12 +219,12 @@ class LogBeginningTest {
     @Case("S25")
     @Test
     void theStoredTermFollowsTheSnapshot() {
-        Taken taken = Taken.behind(last(entries(entry(13), 7, 3, 10)));
+        PeerSnapshot taken = PeerSnapshot.behind(last(entries(entry(13), 7, 3, 10)));
         CrashableFiles image = changed(files -> put(files, taken));
         assertThat(open(image).recovered().hardState()).isEqualTo(new HardState(7, null));
         assertThat(open(image.powerLost()).recovered().hardState())
                 .isEqualTo(new HardState(7, null));
-        Taken sameTerm = Taken.behind(last(entries(entry(13), 1, 3, 10)));
+        PeerSnapshot sameTerm = PeerSnapshot.behind(last(entries(entry(13), 1, 3, 10)));
         assertThat(open(changed(files -> put(files, sameTerm))).recovered().hardState())
                 .isEqualTo(new HardState(1, N1));
     }
@@ -233,7 +233,7 @@ class LogBeginningTest {
     @Test
     void aSnapshotOfAnotherHistoryIsDamage() {
         for (int index = 2; index <= 13; index++) {
-            Taken taken = behind(index, 1, 0xCAFEBABE, 5);
+            PeerSnapshot taken = behind(index, 1, 0xCAFEBABE, 5);
             StorageFailure failure = refused(changed(image -> put(image, taken)));
             assertThat(failure.kind()).isEqualTo(Kind.CORRUPT);
             assertThat(failure)
@@ -245,7 +245,7 @@ class LogBeginningTest {
     @Test
     void aHeaderThatContradictsTheSnapshotIsDamage() {
         int chain = entry(6).crc();
-        for (Taken taken : List.of(behind(6, 1, chain + 1, 5), behind(6, 2, chain, 5))) {
+        for (PeerSnapshot taken : List.of(behind(6, 1, chain + 1, 5), behind(6, 2, chain, 5))) {
             assertThat(refused(changed(image -> {
                         put(image, taken);
                         remove(image, 1, 4);
@@ -258,7 +258,7 @@ class LogBeginningTest {
     /** The header of the oldest segment is believed where nothing can be compared with it. */
     @Test
     void theOldestSegmentOfACompactedLogIsOfItsCluster() {
-        Taken taken = Taken.behind(entry(9));
+        PeerSnapshot taken = PeerSnapshot.behind(entry(9));
         SegmentHeader header = new SegmentHeader(new UUID(7, 7), 7, entry(6).crc(), 1, false, 5);
         StorageFailure failure = refused(changed(image -> {
             put(image, taken);
@@ -273,7 +273,7 @@ class LogBeginningTest {
     @Case("S38")
     @Test
     void everyByteOfTheOldestHeaderOfACompactedLog() {
-        Taken taken = Taken.behind(entry(9));
+        PeerSnapshot taken = PeerSnapshot.behind(entry(9));
         CrashableFiles compacted = changed(image -> {
             put(image, taken);
             remove(image, 1, 4);
@@ -289,9 +289,9 @@ class LogBeginningTest {
     @Case("S25")
     @Test
     void whatIsLeftOfTheOldLogIsRemoved() {
-        d.storage().persist(Records.write(new HardState(2, null), List.of()));
-        Entry other = Records.entry(entry(10), 2, new byte[7]);
-        Taken taken = Taken.behind(other);
+        d.storage().persist(TestRecords.write(new HardState(2, null), List.of()));
+        Entry other = TestRecords.entry(entry(10), 2, new byte[7]);
+        PeerSnapshot taken = PeerSnapshot.behind(other);
         SegmentHeader header = new SegmentHeader(CLUSTER, 12, other.crc(), 2, true, 5);
         List<int[]> gone = List.of(
                 new int[] {13},
@@ -324,7 +324,7 @@ class LogBeginningTest {
     void aSegmentThatBeginsTheLogInTheMiddleOfItIsDamage() {
         SegmentHeader header = new SegmentHeader(CLUSTER, 7, entry(6).crc(), 1, true, 5);
         assertThat(refused(changed(image -> {
-                    put(image, Taken.behind(entry(6)));
+                    put(image, PeerSnapshot.behind(entry(6)));
                     remove(image, 4);
                     System.arraycopy(
                             header.encode(), 0, image.bytes(SEVENTH), 0, SegmentHeader.BYTES);
@@ -335,8 +335,10 @@ class LogBeginningTest {
 
     @Test
     void anInspectionOfACompactedLogTellsOfItsSnapshots() throws IOException {
-        Snapshot third = d.storage().snapshots().write(Taken.point(entry(3)), Blob.of(3, 10));
-        Snapshot ninth = d.storage().snapshots().write(Taken.point(entry(9)), Blob.of(9, 10));
+        Snapshot third =
+                d.storage().snapshots().write(PeerSnapshot.point(entry(3)), BlobMachine.of(3, 10));
+        Snapshot ninth =
+                d.storage().snapshots().write(PeerSnapshot.point(entry(9)), BlobMachine.of(9, 10));
         d.storage().compact(10);
         Inspection all = new Inspection(d.files);
         assertThat(all.indexes).containsExactly(10L, 11L, 12L, 13L);

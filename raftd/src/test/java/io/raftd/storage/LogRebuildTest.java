@@ -1,15 +1,15 @@
 package io.raftd.storage;
 
-import static io.raftd.storage.Records.CLUSTER;
-import static io.raftd.storage.Records.GENESIS;
-import static io.raftd.storage.Records.N1;
-import static io.raftd.storage.Records.N2;
-import static io.raftd.storage.Records.entries;
-import static io.raftd.storage.Records.last;
 import static io.raftd.storage.TestDirectory.FIRST;
 import static io.raftd.storage.TestDirectory.all;
 import static io.raftd.storage.TestDirectory.open;
 import static io.raftd.storage.TestDirectory.refused;
+import static io.raftd.storage.TestRecords.CLUSTER;
+import static io.raftd.storage.TestRecords.GENESIS;
+import static io.raftd.storage.TestRecords.N1;
+import static io.raftd.storage.TestRecords.N2;
+import static io.raftd.storage.TestRecords.entries;
+import static io.raftd.storage.TestRecords.last;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -90,7 +90,7 @@ class LogRebuildTest {
         assertThat(opened.recovered().hardState()).isEqualTo(VOTED);
         assertThat(opened.recovered().log().lastIndex()).isZero();
         assertThat(opened.notes().get(0)).contains("does not vote");
-        opened.storage().persist(Records.write(d.log));
+        opened.storage().persist(TestRecords.write(d.log));
         Opened again = open(image.powerLost());
         assertThat(again.recovered().rebuilding()).isTrue();
         assertThat(all(again)).isEqualTo(d.log);
@@ -123,11 +123,11 @@ class LogRebuildTest {
     @Test
     void soundSnapshotsStay() throws IOException {
         d.append(9, 100);
-        Taken older = Taken.behind(d.log.get(4));
-        Taken newer = Taken.behind(d.log.get(7));
-        for (Taken taken : List.of(older, newer)) {
+        PeerSnapshot older = PeerSnapshot.behind(d.log.get(4));
+        PeerSnapshot newer = PeerSnapshot.behind(d.log.get(7));
+        for (PeerSnapshot taken : List.of(older, newer)) {
             d.storage().snapshots().stage(taken.snapshot(), 0, taken.bytes());
-            d.storage().snapshots().install(taken.snapshot(), new Blob(new byte[0]));
+            d.storage().snapshots().install(taken.snapshot(), new BlobMachine(new byte[0]));
         }
         CrashableFiles image = damaged(d.idle().files.powerLost());
         LogRebuild done = rebuild(image);
@@ -136,18 +136,18 @@ class LogRebuildTest {
         assertThat(opened.recovered().snapshot()).isEqualTo(newer.snapshot());
         assertThat(opened.recovered().log().firstIndex()).isEqualTo(9);
         assertThat(opened.recovered().log().lastIndex()).isEqualTo(8);
-        opened.storage().persist(Records.write(d.log.subList(8, 10)));
+        opened.storage().persist(TestRecords.write(d.log.subList(8, 10)));
         assertThat(open(image.powerLost()).recovered().log().lastIndex()).isEqualTo(10);
     }
 
     @Test
     void anUnsoundSnapshotIsDroppedAndAnOlderOneCounts() throws IOException {
         d.append(9, 100);
-        Taken older = Taken.behind(d.log.get(4));
-        Taken newer = Taken.behind(d.log.get(7));
-        for (Taken taken : List.of(older, newer)) {
+        PeerSnapshot older = PeerSnapshot.behind(d.log.get(4));
+        PeerSnapshot newer = PeerSnapshot.behind(d.log.get(7));
+        for (PeerSnapshot taken : List.of(older, newer)) {
             d.storage().snapshots().stage(taken.snapshot(), 0, taken.bytes());
-            d.storage().snapshots().install(taken.snapshot(), new Blob(new byte[0]));
+            d.storage().snapshots().install(taken.snapshot(), new BlobMachine(new byte[0]));
         }
         CrashableFiles image = d.idle().files.powerLost();
         image.bytes(newer.file())[newer.bytes().length / 2] ^= 1;
@@ -199,9 +199,10 @@ class LogRebuildTest {
         byte[] old = d.files.bytes(HardStateFile.NAME).clone();
         d.append(3, 400);
         d.storage()
-                .persist(Records.write(new HardState(2, null), entries(last(d.log), 2, 1, 25_000)));
-        d.storage().persist(Records.write(entries(last(d.log), 2, 2, 25_000)));
-        d.storage().persist(Records.write(entries(last(d.log), 2, 4, 25_000)));
+                .persist(TestRecords.write(
+                        new HardState(2, null), entries(last(d.log), 2, 1, 25_000)));
+        d.storage().persist(TestRecords.write(entries(last(d.log), 2, 2, 25_000)));
+        d.storage().persist(TestRecords.write(entries(last(d.log), 2, 4, 25_000)));
         CrashableFiles image = damaged(d.idle().files.powerLost());
         image.put(HardStateFile.NAME, old);
         verdict(image, Verdict.TOO_MUCH_LOST, "hardstate: term 1 < 2", "member replace");
@@ -254,7 +255,7 @@ class LogRebuildTest {
         }
         Entry genesis = Entry.genesis(CLUSTER, Configuration.of(voters), 0);
         opened.storage().form(CLUSTER, genesis);
-        opened.storage().persist(Records.write(VOTED, entries(genesis, 1, 9, 9_000)));
+        opened.storage().persist(TestRecords.write(VOTED, entries(genesis, 1, 9, 9_000)));
         opened.storage().idle();
         CrashableFiles image = files.powerLost();
         image.bytes(FIRST)[SegmentHeader.BYTES + 3000] ^= 1;
@@ -333,8 +334,8 @@ class LogRebuildTest {
             image.crashAt(n);
             boolean crashed = crashes(() -> {
                 DataDirectory storage = open(image).storage();
-                storage.persist(Records.write(new HardState(2, N2), log.subList(0, 5)));
-                storage.persist(Records.write(log.subList(5, log.size())));
+                storage.persist(TestRecords.write(new HardState(2, N2), log.subList(0, 5)));
+                storage.persist(TestRecords.write(log.subList(5, log.size())));
                 storage.persist(List.of(new Write(3, null, null, List.of(), false)));
                 storage.close();
             });
@@ -359,7 +360,7 @@ class LogRebuildTest {
         CrashableFiles image = damaged();
         rebuild(image);
         Opened opened = open(image);
-        opened.storage().persist(Records.write(d.log));
+        opened.storage().persist(TestRecords.write(d.log));
         opened.storage().close();
         CrashableFiles again = image.powerLost();
         again.bytes(FIRST)[SegmentHeader.BYTES + 200] ^= 1;
@@ -367,6 +368,6 @@ class LogRebuildTest {
         assertThat(begun.recovered().rebuilding()).isTrue();
         assertThat(begun.recovered().log().lastIndex()).isZero();
         assertThat(begun.notes()).anyMatch(note -> note.startsWith("log: begun anew; removed "));
-        begun.storage().persist(Records.write(List.of(GENESIS)));
+        begun.storage().persist(TestRecords.write(List.of(GENESIS)));
     }
 }

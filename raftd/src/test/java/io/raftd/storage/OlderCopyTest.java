@@ -1,10 +1,10 @@
 package io.raftd.storage;
 
-import static io.raftd.storage.Records.N1;
 import static io.raftd.storage.TestDirectory.FIRST;
 import static io.raftd.storage.TestDirectory.all;
 import static io.raftd.storage.TestDirectory.open;
 import static io.raftd.storage.TestDirectory.refused;
+import static io.raftd.storage.TestRecords.N1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
@@ -85,8 +85,8 @@ class OlderCopyTest {
         d.append(4, 100).idle();
         byte[] older = d.files.bytes(HardStateFile.NAME).clone();
         byte[] olderLog = d.files.bytes(FIRST).clone();
-        List<Entry> next = Records.entries(Records.last(d.log), 2, 1, 100);
-        d.storage().persist(Records.write(new HardState(2, N1), next));
+        List<Entry> next = TestRecords.entries(TestRecords.last(d.log), 2, 1, 100);
+        d.storage().persist(TestRecords.write(new HardState(2, N1), next));
         d.storage().committed(next.get(0));
         d.idle();
         CrashableFiles image = d.files.killed();
@@ -109,11 +109,13 @@ class OlderCopyTest {
         Opened born = open(files);
         ReplicaId self = born.recovered().self();
         Entry genesis = Entry.genesis(
-                Records.CLUSTER, Configuration.of(List.of(new Member(self, "127.0.0.1:7001"))), 0);
-        born.storage().form(Records.CLUSTER, genesis);
+                TestRecords.CLUSTER,
+                Configuration.of(List.of(new Member(self, "127.0.0.1:7001"))),
+                0);
+        born.storage().form(TestRecords.CLUSTER, genesis);
         byte[] older = files.bytes(FIRST).clone();
-        List<Entry> log = new ArrayList<>(Records.entries(genesis, 1, 3, 100));
-        born.storage().persist(Records.write(new HardState(1, self), log));
+        List<Entry> log = new ArrayList<>(TestRecords.entries(genesis, 1, 3, 100));
+        born.storage().persist(TestRecords.write(new HardState(1, self), log));
         born.storage().committed(log.get(2));
         born.storage().idle();
         CrashableFiles image = files.killed();

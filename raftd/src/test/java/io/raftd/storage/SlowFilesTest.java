@@ -20,21 +20,21 @@ class SlowFilesTest {
 
     @Test
     void aForceTakesSoMuchLongerAndIsMeasuredWithIt() throws IOException {
-        List<Long> forced = new ArrayList<>();
+        List<Long> fsynced = new ArrayList<>();
         AtomicLong delay = new AtomicLong();
-        try (Files files = new SlowFiles(DiskFiles.open(dir, ns -> {}), delay, forced::add)) {
+        try (Files files = new SlowFiles(DiskFiles.open(dir, ns -> {}), delay, fsynced::add)) {
             files.create("f");
             files.write("f", 0, ByteBuffer.wrap(new byte[] {1}));
-            files.force("f");
+            files.fsync("f");
             delay.set(DELAY_MS);
-            files.force("f");
-            assertThat(forced).hasSize(2);
-            assertThat(forced.get(1)).isGreaterThanOrEqualTo(TimeUnit.MILLISECONDS.toNanos(20));
+            files.fsync("f");
+            assertThat(fsynced).hasSize(2);
+            assertThat(fsynced.get(1)).isGreaterThanOrEqualTo(TimeUnit.MILLISECONDS.toNanos(20));
             try (Files snapshots = files.forAnotherThread()) {
                 snapshots.create("g");
-                snapshots.force("g");
+                snapshots.fsync("g");
             }
-            assertThat(forced).hasSize(2);
+            assertThat(fsynced).hasSize(2);
             assertThat(files.size("f")).isEqualTo(1);
         }
     }

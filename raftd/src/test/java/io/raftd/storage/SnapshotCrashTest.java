@@ -1,10 +1,10 @@
 package io.raftd.storage;
 
-import static io.raftd.storage.Records.CLUSTER;
-import static io.raftd.storage.Records.GENESIS;
-import static io.raftd.storage.Records.N1;
-import static io.raftd.storage.Records.entries;
-import static io.raftd.storage.Records.last;
+import static io.raftd.storage.TestRecords.CLUSTER;
+import static io.raftd.storage.TestRecords.GENESIS;
+import static io.raftd.storage.TestRecords.N1;
+import static io.raftd.storage.TestRecords.entries;
+import static io.raftd.storage.TestRecords.last;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
  * begins anew behind them, and its beginning is given up.
  */
 class SnapshotCrashTest {
-    private static final Blob NOTHING = new Blob(new byte[0]);
+    private static final BlobMachine NOTHING = new BlobMachine(new byte[0]);
     private static final int POWER_LOSSES = 6;
 
     /** A node's life on its disk, and what it may rely on. */
@@ -125,7 +125,7 @@ class SnapshotCrashTest {
         void write(long index) throws IOException {
             Entry entry = at(index);
             coming = entry;
-            storage().snapshots().write(Taken.point(entry), Blob.behind(entry));
+            storage().snapshots().write(PeerSnapshot.point(entry), BlobMachine.behind(entry));
             newest = entry;
             coming = null;
         }
@@ -135,7 +135,7 @@ class SnapshotCrashTest {
         }
 
         void stage(Entry behind, int from, int to) throws IOException {
-            Taken taken = Taken.behind(behind);
+            PeerSnapshot taken = PeerSnapshot.behind(behind);
             int end = Math.min(to, taken.bytes().length);
             storage()
                     .snapshots()
@@ -146,9 +146,9 @@ class SnapshotCrashTest {
             stage(behind, 0, 200);
             stage(behind, 200, 1 << 20);
             coming = behind;
-            Snapshot snapshot = Taken.behind(behind).snapshot();
+            Snapshot snapshot = PeerSnapshot.behind(behind).snapshot();
             assertThat(storage().snapshots().install(snapshot, NOTHING))
-                    .isEqualTo(Blob.behind(behind));
+                    .isEqualTo(BlobMachine.behind(behind));
             newest = behind;
             coming = null;
         }
@@ -156,7 +156,7 @@ class SnapshotCrashTest {
         /** {@code obsolete}: entries of an earlier write of the same job. */
         void beginAnew(Entry behind, List<Entry> obsolete, List<Entry> entries) {
             List<Write> writes = new ArrayList<>(raise(behind.term()));
-            Snapshot snapshot = Taken.behind(behind).snapshot();
+            Snapshot snapshot = PeerSnapshot.behind(behind).snapshot();
             if (!obsolete.isEmpty()) {
                 writes.add(new Write(2, null, null, obsolete));
             }
@@ -180,7 +180,7 @@ class SnapshotCrashTest {
         void retain(@Nullable Entry... some) throws IOException {
             List<Snapshot> snapshots = new ArrayList<>();
             for (Entry e : some) {
-                snapshots.add(Taken.behind(e).snapshot());
+                snapshots.add(PeerSnapshot.behind(e).snapshot());
             }
             storage().snapshots().retain(snapshots);
         }
@@ -290,8 +290,8 @@ class SnapshotCrashTest {
             return null;
         }
         for (Entry behind : Arrays.asList(life.newest, life.coming)) {
-            if (behind != null && found.equals(Taken.behind(behind).snapshot())) {
-                assertThat(opened.restore(NOTHING)).as(when).isEqualTo(Blob.behind(behind));
+            if (behind != null && found.equals(PeerSnapshot.behind(behind).snapshot())) {
+                assertThat(opened.restore(NOTHING)).as(when).isEqualTo(BlobMachine.behind(behind));
                 return behind;
             }
         }
@@ -353,9 +353,10 @@ class SnapshotCrashTest {
         DataDirectory storage = opened.storage();
         long term = Math.max(20, opened.recovered().hardState().term());
         List<Entry> more = entries(last, term, 2, 50);
-        storage.persist(Records.write(new HardState(term, null), more));
+        storage.persist(TestRecords.write(new HardState(term, null), more));
         try {
-            storage.snapshots().write(Taken.point(more.get(0)), Blob.behind(more.get(0)));
+            storage.snapshots()
+                    .write(PeerSnapshot.point(more.get(0)), BlobMachine.behind(more.get(0)));
             storage.snapshots().retain(List.of());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -368,7 +369,7 @@ class SnapshotCrashTest {
                 .hasSize(1);
         Opened reopened = TestDirectory.open(later);
         assertThat(reopened.notes()).as(when).isEmpty();
-        assertThat(reopened.restore(NOTHING)).as(when).isEqualTo(Blob.behind(more.get(0)));
+        assertThat(reopened.restore(NOTHING)).as(when).isEqualTo(BlobMachine.behind(more.get(0)));
         assertThat(reopened.storage().read(more.get(0).index(), 1 << 20))
                 .as(when)
                 .isEqualTo(more);
@@ -444,7 +445,7 @@ class SnapshotCrashTest {
         boolean crashed = true;
         for (int n = 1; crashed; n++) {
             TestDirectory d = new TestDirectory().append(2, 30_000).append(9, 20_000);
-            Taken taken = Taken.behind(d.log.get(5));
+            PeerSnapshot taken = PeerSnapshot.behind(d.log.get(5));
             d.storage().snapshots().stage(taken.snapshot(), 0, taken.bytes());
             d.storage().snapshots().install(taken.snapshot(), NOTHING);
             d.files.crashAt(n);
@@ -509,17 +510,17 @@ class SnapshotCrashTest {
                         "delete snapshots/N.part",
                         "rename snapshots/N.snap.tmp",
                         "write snapshots/N.snap.tmp",
-                        "force snapshots/N.snap.tmp",
+                        "fsync snapshots/N.snap.tmp",
                         "rename snapshots/N.snap",
                         "delete snapshots/N.snap",
-                        "forceDirectory snapshots",
-                        "force log/N.log.tmp",
+                        "fsyncDirectory snapshots",
+                        "fsync log/N.log.tmp",
                         "rename log/N.log",
                         "delete log/N.log",
                         "truncate log/N.log",
-                        "forceDirectory log",
-                        "force hardstate",
-                        "force identity.tmp",
+                        "fsyncDirectory log",
+                        "fsync hardstate",
+                        "fsync identity.tmp",
                         "rename identity");
         assertThat(life.notes).isEmpty();
         assertThat(life.files.list("snapshots")).hasSize(1);

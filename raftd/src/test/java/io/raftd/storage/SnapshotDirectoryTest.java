@@ -1,15 +1,15 @@
 package io.raftd.storage;
 
-import static io.raftd.storage.Records.CLUSTER;
 import static io.raftd.storage.TestDirectory.open;
 import static io.raftd.storage.TestDirectory.refused;
+import static io.raftd.storage.TestRecords.CLUSTER;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.raftd.acceptance.Case;
-import io.raftd.node.Snapshots;
+import io.raftd.node.SnapshotStore;
 import io.raftd.node.StorageFailure;
 import io.raftd.node.StorageFailure.Kind;
 import io.raftd.raft.Entry;
@@ -31,24 +31,24 @@ import org.junit.jupiter.api.Test;
 
 /** Snapshots that are written, sent, taken in and given up, beside a log that goes on. */
 class SnapshotDirectoryTest {
-    private static final Blob NOTHING = new Blob(new byte[0]);
+    private static final BlobMachine NOTHING = new BlobMachine(new byte[0]);
 
     private final TestDirectory d = new TestDirectory().append(10, 100);
-    private final Snapshots snapshots = d.storage().snapshots();
+    private final SnapshotStore snapshots = d.storage().snapshots();
 
     private Entry entry(long index) {
         return d.log.get((int) index - 1);
     }
 
     private Snapshot write(long index) throws IOException {
-        return snapshots.write(Taken.point(entry(index)), Blob.behind(entry(index)));
+        return snapshots.write(PeerSnapshot.point(entry(index)), BlobMachine.behind(entry(index)));
     }
 
-    private Taken taken(long index) {
-        return Taken.behind(entry(index));
+    private PeerSnapshot taken(long index) {
+        return PeerSnapshot.behind(entry(index));
     }
 
-    private void stageAll(Taken taken) throws IOException {
+    private void stageAll(PeerSnapshot taken) throws IOException {
         assertThat(snapshots.stage(taken.snapshot(), 0, taken.bytes()))
                 .isEqualTo(taken.bytes().length);
     }
@@ -60,7 +60,7 @@ class SnapshotDirectoryTest {
     @Test
     void whatIsWrittenIsWhatAnyOtherNodeWrites() throws IOException {
         Snapshot snapshot = write(7);
-        Taken other = taken(7);
+        PeerSnapshot other = taken(7);
         assertThat(snapshot).isEqualTo(other.snapshot());
         assertThat(d.files.powerLost().bytes(other.file())).isEqualTo(other.bytes());
         assertThat(names()).containsExactly("00000000000000000007-1.snap");
@@ -72,7 +72,7 @@ class SnapshotDirectoryTest {
         Snapshot newest = write(7);
         Opened opened = open(d.files.powerLost());
         assertThat(opened.recovered().snapshot()).isEqualTo(newest);
-        assertThat(opened.restore(NOTHING)).isEqualTo(Blob.behind(entry(7)));
+        assertThat(opened.restore(NOTHING)).isEqualTo(BlobMachine.behind(entry(7)));
         assertThat(opened.notes()).isEmpty();
         assertThat(opened.recovered().log())
                 .isEqualTo(open(new TestDirectory().append(10, 100).files)
@@ -97,15 +97,15 @@ class SnapshotDirectoryTest {
 
     @Test
     void largeOnesAreForcedInSteps() throws IOException {
-        List<String> forces = new ArrayList<>();
+        List<String> fsyncs = new ArrayList<>();
         d.files.watch((operation, file) -> {
-            if (operation.startsWith("force")) {
-                forces.add(operation + " of " + d.files.unforced());
+            if (operation.startsWith("fsync")) {
+                fsyncs.add(operation + " of " + d.files.unsynced());
             }
         });
-        snapshots.write(Taken.point(entry(5)), Blob.of(1, 20 << 20));
-        assertThat(forces).hasSize(4).element(3).isEqualTo("forceDirectory of 0");
-        assertThat(forces.subList(0, 2)).allMatch(f -> f.matches("force of 8\\d{6}"));
+        snapshots.write(PeerSnapshot.point(entry(5)), BlobMachine.of(1, 20 << 20));
+        assertThat(fsyncs).hasSize(4).element(3).isEqualTo("fsyncDirectory of 0");
+        assertThat(fsyncs.subList(0, 2)).allMatch(f -> f.matches("fsync of 8\\d{6}"));
     }
 
     @Test
@@ -130,7 +130,7 @@ class SnapshotDirectoryTest {
 
     @Test
     void anIncomingOneIsStagedAndInstalled() throws IOException {
-        Taken taken = taken(9);
+        PeerSnapshot taken = taken(9);
         byte[] bytes = taken.bytes();
         assertThat(snapshots.staged(taken.snapshot())).isZero();
         assertThat(snapshots.stage(taken.snapshot(), 0, Arrays.copyOf(bytes, 100)))
@@ -142,30 +142,32 @@ class SnapshotDirectoryTest {
                 .isEqualTo(300);
         assertThat(snapshots.staged(taken.snapshot())).isEqualTo(300);
         snapshots.stage(taken.snapshot(), 300, Arrays.copyOfRange(bytes, 300, bytes.length));
-        assertThat(snapshots.install(taken.snapshot(), NOTHING)).isEqualTo(Blob.behind(entry(9)));
+        assertThat(snapshots.install(taken.snapshot(), NOTHING))
+                .isEqualTo(BlobMachine.behind(entry(9)));
         assertThat(names()).containsExactly("00000000000000000009-1.snap");
         Opened opened = open(d.files.powerLost());
         assertThat(opened.recovered().snapshot()).isEqualTo(taken.snapshot());
-        assertThat(opened.restore(NOTHING)).isEqualTo(Blob.behind(entry(9)));
+        assertThat(opened.restore(NOTHING)).isEqualTo(BlobMachine.behind(entry(9)));
     }
 
     @Test
     void aTransferGoesOnAfterARestart() throws IOException {
-        Taken taken = taken(9);
+        PeerSnapshot taken = taken(9);
         byte[] bytes = taken.bytes();
         snapshots.stage(taken.snapshot(), 0, Arrays.copyOf(bytes, 200));
         Opened opened = open(d.files.killed());
         assertThat(opened.notes()).isEmpty();
-        Snapshots again = opened.storage().snapshots();
+        SnapshotStore again = opened.storage().snapshots();
         assertThat(again.staged(taken.snapshot())).isEqualTo(200);
         again.stage(taken.snapshot(), 200, Arrays.copyOfRange(bytes, 200, bytes.length));
-        assertThat(again.install(taken.snapshot(), NOTHING)).isEqualTo(Blob.behind(entry(9)));
+        assertThat(again.install(taken.snapshot(), NOTHING))
+                .isEqualTo(BlobMachine.behind(entry(9)));
     }
 
     /** The size of a file may survive a power loss that its bytes do not. */
     @Test
     void whatAPowerLossLeftOfATransferIsFoundOut() throws IOException {
-        Taken taken = taken(9);
+        PeerSnapshot taken = taken(9);
         byte[] zeros = new byte[taken.bytes().length];
         System.arraycopy(taken.bytes(), 300, zeros, 300, zeros.length - 300);
         stageAll(taken);
@@ -183,8 +185,8 @@ class SnapshotDirectoryTest {
 
     @Test
     void onlyOneTransferIsKept() throws IOException {
-        Taken first = taken(8);
-        Taken second = taken(9);
+        PeerSnapshot first = taken(8);
+        PeerSnapshot second = taken(9);
         snapshots.stage(first.snapshot(), 0, Arrays.copyOf(first.bytes(), 50));
         assertThat(snapshots.staged(second.snapshot())).isZero();
         assertThat(snapshots.staged(first.snapshot())).isEqualTo(50);
@@ -217,12 +219,15 @@ class SnapshotDirectoryTest {
 
     @Test
     void whatIsNotTheSnapshotThatWasAnnouncedIsDropped() throws IOException {
-        Taken taken = taken(9);
+        PeerSnapshot taken = taken(9);
         Snapshot right = taken.snapshot();
-        Snapshot otherPoint = new Snapshot(Taken.point(entry(8)), right.bytes(), right.digest());
+        Snapshot otherPoint =
+                new Snapshot(PeerSnapshot.point(entry(8)), right.bytes(), right.digest());
         Snapshot otherDigest = new Snapshot(right.point(), right.bytes(), "0".repeat(64));
-        Taken otherState = Taken.of(CLUSTER, Taken.point(entry(9)), Blob.of(4, 300));
-        Taken foreign = Taken.of(new UUID(7, 7), Taken.point(entry(9)), Blob.behind(entry(9)));
+        PeerSnapshot otherState =
+                PeerSnapshot.of(CLUSTER, PeerSnapshot.point(entry(9)), BlobMachine.of(4, 300));
+        PeerSnapshot foreign = PeerSnapshot.of(
+                new UUID(7, 7), PeerSnapshot.point(entry(9)), BlobMachine.behind(entry(9)));
         record Wrong(Snapshot announced, byte[] bytes) {}
         for (Wrong wrong : List.of(
                 new Wrong(otherPoint, taken.bytes()),
@@ -238,14 +243,14 @@ class SnapshotDirectoryTest {
             assertThat(names()).isEmpty();
         }
         stageAll(taken);
-        assertThat(snapshots.install(right, NOTHING)).isEqualTo(Blob.behind(entry(9)));
+        assertThat(snapshots.install(right, NOTHING)).isEqualTo(BlobMachine.behind(entry(9)));
     }
 
     /** The bytes are right, so another transfer would not help. */
     @Test
     void aStateThatItsMachineCannotReadStaysStaged() throws IOException {
-        Taken strange =
-                Taken.of(CLUSTER, Taken.point(entry(9)), out -> out.write(new byte[] {0, 0}));
+        PeerSnapshot strange = PeerSnapshot.of(
+                CLUSTER, PeerSnapshot.point(entry(9)), out -> out.write(new byte[] {0, 0}));
         stageAll(strange);
         assertThatThrownBy(() -> snapshots.install(strange.snapshot(), NOTHING))
                 .isInstanceOf(IOException.class)
@@ -296,8 +301,8 @@ class SnapshotDirectoryTest {
         Snapshot before = write(4);
         d.idle().idle().idle().idle();
         d.files.limit(d.files.used() + 2000);
-        Blob large = Blob.of(1, 300_000);
-        SnapshotPoint point = Taken.point(entry(8));
+        BlobMachine large = BlobMachine.of(1, 300_000);
+        SnapshotPoint point = PeerSnapshot.point(entry(8));
         for (int i = 0; i < 3; i++) {
             assertThatThrownBy(() -> snapshots.write(point, large))
                     .isInstanceOf(NoSpaceException.class);
@@ -315,7 +320,8 @@ class SnapshotDirectoryTest {
     @Case("S42/snapshot")
     @Test
     void aFullDiskDropsWhatIsStaged() throws IOException {
-        Taken taken = Taken.of(CLUSTER, Taken.point(entry(9)), Blob.of(1, 300_000));
+        PeerSnapshot taken =
+                PeerSnapshot.of(CLUSTER, PeerSnapshot.point(entry(9)), BlobMachine.of(1, 300_000));
         byte[] bytes = taken.bytes();
         d.files.limit(d.files.used() + 200_000);
         assertThatThrownBy(() -> snapshots.stage(taken.snapshot(), 0, Arrays.copyOf(bytes, 10)))
@@ -333,12 +339,12 @@ class SnapshotDirectoryTest {
         d.append(2, 100).idle();
     }
 
-    /** From now on an operation fails; a failed force has lost what was to be forced. */
+    /** From now on an operation fails; a failed fsync has lost what was to be fsynced. */
     private void fail(String failing) {
         d.files.watch((operation, file) -> {
             if (operation.equals(failing)) {
-                if (operation.equals("force")) {
-                    d.files.dropUnforced(file);
+                if (operation.equals("fsync")) {
+                    d.files.dropUnsynced(file);
                 }
                 throw new IOException("Input/output error");
             }
@@ -352,7 +358,7 @@ class SnapshotDirectoryTest {
     @Test
     void aFailureIsNeverFinal() throws IOException {
         Snapshot third = write(3);
-        for (String failing : List.of("create", "write", "force", "rename")) {
+        for (String failing : List.of("create", "write", "fsync", "rename")) {
             fail(failing);
             assertThatThrownBy(() -> write(8)).as(failing).hasMessage("Input/output error");
             failNothing();
@@ -362,33 +368,33 @@ class SnapshotDirectoryTest {
         Snapshot eighth = write(8);
         Opened opened = open(d.files.powerLost());
         assertThat(opened.recovered().snapshot()).isEqualTo(eighth);
-        assertThat(opened.restore(NOTHING)).isEqualTo(Blob.behind(entry(8)));
+        assertThat(opened.restore(NOTHING)).isEqualTo(BlobMachine.behind(entry(8)));
     }
 
     /**
-     * The next force may succeed although the data is gone: so it comes in again, even when the
+     * The next fsync may succeed although the data is gone: so it comes in again, even when the
      * process ends before the file could be deleted.
      */
     @Case("S41")
     @Test
     void whatAFailedForceMayHaveLostIsNotInstalled() throws IOException {
-        Taken taken = taken(9);
+        PeerSnapshot taken = taken(9);
         stageAll(taken);
-        fail("force");
+        fail("fsync");
         assertThatThrownBy(() -> snapshots.install(taken.snapshot(), NOTHING))
                 .hasMessage("Input/output error");
         failNothing();
         assertThat(snapshots.staged(taken.snapshot())).isZero();
         stageAll(taken);
         d.files.watch((operation, file) -> {
-            if (operation.equals("force")) {
-                d.files.dropUnforced(file);
+            if (operation.equals("fsync")) {
+                d.files.dropUnsynced(file);
                 throw new Crash();
             }
         });
         assertThatThrownBy(() -> snapshots.install(taken.snapshot(), NOTHING))
                 .isInstanceOf(Crash.class);
-        Snapshots again = open(d.files.killed()).storage().snapshots();
+        SnapshotStore again = open(d.files.killed()).storage().snapshots();
         assertThat(again.staged(taken.snapshot())).isZero();
     }
 
@@ -396,7 +402,7 @@ class SnapshotDirectoryTest {
     @Test
     void aNameThatIsNotDurableDoesNotCount() throws IOException {
         Snapshot third = write(3);
-        fail("forceDirectory");
+        fail("fsyncDirectory");
         assertThatThrownBy(() -> write(8)).hasMessage("Input/output error");
         failNothing();
         assertThatThrownBy(() -> d.storage().compact(5)).isInstanceOf(IllegalStateException.class);
@@ -451,12 +457,13 @@ class SnapshotDirectoryTest {
         d.files.bytes(taken(3).file())[99] ^= 1;
         Opened opened = open(d.files.powerLost());
         assertThat(opened.recovered().snapshot()).isEqualTo(seventh);
-        assertThat(opened.restore(NOTHING)).isEqualTo(Blob.behind(entry(7)));
+        assertThat(opened.restore(NOTHING)).isEqualTo(BlobMachine.behind(entry(7)));
     }
 
     @Test
     void snapshotsThatDoNotBelongHere() {
-        Taken foreign = Taken.of(new UUID(7, 7), Taken.point(entry(9)), Blob.behind(entry(9)));
+        PeerSnapshot foreign = PeerSnapshot.of(
+                new UUID(7, 7), PeerSnapshot.point(entry(9)), BlobMachine.behind(entry(9)));
         StorageFailure failure = refusedWith(image -> image.put(foreign.file(), foreign.bytes()));
         assertThat(failure.kind()).isEqualTo(Kind.FOREIGN);
         assertThat(failure)
@@ -502,7 +509,8 @@ class SnapshotDirectoryTest {
         assertThat(failure.kind()).isEqualTo(Kind.CORRUPT);
         image.put(
                 taken(7).file(),
-                Taken.of(CLUSTER, Taken.point(entry(7)), Blob.of(1, 1)).bytes());
+                PeerSnapshot.of(CLUSTER, PeerSnapshot.point(entry(7)), BlobMachine.of(1, 1))
+                        .bytes());
         assertThatThrownBy(() -> opened.restore(NOTHING))
                 .hasMessageContaining("has changed since it was verified");
         image.remove(taken(7).file());
@@ -522,15 +530,17 @@ class SnapshotDirectoryTest {
         assertThat(failure.kind()).isEqualTo(Kind.CORRUPT);
         assertThat(failure.getMessage()).contains(file + ": offset ");
         d.files.put(
-                file, Taken.of(CLUSTER, Taken.point(entry(7)), Blob.of(1, 1)).bytes());
+                file,
+                PeerSnapshot.of(CLUSTER, PeerSnapshot.point(entry(7)), BlobMachine.of(1, 1))
+                        .bytes());
         assertThatThrownBy(() -> snapshots.verify(seventh))
                 .hasMessageContaining("has changed since it was written");
     }
 
     @Test
     void whatNoMachineReadsIsRefused() {
-        Taken strange =
-                Taken.of(CLUSTER, Taken.point(entry(9)), out -> out.write(new byte[] {0, 0}));
+        PeerSnapshot strange = PeerSnapshot.of(
+                CLUSTER, PeerSnapshot.point(entry(9)), out -> out.write(new byte[] {0, 0}));
         CrashableFiles image = d.files.powerLost();
         image.put(strange.file(), strange.bytes());
         Opened opened = open(image);
@@ -544,8 +554,8 @@ class SnapshotDirectoryTest {
 
     @Test
     void noSnapshotBeforeThereIsACluster() {
-        Snapshots unborn = open(new CrashableFiles()).storage().snapshots();
-        assertThatThrownBy(() -> unborn.write(Taken.point(entry(2)), NOTHING))
+        SnapshotStore unborn = open(new CrashableFiles()).storage().snapshots();
+        assertThatThrownBy(() -> unborn.write(PeerSnapshot.point(entry(2)), NOTHING))
                 .isInstanceOf(IllegalStateException.class);
     }
 

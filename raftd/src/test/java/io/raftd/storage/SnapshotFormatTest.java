@@ -1,9 +1,9 @@
 package io.raftd.storage;
 
-import static io.raftd.storage.Records.CLUSTER;
-import static io.raftd.storage.Records.GENESIS;
-import static io.raftd.storage.Records.N1;
-import static io.raftd.storage.Records.entries;
+import static io.raftd.storage.TestRecords.CLUSTER;
+import static io.raftd.storage.TestRecords.GENESIS;
+import static io.raftd.storage.TestRecords.N1;
+import static io.raftd.storage.TestRecords.entries;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -36,7 +36,7 @@ class SnapshotFormatTest {
     private static final UUID OTHER = UUID.fromString("00112233-4455-6677-8899-aabbccddeeff");
     private static final int BLOCK = SnapshotWriter.BLOCK;
     private static final Entry ENTRY = entries(GENESIS, 3, 1, 10).get(0);
-    private static final Taken SMALL = Taken.behind(ENTRY);
+    private static final PeerSnapshot SMALL = PeerSnapshot.behind(ENTRY);
 
     private static InputStream in(byte[] bytes) {
         return new ByteArrayInputStream(bytes);
@@ -138,10 +138,12 @@ class SnapshotFormatTest {
         for (int size : new int[] {
             0, 1, BLOCK - 5, BLOCK - 4, BLOCK - 3, 2 * BLOCK - 4, 3 * BLOCK, 1_000_003
         }) {
-            Blob blob = Blob.of(size, size);
-            Taken taken = Taken.of(CLUSTER, Taken.point(ENTRY), blob);
+            BlobMachine blob = BlobMachine.of(size, size);
+            PeerSnapshot taken = PeerSnapshot.of(CLUSTER, PeerSnapshot.point(ENTRY), blob);
             SnapshotReader reader = new SnapshotReader(in(taken.bytes()));
-            assertThat(reader.load(new Blob(new byte[0]))).as("%d bytes", size).isEqualTo(blob);
+            assertThat(reader.load(new BlobMachine(new byte[0])))
+                    .as("%d bytes", size)
+                    .isEqualTo(blob);
             assertThat(reader.end()).isEqualTo(taken.snapshot());
             assertThat(reader.stateBytes()).isEqualTo(size + 4);
             assertThat(SnapshotReader.verify(in(taken.bytes()))).isEqualTo(taken.snapshot());
@@ -151,9 +153,9 @@ class SnapshotFormatTest {
     /** Also when the state comes in pieces of another size. */
     @Test
     void equalStatesAreEqualBytes() {
-        Blob blob = Blob.of(1, 3 * BLOCK + 17);
-        Taken whole = Taken.of(CLUSTER, Taken.point(ENTRY), blob);
-        Taken pieces = Taken.of(CLUSTER, Taken.point(ENTRY), out -> {
+        BlobMachine blob = BlobMachine.of(1, 3 * BLOCK + 17);
+        PeerSnapshot whole = PeerSnapshot.of(CLUSTER, PeerSnapshot.point(ENTRY), blob);
+        PeerSnapshot pieces = PeerSnapshot.of(CLUSTER, PeerSnapshot.point(ENTRY), out -> {
             ByteArrayOutputStream state = new ByteArrayOutputStream();
             blob.writeTo(state);
             byte[] b = state.toByteArray();
@@ -196,8 +198,10 @@ class SnapshotFormatTest {
 
     @Test
     void blocksInAnotherOrderOrOfAnotherSnapshot() {
-        Taken taken = Taken.of(CLUSTER, Taken.point(ENTRY), Blob.of(1, 3 * BLOCK));
-        Taken other = Taken.of(CLUSTER, Taken.point(ENTRY), Blob.of(2, 3 * BLOCK));
+        PeerSnapshot taken =
+                PeerSnapshot.of(CLUSTER, PeerSnapshot.point(ENTRY), BlobMachine.of(1, 3 * BLOCK));
+        PeerSnapshot other =
+                PeerSnapshot.of(CLUSTER, PeerSnapshot.point(ENTRY), BlobMachine.of(2, 3 * BLOCK));
         int header = ByteBuffer.wrap(taken.bytes()).getInt(16);
         int block = SnapshotWriter.BLOCK_HEADER + BLOCK;
         byte[] swapped = taken.bytes().clone();
@@ -219,7 +223,8 @@ class SnapshotFormatTest {
     /** Sound block by block, but some are missing at the end. */
     @Test
     void aTrailerThatCountsMore() {
-        Taken taken = Taken.of(CLUSTER, Taken.point(ENTRY), Blob.of(1, 2 * BLOCK - 4));
+        PeerSnapshot taken = PeerSnapshot.of(
+                CLUSTER, PeerSnapshot.point(ENTRY), BlobMachine.of(1, 2 * BLOCK - 4));
         int header = ByteBuffer.wrap(taken.bytes()).getInt(16);
         int block = SnapshotWriter.BLOCK_HEADER + BLOCK;
         byte[] shorter = new byte[taken.bytes().length - block];
@@ -250,17 +255,18 @@ class SnapshotFormatTest {
 
     @Test
     void theStateMustBeAllThatItsMachineReads() throws IOException {
-        Taken more = Taken.of(CLUSTER, Taken.point(ENTRY), out -> {
-            Blob.of(1, 10).writeTo(out);
+        PeerSnapshot more = PeerSnapshot.of(CLUSTER, PeerSnapshot.point(ENTRY), out -> {
+            BlobMachine.of(1, 10).writeTo(out);
             out.write(0);
         });
         SnapshotReader goesOn = new SnapshotReader(in(more.bytes()));
-        assertThatThrownBy(() -> goesOn.load(new Blob(new byte[0])))
+        assertThatThrownBy(() -> goesOn.load(new BlobMachine(new byte[0])))
                 .isInstanceOf(DamagedSnapshotException.class)
                 .hasMessageEndingWith("the state goes on behind what its machine has read");
-        Taken less = Taken.of(CLUSTER, Taken.point(ENTRY), out -> out.write(new byte[] {0, 0, 1}));
+        PeerSnapshot less = PeerSnapshot.of(
+                CLUSTER, PeerSnapshot.point(ENTRY), out -> out.write(new byte[] {0, 0, 1}));
         SnapshotReader ends = new SnapshotReader(in(less.bytes()));
-        assertThatThrownBy(() -> ends.load(new Blob(new byte[0])))
+        assertThatThrownBy(() -> ends.load(new BlobMachine(new byte[0])))
                 .isInstanceOf(DamagedSnapshotException.class)
                 .hasMessageContaining("the state cannot be read")
                 .hasCauseInstanceOf(EOFException.class);
@@ -270,7 +276,8 @@ class SnapshotFormatTest {
     /** An input that fails is not a snapshot that is damaged. */
     @Test
     void aFailureOfTheInputIsToldAsItIs() throws IOException {
-        Taken taken = Taken.of(CLUSTER, Taken.point(ENTRY), Blob.of(1, 10 * BLOCK));
+        PeerSnapshot taken =
+                PeerSnapshot.of(CLUSTER, PeerSnapshot.point(ENTRY), BlobMachine.of(1, 10 * BLOCK));
         IOException failure = new IOException("Input/output error");
         InputStream failing = new FileInput((position, into) -> {
             if (position > 5 * BLOCK) {
@@ -281,7 +288,7 @@ class SnapshotFormatTest {
             return n;
         });
         SnapshotReader reader = new SnapshotReader(failing);
-        assertThatThrownBy(() -> reader.load(new Blob(new byte[0]))).isSameAs(failure);
+        assertThatThrownBy(() -> reader.load(new BlobMachine(new byte[0]))).isSameAs(failure);
     }
 
     @Test

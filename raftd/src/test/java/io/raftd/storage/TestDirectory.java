@@ -1,9 +1,9 @@
 package io.raftd.storage;
 
-import static io.raftd.storage.Records.CLUSTER;
-import static io.raftd.storage.Records.GENESIS;
-import static io.raftd.storage.Records.entries;
-import static io.raftd.storage.Records.last;
+import static io.raftd.storage.TestRecords.CLUSTER;
+import static io.raftd.storage.TestRecords.GENESIS;
+import static io.raftd.storage.TestRecords.entries;
+import static io.raftd.storage.TestRecords.last;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.raftd.node.StorageFailure;
@@ -32,12 +32,12 @@ final class TestDirectory {
         this.files = files;
         storage = open(files).storage();
         storage.form(CLUSTER, GENESIS);
-        storage.persist(Records.write(new HardState(1, Records.N1), List.of()));
+        storage.persist(TestRecords.write(new HardState(1, TestRecords.N1), List.of()));
         log.add(GENESIS);
     }
 
     static Opened open(CrashableFiles files) {
-        return DataDirectory.open(files, "n1", SMALL, Records.ids(files.operations()));
+        return DataDirectory.open(files, "n1", SMALL, TestRecords.ids(files.operations()));
     }
 
     /** The refusal to open. */
@@ -56,7 +56,7 @@ final class TestDirectory {
     /** Appends entries with payloads of so many bytes in one batch. */
     TestDirectory append(int count, int bytes) {
         List<Entry> more = entries(last(log), 1, count, bytes);
-        storage.persist(Records.write(more));
+        storage.persist(TestRecords.write(more));
         log.addAll(more);
         return this;
     }

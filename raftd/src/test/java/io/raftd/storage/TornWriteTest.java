@@ -19,23 +19,23 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * The last, unforced batch torn in every way; what was forced before stays, and the rest is cut.
+ * The last, unsynced batch torn in every way; what was fsynced before stays, and the rest is cut.
  */
 class TornWriteTest {
-    /** A directory whose last batch of some 2 KiB, entries 6 to 10, was written and not forced. */
+    /** A directory whose last batch of some 2 KiB, entries 6 to 10, was written and not fsynced. */
     private static TestDirectory torn(boolean idleBefore) {
         TestDirectory d = new TestDirectory().idle().idle().idle().idle().append(4, 300);
-        assertThat(d.files.unforced()).isZero();
+        assertThat(d.files.unsynced()).isZero();
         if (idleBefore) {
             d.idle();
         }
         d.files.watch((operation, file) -> {
-            if (operation.equals("force")) {
+            if (operation.equals("fsync")) {
                 throw new Crash();
             }
         });
-        List<Entry> batch = Records.entries(d.log.get(4), 1, 5, 400);
-        assertThatThrownBy(() -> d.storage().persist(Records.write(batch)))
+        List<Entry> batch = TestRecords.entries(d.log.get(4), 1, 5, 400);
+        assertThatThrownBy(() -> d.storage().persist(TestRecords.write(batch)))
                 .isInstanceOf(Crash.class);
         d.log.addAll(batch);
         return d;
@@ -55,8 +55,8 @@ class TornWriteTest {
     void cutAtEveryByte() {
         for (boolean idleBefore : new boolean[] {false, true}) {
             TestDirectory d = torn(idleBefore);
-            int written = d.files.unforced();
-            int mark = idleBefore ? 0 : Mark.BYTES;
+            int written = d.files.unsynced();
+            int mark = idleBefore ? 0 : FsyncMark.BYTES;
             for (int bytes = 0; bytes <= written; bytes++) {
                 int whole = Math.max(0, bytes - mark) / (Entry.HEADER + 400);
                 Opened opened = open(d.files.powerLostAfter(bytes));
@@ -83,14 +83,14 @@ class TornWriteTest {
     @Test
     void everySetOfTheSectors() {
         TestDirectory d = torn(false);
-        CrashableFiles forced = d.files.powerLost();
+        CrashableFiles fsynced = d.files.powerLost();
         byte[] whole = d.files.killed().bytes(d.newest());
-        int from = (d.position(d.newest(), d.log.get(5)) - Mark.BYTES) / SECTOR * SECTOR;
+        int from = (d.position(d.newest(), d.log.get(5)) - FsyncMark.BYTES) / SECTOR * SECTOR;
         int end = d.position(d.newest(), d.log.get(9)) + d.log.get(9).length();
         int sectors = (end - from + SECTOR - 1) / SECTOR;
         assertThat(sectors).isBetween(4, 8);
         for (int set = 0; set < 1 << sectors; set++) {
-            CrashableFiles image = forced.killed();
+            CrashableFiles image = fsynced.killed();
             for (int i = 0; i < sectors; i++) {
                 if ((set & 1 << i) != 0) {
                     int at = from + i * SECTOR;
@@ -107,7 +107,7 @@ class TornWriteTest {
     void everyPartOfASectorZero() {
         TestDirectory d = torn(false);
         CrashableFiles whole = d.files.killed();
-        int from = d.position(d.newest(), d.log.get(5)) - Mark.BYTES;
+        int from = d.position(d.newest(), d.log.get(5)) - FsyncMark.BYTES;
         int end = d.position(d.newest(), d.log.get(9)) + d.log.get(9).length();
         for (int at = from; at < end; at++) {
             CrashableFiles image = whole.killed();
@@ -122,7 +122,7 @@ class TornWriteTest {
     void everyByteOfTheUnforcedBatchLost() {
         TestDirectory d = torn(false);
         CrashableFiles whole = d.files.killed();
-        int from = d.position(d.newest(), d.log.get(5)) - Mark.BYTES;
+        int from = d.position(d.newest(), d.log.get(5)) - FsyncMark.BYTES;
         int end = d.position(d.newest(), d.log.get(9)) + d.log.get(9).length();
         for (int at = from; at < end; at++) {
             CrashableFiles image = whole.killed();
@@ -152,11 +152,11 @@ class TornWriteTest {
     @Test
     void theMarkOfTheTornBatchDoesNotMakeItDamage() {
         TestDirectory d = torn(false);
-        int mark = d.position(d.newest(), d.log.get(5)) - Mark.BYTES;
+        int mark = d.position(d.newest(), d.log.get(5)) - FsyncMark.BYTES;
         CrashableFiles image = d.files.killed();
-        assertThat(Mark.decode(image.bytes(d.newest()), mark, mark))
+        assertThat(FsyncMark.decode(image.bytes(d.newest()), mark, mark))
                 .isNotNull()
-                .extracting(Mark::forced)
+                .extracting(FsyncMark::fsynced)
                 .isEqualTo(5L);
         image.bytes(d.newest())[mark + 40] ^= 1;
         assertThat(all(open(image))).isEqualTo(d.log.subList(0, 5));
@@ -172,11 +172,11 @@ class TornWriteTest {
         long nonce =
                 SegmentHeader.decode(Arrays.copyOf(bytes, SegmentHeader.BYTES)).nonce();
         CrashableFiles guessed = d.files.killed();
-        byte[] forged = new Mark(nonce + 1, 99, sixth.crc()).encode(value);
+        byte[] forged = new FsyncMark(nonce + 1, 99, sixth.crc()).encode(value);
         System.arraycopy(forged, 0, guessed.bytes(d.newest()), value, forged.length);
         assertThat(all(open(guessed))).isEqualTo(d.log.subList(0, 5));
         CrashableFiles known = d.files.killed();
-        byte[] real = new Mark(nonce, 99, sixth.crc()).encode(value);
+        byte[] real = new FsyncMark(nonce, 99, sixth.crc()).encode(value);
         System.arraycopy(real, 0, known.bytes(d.newest()), value, real.length);
         assertThat(refused(known).kind()).isEqualTo(Kind.CORRUPT);
     }
@@ -185,8 +185,8 @@ class TornWriteTest {
     @Test
     void hardStateIsNeverTornInBothCopies() {
         TestDirectory d = new TestDirectory().idle().idle().idle().idle();
-        HardState old = new HardState(1, Records.N1);
-        HardState next = new HardState(0x0A0B0C0D0EL, Records.N2);
+        HardState old = new HardState(1, TestRecords.N1);
+        HardState next = new HardState(0x0A0B0C0D0EL, TestRecords.N2);
         int[] images = {0};
         d.files.watch((operation, file) -> {
             for (int bytes = 0; bytes <= 50; bytes++) {
@@ -195,7 +195,7 @@ class TornWriteTest {
                 images[0]++;
             }
         });
-        d.storage().persist(Records.write(next, List.of()));
+        d.storage().persist(TestRecords.write(next, List.of()));
         assertThat(images[0]).isEqualTo(4 * 51);
     }
 }

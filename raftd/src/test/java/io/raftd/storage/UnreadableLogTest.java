@@ -1,19 +1,19 @@
 package io.raftd.storage;
 
-import static io.raftd.storage.Records.CLUSTER;
-import static io.raftd.storage.Records.N2;
 import static io.raftd.storage.TestDirectory.FIRST;
+import static io.raftd.storage.TestRecords.CLUSTER;
+import static io.raftd.storage.TestRecords.N2;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.raftd.acceptance.Case;
 import io.raftd.kv.KeyValueStore;
-import io.raftd.node.BirthMessage;
+import io.raftd.node.BootstrapMessage;
 import io.raftd.node.Input;
 import io.raftd.node.NoSnapshots;
 import io.raftd.node.Node;
 import io.raftd.node.NodeOptions;
-import io.raftd.node.PeerTraits;
+import io.raftd.node.PeerCapabilities;
 import io.raftd.node.Ports;
 import io.raftd.node.SnapshotPolicy;
 import io.raftd.node.StateBudget;
@@ -65,8 +65,8 @@ class UnreadableLogTest {
         Entry genesis = Entry.genesis(CLUSTER, three, 0);
         born.storage().form(CLUSTER, genesis);
         born.storage()
-                .persist(Records.write(
-                        new HardState(1, null), Records.entries(genesis, 1, 20, 100)));
+                .persist(TestRecords.write(
+                        new HardState(1, null), TestRecords.entries(genesis, 1, 20, 100)));
         born.storage().close();
         return replica;
     }
@@ -89,7 +89,7 @@ class UnreadableLogTest {
                 Settings.of(ELECTION_TIMEOUT, ELECTION_TIMEOUT / 10),
                 1 << 20,
                 SnapshotPolicy.DEFAULT,
-                PeerTraits.THIS_RELEASE,
+                PeerCapabilities.THIS_RELEASE,
                 StateBudget.UNLIMITED);
         return new Node(opened.recovered(), options, bound -> 0, ports, 0);
     }
@@ -104,7 +104,7 @@ class UnreadableLogTest {
         }
 
         @Override
-        public void send(String address, BirthMessage message) {}
+        public void send(String address, BootstrapMessage message) {}
 
         @Override
         public void flush() {}

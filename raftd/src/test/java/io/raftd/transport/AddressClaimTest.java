@@ -19,7 +19,7 @@ class AddressClaimTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
     private final AddressClaim claim = new AddressClaim(null);
-    private final NodeStatus alone = status(new Member(Sample.N1, "127.0.0.1:7001"));
+    private final NodeStatus alone = status(new Member(SampleMessages.N1, "127.0.0.1:7001"));
 
     @Test
     void clientsAreRefusedOnceTheClaimLasts() {
@@ -29,7 +29,7 @@ class AddressClaimTest {
         assertThat(claim.heard(call(), alone, AddressClaim.LASTING)).isTrue();
         assertThat(claim.refusal())
                 .contains("n1 is a member of cluster " + OTHER, "--join 127.0.0.1:7002")
-                .contains("--cluster " + Sample.CLUSTER);
+                .contains("--cluster " + SampleMessages.CLUSTER);
     }
 
     @Test
@@ -51,7 +51,8 @@ class AddressClaimTest {
     @Test
     void aNodeThatOthersTakePartWithIsNoMistake() {
         NodeStatus grown = status(
-                new Member(Sample.N1, "127.0.0.1:7001"), new Member(Sample.N2, "127.0.0.1:7002"));
+                new Member(SampleMessages.N1, "127.0.0.1:7001"),
+                new Member(SampleMessages.N2, "127.0.0.1:7002"));
         assertNoClaim(claim, grown, h -> h);
     }
 
@@ -62,9 +63,9 @@ class AddressClaimTest {
 
     @Test
     void onlyAnotherClusterThatMissesThisNodesDiskHasAClaim() {
-        assertNoClaim(claim, alone, h -> h.setCluster(Uuids.bytes(Sample.CLUSTER)));
+        assertNoClaim(claim, alone, h -> h.setCluster(Uuids.bytes(SampleMessages.CLUSTER)));
         assertNoClaim(claim, alone, h -> h.setTargetNode("n9"));
-        assertNoClaim(claim, alone, h -> h.setTargetDisk(Uuids.bytes(Sample.N1.disk())));
+        assertNoClaim(claim, alone, h -> h.setTargetDisk(Uuids.bytes(SampleMessages.N1.disk())));
         assertNoClaim(claim, alone, h -> h.setPurpose(Hello.Purpose.CLIENT));
         assertNoClaim(claim, alone, Hello.Builder::clearCluster);
         assertNoClaim(claim, alone, Hello.Builder::clearTargetDisk);
@@ -94,6 +95,7 @@ class AddressClaimTest {
     }
 
     private static NodeStatus status(Member... members) {
-        return Sample.status(Sample.N1, Sample.CLUSTER, Configuration.of(List.of(members)));
+        return SampleMessages.status(
+                SampleMessages.N1, SampleMessages.CLUSTER, Configuration.of(List.of(members)));
     }
 }

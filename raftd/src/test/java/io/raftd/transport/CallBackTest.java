@@ -30,7 +30,8 @@ class CallBackTest {
     private final AtomicInteger calls = new AtomicInteger();
 
     /** It puts calls off for up to a minute. */
-    private final TestNode n1 = opened(new TestNode(Sample.N1, Sample.CLUSTER, 0, 60_000));
+    private final TestNode n1 =
+            opened(new TestNode(SampleMessages.N1, SampleMessages.CLUSTER, 0, 60_000));
 
     CallBackTest() throws IOException {}
 
@@ -71,18 +72,18 @@ class CallBackTest {
         TestClient peer = opened(new TestClient(n1.address()))
                 .send(Hello.newBuilder()
                         .setPurpose(Hello.Purpose.PEER)
-                        .setCluster(Uuids.bytes(Sample.CLUSTER))
-                        .setNode(Sample.N2.node())
-                        .setDisk(Uuids.bytes(Sample.N2.disk()))
+                        .setCluster(Uuids.bytes(SampleMessages.CLUSTER))
+                        .setNode(SampleMessages.N2.node())
+                        .setDisk(Uuids.bytes(SampleMessages.N2.disk()))
                         .setAddress("127.0.0.1:" + port.getLocalPort())
-                        .setTargetNode(Sample.N1.node())
-                        .setTargetDisk(Uuids.bytes(Sample.N1.disk()))
+                        .setTargetNode(SampleMessages.N1.node())
+                        .setTargetDisk(Uuids.bytes(SampleMessages.N1.disk()))
                         .setFeatureLevel(1));
         assertThat(peer.frame().kind()).isEqualTo(FrameKind.WELCOME);
     }
 
     private void connect() {
-        n1.connect(new Member(Sample.N2, "127.0.0.1:" + port.getLocalPort()));
+        n1.connect(new Member(SampleMessages.N2, "127.0.0.1:" + port.getLocalPort()));
     }
 
     @Test

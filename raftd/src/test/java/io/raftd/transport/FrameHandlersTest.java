@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FrameHandlersTest {
     private static final FrameLimits LIMITS = new FrameLimits(1000, 200_000);
 
-    private final Budget budget = new Budget(150_000);
+    private final ByteBudget budget = new ByteBudget(150_000);
     private final EmbeddedChannel in = new EmbeddedChannel(new FrameDecoder(LIMITS, budget));
 
     @Test
@@ -111,7 +111,8 @@ class FrameHandlersTest {
     void aTurnsOutputIsOneWrite() {
         EmbeddedChannel out = new EmbeddedChannel(new FrameEncoder());
         out.write(Frame.of(FrameKind.RESPONSE, 1, new byte[3], new byte[4]), out.voidPromise());
-        out.write(new Message.TimeoutNow(Sample.N1, Sample.N2, 7), out.voidPromise());
+        out.write(
+                new Message.TimeoutNow(SampleMessages.N1, SampleMessages.N2, 7), out.voidPromise());
         out.write(
                 Frame.of(FrameKind.RESPONSE, 2, new byte[0], new byte[300_000]), out.voidPromise());
         assertThat(out.outboundMessages()).isEmpty();
@@ -121,14 +122,14 @@ class FrameHandlersTest {
         assertThat(out.outboundMessages()).isEmpty();
         assertThat(large.readableBytes()).isEqualTo(FramePrefix.BYTES + 300_000);
         EmbeddedChannel back =
-                new EmbeddedChannel(new FrameDecoder(FrameLimits.PEER, new Budget(1 << 20)));
+                new EmbeddedChannel(new FrameDecoder(FrameLimits.PEER, new ByteBudget(1 << 20)));
         back.writeInbound(small, large);
         Frame first = back.readInbound();
         Frame message = back.readInbound();
         Frame last = back.readInbound();
         assertThat(first.id()).isEqualTo(1);
-        assertThat(MessageCodec.decode(message, Sample.N1, Sample.N2))
-                .isEqualTo(new Message.TimeoutNow(Sample.N1, Sample.N2, 7));
+        assertThat(MessageCodec.decode(message, SampleMessages.N1, SampleMessages.N2))
+                .isEqualTo(new Message.TimeoutNow(SampleMessages.N1, SampleMessages.N2, 7));
         assertThat(last.body()).hasSize(300_000);
         back.finish();
         out.finish();
@@ -174,7 +175,7 @@ class FrameHandlersTest {
 
     private static byte[] bytes(FrameKind kind, long id, int header, int body) {
         ByteBuf b = Unpooled.buffer();
-        Frames.write(b, Frame.of(kind, id, new byte[header], new byte[body]));
+        FrameBuffers.write(b, Frame.of(kind, id, new byte[header], new byte[body]));
         byte[] bytes = new byte[b.readableBytes()];
         b.readBytes(bytes);
         return bytes;

@@ -24,15 +24,15 @@ class LinkFaultsTest {
     private static final Duration SOON = Duration.ofSeconds(20);
     private static final Fault CUT_OFF = new Fault(true, true, 0);
 
-    private final TestNode n1 = new TestNode(Sample.N1, Sample.CLUSTER, 0);
-    private final TestNode n2 = new TestNode(Sample.N2, Sample.CLUSTER, 0);
+    private final TestNode n1 = new TestNode(SampleMessages.N1, SampleMessages.CLUSTER, 0);
+    private final TestNode n2 = new TestNode(SampleMessages.N2, SampleMessages.CLUSTER, 0);
 
     private static Message to2(long term) {
-        return new Message.TimeoutNow(Sample.N1, Sample.N2, term);
+        return new Message.TimeoutNow(SampleMessages.N1, SampleMessages.N2, term);
     }
 
     private static Message to1(long term) {
-        return new Message.TimeoutNow(Sample.N2, Sample.N1, term);
+        return new Message.TimeoutNow(SampleMessages.N2, SampleMessages.N1, term);
     }
 
     private static List<Long> terms(TestNode node) {

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 /** What comes to the port of n2, a member of the cluster. */
 class ListenerTest {
     private final List<AutoCloseable> open = new ArrayList<>();
-    private final TestNode node = new TestNode(Sample.N2, Sample.CLUSTER, 0);
+    private final TestNode node = new TestNode(SampleMessages.N2, SampleMessages.CLUSTER, 0);
 
     @AfterEach
     void close() throws Exception {
@@ -60,7 +60,7 @@ class ListenerTest {
         TestClient client = dial().send(TestClient.hello());
         Welcome welcome = Welcome.parseFrom(client.frame().header());
         assertThat(welcome.getNode()).isEqualTo("n2");
-        assertThat(welcome.getCluster()).isEqualTo(Uuids.bytes(Sample.CLUSTER));
+        assertThat(welcome.getCluster()).isEqualTo(Uuids.bytes(SampleMessages.CLUSTER));
         assertThat(welcome.getLeader().getNode()).isEqualTo("n1");
         assertThat(welcome.getMembersList()).hasSize(2);
         assertThat(welcome.getClusterTimeMs()).isEqualTo(1234);
@@ -148,15 +148,15 @@ class ListenerTest {
         assertRefused(
                 ErrorCode.MISMATCH,
                 "itself",
-                peer(h -> h.setNode("n2").setDisk(Uuids.bytes(Sample.N2.disk()))));
+                peer(h -> h.setNode("n2").setDisk(Uuids.bytes(SampleMessages.N2.disk()))));
     }
 
     @Case("S30")
     @Test
     void whoWasRemovedIsToldSo() throws IOException {
-        node.remove(Sample.N1, false);
+        node.remove(SampleMessages.N1, false);
         assertThat(peer(h -> h).frame().kind()).as("not committed").isEqualTo(FrameKind.WELCOME);
-        node.remove(Sample.N1, true);
+        node.remove(SampleMessages.N1, true);
         assertRefused(ErrorCode.REMOVED, "was removed from cluster", peer(h -> h));
         assertThat(peer(h -> h.setDisk(Uuids.bytes(new UUID(9, 9)))).frame().kind())
                 .as("on another disk")
@@ -168,7 +168,7 @@ class ListenerTest {
     void whoIsRemovedWhileItIsConnectedIsToldWithItsNextSignOfLife() throws IOException {
         TestClient peer = peer(h -> h);
         assertThat(peer.frame().kind()).isEqualTo(FrameKind.WELCOME);
-        node.remove(Sample.N1, true);
+        node.remove(SampleMessages.N1, true);
         peer.send(FrameKind.MESSAGE, 0, Frame.EMPTY);
         assertRefused(ErrorCode.REMOVED, "was removed from cluster", peer);
     }
@@ -199,7 +199,7 @@ class ListenerTest {
         TestClient peer = peer(h -> h);
         assertThat(peer.frame().kind()).isEqualTo(FrameKind.WELCOME);
         peer.send(FrameKind.MESSAGE, 0, Frame.EMPTY);
-        assertThat(Frames.isSignOfLife(peer.frame())).isTrue();
+        assertThat(FrameBuffers.isSignOfLife(peer.frame())).isTrue();
         assertThatThrownBy(peer::frame).isInstanceOf(EOFException.class);
     }
 
@@ -208,16 +208,16 @@ class ListenerTest {
     void theBytesOfAMessageAreAnsweredLikeSignsOfLife() throws IOException {
         TestClient peer = peer(h -> h);
         assertThat(peer.frame().kind()).isEqualTo(FrameKind.WELCOME);
-        List<Entry> entries = Sample.entries(13, 7, 1, 10_000);
-        ByteBuffer message = encoded(
-                new Message.AppendEntries(Sample.N1, Sample.N2, 7, 12, 6, 11, 0, 5, entries));
+        List<Entry> entries = SampleMessages.entries(13, 7, 1, 10_000);
+        ByteBuffer message = encoded(new Message.AppendEntries(
+                SampleMessages.N1, SampleMessages.N2, 7, 12, 6, 11, 0, 5, entries));
         await().atMost(Duration.ofSeconds(20)).until(() -> {
             peer.send(next(message, 100));
             return node.receiving.size() == 3;
         });
-        assertThat(node.receiving).containsOnly(Sample.N1);
+        assertThat(node.receiving).containsOnly(SampleMessages.N1);
         for (int i = 0; i < 3; i++) {
-            assertThat(Frames.isSignOfLife(peer.frame())).isTrue();
+            assertThat(FrameBuffers.isSignOfLife(peer.frame())).isTrue();
         }
         assertThat(node.received).isEmpty();
         peer.send(next(message, message.remaining()));
@@ -285,12 +285,12 @@ class ListenerTest {
     private TestClient peer(UnaryOperator<Hello.Builder> change) throws IOException {
         return dial().send(change.apply(Hello.newBuilder()
                 .setPurpose(Purpose.PEER)
-                .setCluster(Uuids.bytes(Sample.CLUSTER))
+                .setCluster(Uuids.bytes(SampleMessages.CLUSTER))
                 .setNode("n1")
-                .setDisk(Uuids.bytes(Sample.N1.disk()))
+                .setDisk(Uuids.bytes(SampleMessages.N1.disk()))
                 .setAddress(node.member().address())
                 .setTargetNode("n2")
-                .setTargetDisk(Uuids.bytes(Sample.N2.disk()))
+                .setTargetDisk(Uuids.bytes(SampleMessages.N2.disk()))
                 .setFeatureLevel(1)));
     }
 

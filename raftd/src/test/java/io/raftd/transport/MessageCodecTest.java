@@ -28,8 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class MessageCodecTest {
-    private static final ReplicaId A = Sample.N1;
-    private static final ReplicaId B = Sample.N2;
+    private static final ReplicaId A = SampleMessages.N1;
+    private static final ReplicaId B = SampleMessages.N2;
 
     static Stream<Message> messages() {
         return Stream.concat(
@@ -65,8 +65,8 @@ class MessageCodecTest {
 
     @Test
     void entriesComeBackToTheByte() throws FrameException {
-        List<Entry> entries = new ArrayList<>(Sample.entries(13, 6, 3, 100));
-        entries.add(Sample.entry(16, 7, entries.get(2).crc(), new byte[0]));
+        List<Entry> entries = new ArrayList<>(SampleMessages.entries(13, 6, 3, 100));
+        entries.add(SampleMessages.entry(16, 7, entries.get(2).crc(), new byte[0]));
         Message.AppendEntries sent = append(12, 6, entries);
         Message.AppendEntries got = (Message.AppendEntries) MessageCodec.decode(frame(sent), A, B);
         assertThat(got.entries())
@@ -80,7 +80,7 @@ class MessageCodecTest {
     @Case("S44")
     @Test
     void noFlippedBitOfTheBodyPasses() throws FrameException {
-        Frame frame = frame(append(12, 6, Sample.entries(13, 7, 2, 5)));
+        Frame frame = frame(append(12, 6, SampleMessages.entries(13, 7, 2, 5)));
         for (int bit = 0; bit < frame.body().length * 8; bit++) {
             byte[] body = frame.body().clone();
             body[bit / 8] ^= (byte) (1 << bit % 8);
@@ -91,7 +91,7 @@ class MessageCodecTest {
     @Case("S44")
     @Test
     void noShortenedBodyPasses() throws FrameException {
-        List<Entry> entries = Sample.entries(13, 7, 2, 5);
+        List<Entry> entries = SampleMessages.entries(13, 7, 2, 5);
         Frame frame = frame(append(12, 6, entries));
         for (int length = 1; length < frame.body().length; length++) {
             if (length != entries.get(0).length()) {
@@ -119,7 +119,7 @@ class MessageCodecTest {
 
     @Test
     void entriesHaveTheirPlace() throws FrameException {
-        List<Entry> three = Sample.entries(13, 7, 3, 5);
+        List<Entry> three = SampleMessages.entries(13, 7, 3, 5);
         assertMisplaced("entry 13 in the place of 12", append(7, 11, 6), three);
         assertMisplaced(
                 "entry 15 in the place of 14",
@@ -127,10 +127,10 @@ class MessageCodecTest {
                 List.of(three.get(0), three.get(2)));
         assertMisplaced("entry 13 of term 7 is not within 8 to 9", append(9, 12, 8), three);
         assertMisplaced("entry 13 of term 7 is not within 5 to 6", append(6, 12, 5), three);
-        Entry other = Sample.entry(14, 7, 1234, new byte[3]);
+        Entry other = SampleMessages.entry(14, 7, 1234, new byte[3]);
         assertMisplaced(
                 "entry 14 chains to 000004d2", append(7, 12, 6), List.of(three.get(0), other));
-        Entry back = Sample.entry(14, 6, three.get(0).crc(), new byte[3]);
+        Entry back = SampleMessages.entry(14, 6, three.get(0).crc(), new byte[3]);
         assertMisplaced(
                 "entry 14 of term 6 is not within 7 to 7",
                 append(7, 12, 6),

@@ -1,11 +1,10 @@
 package io.raftd.transport;
 
-import io.raftd.node.BirthMessage;
+import io.raftd.node.BootstrapMessage;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
 import io.raftd.raft.Entry;
 import io.raftd.raft.Message;
-
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 
@@ -37,10 +36,10 @@ public final class Packet<M> {
         return new Packet<>(frame, () -> MessageCodec.decode(frame, message.from(), message.to()));
     }
 
-    public static Packet<BirthMessage> of(BirthMessage message) {
-        Frame frame = BirthCodec.encode(message);
+    public static Packet<BootstrapMessage> of(BootstrapMessage message) {
+        Frame frame = BootstrapCodec.encode(message);
         return new Packet<>(
-                frame, () -> BirthCodec.decode(frame, message.from(), message.address()));
+                frame, () -> BootstrapCodec.decode(frame, message.from(), message.address()));
     }
 
     /** Reads the message from the bytes. */
@@ -50,7 +49,7 @@ public final class Packet<M> {
 
     /** How many bytes the frame takes on its way. */
     public int bytes() {
-        return Frames.length(frame);
+        return FrameBuffers.length(frame);
     }
 
     /** A checksum of all bytes. */

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.netty.buffer.PooledByteBufAllocator;
 import io.raftd.acceptance.Case;
-import io.raftd.node.BirthMessage;
+import io.raftd.node.BootstrapMessage;
 import io.raftd.node.Input;
 import io.raftd.raft.Entry;
 import io.raftd.raft.Member;
@@ -27,10 +27,11 @@ import org.junit.jupiter.api.Test;
 /** Two nodes over real sockets. */
 class PeerLinksTest {
     private static final Duration SOON = Duration.ofSeconds(20);
-    private static final Message HELLO = new Message.TimeoutNow(Sample.N1, Sample.N2, 7);
+    private static final Message HELLO =
+            new Message.TimeoutNow(SampleMessages.N1, SampleMessages.N2, 7);
 
     private final List<AutoCloseable> open = new ArrayList<>();
-    private final TestNode n1 = node(Sample.N1, Sample.CLUSTER, 0);
+    private final TestNode n1 = node(SampleMessages.N1, SampleMessages.CLUSTER, 0);
 
     @AfterEach
     void close() throws Exception {
@@ -47,7 +48,7 @@ class PeerLinksTest {
 
     /** Gives no link up while a test lasts, however slow the machine is. */
     private TestNode patient(ReplicaId self) {
-        TestNode node = new TestNode(self, Sample.CLUSTER, 0, 60_000);
+        TestNode node = new TestNode(self, SampleMessages.CLUSTER, 0, 60_000);
         open.add(node);
         return node;
     }
@@ -63,21 +64,21 @@ class PeerLinksTest {
 
     @Test
     void messagesArriveInOrderWithTheirEntries() {
-        TestNode sender = patient(Sample.N1);
-        TestNode n2 = patient(Sample.N2);
+        TestNode sender = patient(SampleMessages.N1);
+        TestNode n2 = patient(SampleMessages.N2);
         sender.connect(n2.member());
         sender.sendUntilReceived(HELLO, n2);
         for (int i = 0; i < 50; i++) {
             sender.send(new Message.AppendEntries(
-                    Sample.N1,
-                    Sample.N2,
+                    SampleMessages.N1,
+                    SampleMessages.N2,
                     7,
                     12,
                     6,
                     11,
                     i,
                     5,
-                    Sample.entries(13, 7, i % 5, 40_000)));
+                    SampleMessages.entries(13, 7, i % 5, 40_000)));
         }
         await().atMost(SOON).until(() -> appends(n2).size() == 50);
         for (int i = 0; i < 50; i++) {
@@ -90,22 +91,22 @@ class PeerLinksTest {
 
     @Test
     void eachSideSaysItsTraitsInTheHandshake() {
-        TestNode n2 = patient(Sample.N2);
+        TestNode n2 = patient(SampleMessages.N2);
         n1.connect(n2.member());
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(n1.met)
                         .as("heard from the one that was called")
-                        .contains(new Input.Met(Sample.N2, TestNode.TRAITS)));
+                        .contains(new Input.Met(SampleMessages.N2, TestNode.TRAITS)));
         assertThat(n2.met)
                 .as("heard from the caller")
-                .contains(new Input.Met(Sample.N1, TestNode.TRAITS));
+                .contains(new Input.Met(SampleMessages.N1, TestNode.TRAITS));
     }
 
     /** It could not read what it would be sent. Both sides say what to do. */
     @Case("S33/level")
     @Test
     void aNodeThatDoesNotSupportTheFeatureLevelIsRefused() {
-        TestNode n2 = patient(Sample.N2);
+        TestNode n2 = patient(SampleMessages.N2);
         n1.raise(2);
         n1.connect(n2.member());
         n2.connect(n1.member());
@@ -119,26 +120,27 @@ class PeerLinksTest {
 
     @Test
     void aLinkComesBackWithItsPeer() {
-        TestNode first = node(Sample.N2, Sample.CLUSTER, 0);
+        TestNode first = node(SampleMessages.N2, SampleMessages.CLUSTER, 0);
         n1.connect(first.member());
         n1.sendUntilReceived(HELLO, first);
         first.close();
         open.remove(first);
         await().atMost(SOON).until(() -> !n1.problems().isEmpty());
-        TestNode second = node(Sample.N2, Sample.CLUSTER, first.address().getPort());
+        TestNode second =
+                node(SampleMessages.N2, SampleMessages.CLUSTER, first.address().getPort());
         n1.sendUntilReceived(HELLO, second);
         assertThat(n1.problems()).isEmpty();
     }
 
     @Test
     void aPeerWhoseConnectionEndsAndThatRefusesTheNextIsGone() {
-        TestNode n2 = node(Sample.N2, Sample.CLUSTER, 0);
+        TestNode n2 = node(SampleMessages.N2, SampleMessages.CLUSTER, 0);
         n1.connect(n2.member());
         n1.sendUntilReceived(HELLO, n2);
         n2.close();
         open.remove(n2);
         await().atMost(SOON).until(() -> !n1.gone.isEmpty());
-        assertThat(n1.gone).containsExactly(Sample.N2);
+        assertThat(n1.gone).containsExactly(SampleMessages.N2);
     }
 
     /** An address where connections are refused until the test ends: bound, but not listening. */
@@ -152,28 +154,28 @@ class PeerLinksTest {
     /** Without a leader nobody can write the new address down, so each node is told. */
     @Test
     void aPeerThatHasMovedIsCalledThereUntilTheConfigurationNamesAnotherPlace() throws IOException {
-        TestNode n2 = node(Sample.N2, Sample.CLUSTER, 0);
-        Member old = new Member(Sample.N2, deserted());
+        TestNode n2 = node(SampleMessages.N2, SampleMessages.CLUSTER, 0);
+        Member old = new Member(SampleMessages.N2, deserted());
         n1.connect(old);
         awaitProblem("refused");
         String now = n2.member().address();
         ReplicaId stranger = new ReplicaId("n9", new UUID(9, 9));
         assertThat(n1.moved(stranger, now)).contains("no other member");
-        assertThat(n1.moved(Sample.N2, now)).isNull();
+        assertThat(n1.moved(SampleMessages.N2, now)).isNull();
         n1.sendUntilReceived(HELLO, n2);
         n1.connect(old);
-        assertThat(n1.moved(Sample.N2, deserted()))
+        assertThat(n1.moved(SampleMessages.N2, deserted()))
                 .as("of two copies of a disk only one takes part")
                 .isEqualTo("n2 answers at " + now);
         n1.sendUntilReceived(HELLO, n2);
-        n1.connect(new Member(Sample.N2, deserted()));
+        n1.connect(new Member(SampleMessages.N2, deserted()));
         awaitProblem("refused");
     }
 
     @Test
     void aCallerFromAnotherAddressThanTheConfigurationHasIsNoted() throws IOException {
-        TestNode n2 = node(Sample.N2, Sample.CLUSTER, 0);
-        n1.connect(new Member(Sample.N2, deserted()));
+        TestNode n2 = node(SampleMessages.N2, SampleMessages.CLUSTER, 0);
+        n1.connect(new Member(SampleMessages.N2, deserted()));
         n2.connect(n1.member());
         await().atMost(SOON).until(() -> n1.elsewhere().equals(List.of(n2.member())));
         n1.connect(n2.member());
@@ -183,10 +185,10 @@ class PeerLinksTest {
     /** A connection may end for many reasons; who answers the next call is there. */
     @Test
     void aPeerThatTakesTheNextConnectionIsNotGone() throws IOException {
-        TestNode n2 = node(Sample.N2, Sample.CLUSTER, 0);
+        TestNode n2 = node(SampleMessages.N2, SampleMessages.CLUSTER, 0);
         Relay relay = new Relay(n2.address());
         open.add(relay);
-        n1.connect(new Member(Sample.N2, "127.0.0.1:" + relay.port()));
+        n1.connect(new Member(SampleMessages.N2, "127.0.0.1:" + relay.port()));
         for (int i = 0; i < 3; i++) {
             n1.sendUntilReceived(HELLO, n2);
             relay.cut();
@@ -197,41 +199,42 @@ class PeerLinksTest {
 
     @Test
     void aPeerThatWasNeverThereIsNotGone() {
-        TestNode n2 = node(Sample.N2, Sample.CLUSTER, 0);
+        TestNode n2 = node(SampleMessages.N2, SampleMessages.CLUSTER, 0);
         Member never = n2.member();
         n2.close();
         open.remove(n2);
         n1.connect(never);
         await().atMost(SOON).until(() -> !n1.problems().isEmpty());
-        TestNode later = node(Sample.N2, Sample.CLUSTER, n2.address().getPort());
+        TestNode later =
+                node(SampleMessages.N2, SampleMessages.CLUSTER, n2.address().getPort());
         n1.sendUntilReceived(HELLO, later);
         assertThat(n1.gone).isEmpty();
     }
 
     @Test
     void aNameIsLookedUp() {
-        TestNode n2 = node(Sample.N2, Sample.CLUSTER, 0);
-        n1.connect(new Member(Sample.N2, "localhost:" + n2.address().getPort()));
+        TestNode n2 = node(SampleMessages.N2, SampleMessages.CLUSTER, 0);
+        n1.connect(new Member(SampleMessages.N2, "localhost:" + n2.address().getPort()));
         n1.sendUntilReceived(HELLO, n2);
     }
 
     @Test
     void aNameThatNobodyHasIsAProblem() {
-        n1.connect(new Member(Sample.N2, "nobody.invalid:7001"));
+        n1.connect(new Member(SampleMessages.N2, "nobody.invalid:7001"));
         await().atMost(SOON)
                 .until(() -> n1.problems().equals(List.of("unknown host nobody.invalid")));
     }
 
     @Test
     void anAddressThatIsNoneIsAProblem() {
-        n1.connect(new Member(Sample.N2, "nowhere"));
+        n1.connect(new Member(SampleMessages.N2, "nowhere"));
         awaitProblem("expected HOST:PORT");
     }
 
     @Case("S33/links")
     @Test
     void anotherClusterIsRefused() {
-        TestNode n2 = node(Sample.N2, new UUID(6, 6), 0);
+        TestNode n2 = node(SampleMessages.N2, new UUID(6, 6), 0);
         n1.connect(n2.member());
         awaitProblem("refused, MISMATCH: n2 belongs to another cluster");
         n1.send(HELLO);
@@ -242,8 +245,8 @@ class PeerLinksTest {
     @Case("S30")
     @Test
     void whoeverSaysThatThisNodeWasRemovedIsHeard() {
-        TestNode n2 = node(Sample.N2, Sample.CLUSTER, 0);
-        n2.remove(Sample.N1, true);
+        TestNode n2 = node(SampleMessages.N2, SampleMessages.CLUSTER, 0);
+        n2.remove(SampleMessages.N1, true);
         n1.connect(n2.member());
         awaitProblem("refused, REMOVED");
         assertThat(n1.removed).isNotEmpty().allSatisfy(by -> assertThat(by).contains("n2"));
@@ -252,8 +255,8 @@ class PeerLinksTest {
     /** It may not know yet that it is no member any more, nor what its leaving commits. */
     @Test
     void theLastWordsToAPeerThatIsNoMemberAnyMoreArrive() {
-        TestNode sender = patient(Sample.N1);
-        TestNode n2 = patient(Sample.N2);
+        TestNode sender = patient(SampleMessages.N1);
+        TestNode n2 = patient(SampleMessages.N2);
         sender.connect(n2.member());
         sender.sendUntilReceived(HELLO, n2);
         sender.connect();
@@ -262,19 +265,19 @@ class PeerLinksTest {
 
     @Test
     void aNodeWithoutAClusterIsRefusedUntilItHasOne() {
-        TestNode n2 = node(Sample.N2, null, 0);
+        TestNode n2 = node(SampleMessages.N2, null, 0);
         n1.connect(n2.member());
         awaitProblem("refused, MISMATCH: n2 belongs to no cluster yet");
-        n2.join(Sample.CLUSTER);
+        n2.join(SampleMessages.CLUSTER);
         n1.sendUntilReceived(HELLO, n2);
     }
 
     @Case("S33/links")
     @Test
     void anotherNodeOrDiskAtTheAddressIsRefused() {
-        TestNode n2 = node(Sample.N2, Sample.CLUSTER, 0);
+        TestNode n2 = node(SampleMessages.N2, SampleMessages.CLUSTER, 0);
         String address = n2.member().address();
-        n1.connect(new Member(new ReplicaId("n3", Sample.N2.disk()), address));
+        n1.connect(new Member(new ReplicaId("n3", SampleMessages.N2.disk()), address));
         awaitProblem("this is node n2, not n3");
         n1.connect(new Member(new ReplicaId("n2", new UUID(9, 9)), address));
         awaitProblem("another disk than the one expected");
@@ -283,7 +286,7 @@ class PeerLinksTest {
     @Test
     void aPeerThatTakesEverythingAndSaysNothingIsGivenUp() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            n1.connect(new Member(Sample.N2, "127.0.0.1:" + silent.getLocalPort()));
+            n1.connect(new Member(SampleMessages.N2, "127.0.0.1:" + silent.getLocalPort()));
             try (Socket accepted = silent.accept()) {
                 awaitProblem("no answer to the handshake");
                 assertThat(accepted.getInputStream().readAllBytes()).isNotEmpty();
@@ -294,11 +297,12 @@ class PeerLinksTest {
     @Test
     void aPeerThatFallsSilentIsGivenUpAndDialledAgain() throws IOException {
         try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            n1.connect(new Member(Sample.N2, "127.0.0.1:" + port.getLocalPort()));
+            n1.connect(new Member(SampleMessages.N2, "127.0.0.1:" + port.getLocalPort()));
             try (Socket accepted = port.accept()) {
                 accepted.getOutputStream()
-                        .write(TestClient.welcome(new Local(
-                                () -> Sample.status(Sample.N2, Sample.CLUSTER),
+                        .write(TestClient.welcome(new HandshakeInfo(
+                                () -> SampleMessages.status(
+                                        SampleMessages.N2, SampleMessages.CLUSTER),
                                 "test",
                                 1,
                                 TestNode.TRAITS)));
@@ -312,28 +316,30 @@ class PeerLinksTest {
     @Case("S48")
     @Test
     void aConnectionOutlivesAMessageThatTakesLongerThanItMayBeSilent() throws IOException {
-        TestNode n2 = node(Sample.N2, Sample.CLUSTER, 0);
+        TestNode n2 = node(SampleMessages.N2, SampleMessages.CLUSTER, 0);
         Relay relay = new Relay(n2.address(), 300_000);
         open.add(relay);
-        n1.connect(new Member(Sample.N2, "127.0.0.1:" + relay.port()));
+        n1.connect(new Member(SampleMessages.N2, "127.0.0.1:" + relay.port()));
         n1.sendUntilReceived(HELLO, n2);
-        List<Entry> large = Sample.entries(13, 7, 1, 1_000_000);
-        n1.send(new Message.AppendEntries(Sample.N1, Sample.N2, 7, 12, 6, 11, 0, 5, large));
+        List<Entry> large = SampleMessages.entries(13, 7, 1, 1_000_000);
+        n1.send(new Message.AppendEntries(
+                SampleMessages.N1, SampleMessages.N2, 7, 12, 6, 11, 0, 5, large));
         await().atMost(SOON).until(() -> !appends(n2).isEmpty());
-        assertThat(n2.receiving).contains(Sample.N1);
+        assertThat(n2.receiving).contains(SampleMessages.N1);
         assertThat(relay.accepted()).isEqualTo(1);
     }
 
     @Test
     void whatAPeerDoesNotTakeIsDroppedBeyondABound() throws IOException {
-        List<Entry> large = Sample.entries(13, 7, 1, 1 << 20);
-        Message append = new Message.AppendEntries(Sample.N1, Sample.N2, 7, 12, 6, 11, 0, 5, large);
-        TestNode sender = patient(Sample.N1);
+        List<Entry> large = SampleMessages.entries(13, 7, 1, 1 << 20);
+        Message append = new Message.AppendEntries(
+                SampleMessages.N1, SampleMessages.N2, 7, 12, 6, 11, 0, 5, large);
+        TestNode sender = patient(SampleMessages.N1);
         try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            sender.connect(new Member(Sample.N2, "127.0.0.1:" + port.getLocalPort()));
+            sender.connect(new Member(SampleMessages.N2, "127.0.0.1:" + port.getLocalPort()));
             try (Socket accepted = port.accept()) {
-                Local local = new Local(
-                        () -> Sample.status(Sample.N2, Sample.CLUSTER),
+                HandshakeInfo local = new HandshakeInfo(
+                        () -> SampleMessages.status(SampleMessages.N2, SampleMessages.CLUSTER),
                         "test",
                         1 << 20,
                         TestNode.TRAITS);
@@ -357,9 +363,13 @@ class PeerLinksTest {
 
     @Test
     void birthMessagesGoToAddresses() {
-        TestNode n2 = node(Sample.N2, null, 0);
-        BirthMessage.Greeting greeting = new BirthMessage.Greeting(
-                Sample.N1, n1.member().address(), null, List.of("n1=127.0.0.1:7001"), List.of());
+        TestNode n2 = node(SampleMessages.N2, null, 0);
+        BootstrapMessage.Greeting greeting = new BootstrapMessage.Greeting(
+                SampleMessages.N1,
+                n1.member().address(),
+                null,
+                List.of("n1=127.0.0.1:7001"),
+                List.of());
         await().atMost(SOON).until(() -> {
             n1.onLoop(() -> {
                 n1.links.send(n2.member().address(), greeting);

@@ -30,7 +30,7 @@ final class TestClient implements AutoCloseable {
         return Hello.newBuilder().setPurpose(Hello.Purpose.CLIENT);
     }
 
-    static byte[] welcome(Local local) {
+    static byte[] welcome(HandshakeInfo local) {
         return Frame.encode(FrameKind.WELCOME, 0, local.welcome(), Frame.EMPTY);
     }
 

@@ -10,7 +10,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.ReferenceCountUtil;
 import io.raftd.node.Input;
 import io.raftd.node.NodeStatus;
-import io.raftd.node.PeerTraits;
+import io.raftd.node.PeerCapabilities;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameLimits;
 import io.raftd.raft.Member;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /** The transport of a node, on a port of its own, without a node behind it. */
 final class TestNode implements AutoCloseable {
     static final int MAX_CLIENTS = 3;
-    static final PeerTraits TRAITS = new PeerTraits(1, 1 << 30);
+    static final PeerCapabilities TRAITS = new PeerCapabilities(1, 1 << 30);
 
     /** Links are given up after a second of silence. */
     private static final long ELECTION_TIMEOUT_MS = 200;
@@ -79,7 +79,7 @@ final class TestNode implements AutoCloseable {
             }
 
             @Override
-            public void met(ReplicaId peer, PeerTraits traits) {
+            public void met(ReplicaId peer, PeerCapabilities traits) {
                 met.add(new Input.Met(peer, traits));
             }
         };
@@ -93,7 +93,7 @@ final class TestNode implements AutoCloseable {
         this.self = self;
         this.cluster.set(cluster);
         announced = "127.0.0.1:" + port;
-        Local local = new Local(this::status, "test", 1 << 20, TRAITS);
+        HandshakeInfo local = new HandshakeInfo(this::status, "test", 1 << 20, TRAITS);
         links = onLoop(() -> new PeerLinks(
                 sockets, background, local, electionTimeoutMs, news(), failures::add));
         onLoop(() -> {
@@ -129,7 +129,8 @@ final class TestNode implements AutoCloseable {
 
     private NodeStatus status() {
         Removal r = removal;
-        return Sample.status(self, announced, cluster.get(), r.index, r.removed, featureLevel);
+        return SampleMessages.status(
+                self, announced, cluster.get(), r.index, r.removed, featureLevel);
     }
 
     ChannelFuture bind(InetSocketAddress at) {

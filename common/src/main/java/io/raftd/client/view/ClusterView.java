@@ -62,12 +62,12 @@ public record ClusterView(
 
     /** As above, of that cluster; null: of the one that most of the answers belong to. */
     public static ClusterView of(@Nullable UUID cluster, List<Sighting> sightings, long maxLag) {
-        return new Composition(cluster, sightings, maxLag).view();
+        return new ClusterViewBuilder(cluster, sightings, maxLag).view();
     }
 
     /** One node by itself, which answered: whether it takes part and knows a leader. */
     public static ClusterView ofNode(Sighting sighting, long maxLag) {
-        return Composition.alone(sighting, maxLag);
+        return ClusterViewBuilder.alone(sighting, maxLag);
     }
 
     public Health health() {

@@ -1,6 +1,6 @@
 /**
  * The journal of a node: what it decided and why, on its disk, for people who ask later. Nothing of
- * the node depends on it: it is never forced, and what goes wrong with it is told and got over.
+ * the node depends on it: it is never fsynced, and what goes wrong with it is told and got over.
  *
  * <pre>
  *   DIR/events/00000000000000000001.events     at most eight files of 1 MiB, each named by the

@@ -1,8 +1,8 @@
 package io.raftd.sim.campaign;
 
-import io.raftd.sim.Plan;
+import io.raftd.sim.RunStatistics;
+import io.raftd.sim.SimPlan;
 import io.raftd.sim.Simulator;
-import io.raftd.sim.Tally;
 import io.raftd.sim.Violation;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
 /** The plans of many seeds, each run by one thread, until enough is seen or one fails. */
 final class Campaign {
     private final PrimitiveIterator.OfLong seeds;
-    private final Predicate<Tally> enough;
-    private Tally tally = Tally.NONE;
+    private final Predicate<RunStatistics> enough;
+    private RunStatistics tally = RunStatistics.NONE;
     private boolean failed;
 
-    private Campaign(PrimitiveIterator.OfLong seeds, Predicate<Tally> enough) {
+    private Campaign(PrimitiveIterator.OfLong seeds, Predicate<RunStatistics> enough) {
         this.seeds = seeds;
         this.enough = enough;
     }
@@ -30,7 +30,8 @@ final class Campaign {
      * Runs {@code seeds} on so many threads until {@code enough} says so of what is done, or the
      * seeds end. The first violation ends it with what {@link Reproduction} makes of it.
      */
-    static Tally run(PrimitiveIterator.OfLong seeds, int threads, Predicate<Tally> enough) {
+    static RunStatistics run(
+            PrimitiveIterator.OfLong seeds, int threads, Predicate<RunStatistics> enough) {
         Campaign campaign = new Campaign(seeds, enough);
         ExecutorService workers = Executors.newFixedThreadPool(threads);
         try {
@@ -55,8 +56,8 @@ final class Campaign {
 
     private void work() {
         for (Long seed = next(); seed != null; seed = next()) {
-            Plan plan = Plan.random(seed);
-            Tally one;
+            SimPlan plan = SimPlan.random(seed);
+            RunStatistics one;
             try {
                 one = new Simulator(plan).runPlan();
             } catch (Violation violation) {
@@ -71,7 +72,7 @@ final class Campaign {
         return failed || !seeds.hasNext() || enough.test(tally) ? null : seeds.next();
     }
 
-    private synchronized void add(Tally one) {
+    private synchronized void add(RunStatistics one) {
         tally = tally.plus(one);
     }
 

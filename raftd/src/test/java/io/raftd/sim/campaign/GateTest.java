@@ -2,7 +2,7 @@ package io.raftd.sim.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.sim.Tally;
+import io.raftd.sim.RunStatistics;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -22,7 +22,7 @@ class GateTest {
     @Test
     void manySeedsWithoutAViolation() {
         long start = System.nanoTime();
-        Tally tally = Campaign.run(
+        RunStatistics tally = Campaign.run(
                 Seeds.fixedThenFresh(FIXED),
                 Runtime.getRuntime().availableProcessors(),
                 t -> t.runs() >= SEEDS && t.events() >= EVENTS);
@@ -36,7 +36,7 @@ class GateTest {
 
     @Test
     void virtualTimeIsAThousandTimesAsFast() throws Exception {
-        String line = new ChildJvm().pinned().run(Speed.class, 5, 60).get(0);
+        String line = new ChildJvm().pinned().run(SimulatorSpeed.class, 5, 60).get(0);
         String[] perSecond = line.split(" ", -1);
         GateReport.section("2-speed", """
                 ## Speed

@@ -3,7 +3,7 @@ package io.raftd.sim.campaign;
 import static java.util.stream.Collectors.joining;
 
 import io.raftd.sim.Fault;
-import io.raftd.sim.Plan;
+import io.raftd.sim.SimPlan;
 import io.raftd.sim.Simulator;
 import io.raftd.sim.Violation;
 import java.io.IOException;
@@ -21,22 +21,22 @@ import org.jspecify.annotations.Nullable;
  * @param plan the same with as few kinds of faults as it takes; none can be left out alone
  * @param violation of it
  */
-record Reproduction(Plan drawn, Plan plan, Violation violation) {
+record Reproduction(SimPlan drawn, SimPlan plan, Violation violation) {
     private static final Path REPORTS = Path.of("target", "simulation");
     private static final int LINES = 20_000;
 
     /** A run of a plan, or what stands for it; null when it ends well. */
     interface Runner {
         @Nullable
-        Violation run(Plan plan);
+        Violation run(SimPlan plan);
     }
 
     /**
      * Leaves out fault after fault of a plan that has violated what must hold, as long as some
      * violation, maybe another one, remains.
      */
-    static Reproduction of(Plan drawn, Runner runner) {
-        Plan plan = drawn;
+    static Reproduction of(SimPlan drawn, Runner runner) {
+        SimPlan plan = drawn;
         Violation last = runner.run(drawn);
         if (last == null) {
             throw new AssertionError("not deterministic: fails once and passes again: " + drawn);
@@ -45,7 +45,7 @@ record Reproduction(Plan drawn, Plan plan, Violation violation) {
         while (smaller) {
             smaller = false;
             for (Fault fault : plan.faults()) {
-                Plan fewer = without(plan, fault);
+                SimPlan fewer = without(plan, fault);
                 Violation still = runner.run(fewer);
                 if (still != null) {
                     plan = fewer;
@@ -58,14 +58,14 @@ record Reproduction(Plan drawn, Plan plan, Violation violation) {
         return new Reproduction(drawn, plan, last);
     }
 
-    private static Plan without(Plan plan, Fault fault) {
+    private static SimPlan without(SimPlan plan, Fault fault) {
         Set<Fault> rest = EnumSet.copyOf(plan.faults());
         rest.remove(fault);
         return plan.withFaults(rest);
     }
 
     /** The {@link Runner} of real plans. */
-    static @Nullable Violation simulate(Plan plan) {
+    static @Nullable Violation simulate(SimPlan plan) {
         try {
             new Simulator(plan, LINES).runPlan();
             return null;

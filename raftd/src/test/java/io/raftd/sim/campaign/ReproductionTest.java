@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftd.sim.Fault;
-import io.raftd.sim.Plan;
+import io.raftd.sim.SimPlan;
 import io.raftd.sim.Violation;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ class ReproductionTest {
     @TempDir
     Path directory;
 
-    private static @Nullable Violation failsWithBoth(Plan plan) {
+    private static @Nullable Violation failsWithBoth(SimPlan plan) {
         return plan.faults().containsAll(CULPRITS)
                 ? new Violation("two leaders", "\nwith " + plan.faults(), new RuntimeException())
                 : null;
@@ -28,7 +28,7 @@ class ReproductionTest {
 
     @Test
     void onlyTheFaultsThatItTakesAreLeft() throws Exception {
-        Plan plan = Plan.random(7).withFaults(EnumSet.allOf(Fault.class));
+        SimPlan plan = SimPlan.random(7).withFaults(EnumSet.allOf(Fault.class));
 
         Reproduction shrunk = Reproduction.of(plan, ReproductionTest::failsWithBoth);
         AssertionError error = shrunk.write(directory);
@@ -45,7 +45,7 @@ class ReproductionTest {
 
     @Test
     void whatFailsWithoutFaultsIsAskedForWithNone() {
-        Plan plan = Plan.calm(9, 3);
+        SimPlan plan = SimPlan.calm(9, 3);
         Violation always = new Violation("broken", "", new RuntimeException());
 
         Reproduction same = Reproduction.of(plan, p -> always);
@@ -56,7 +56,7 @@ class ReproductionTest {
 
     @Test
     void aPlanThatFailsOnlyOnceIsToldOf() {
-        Plan plan = Plan.calm(9, 3);
+        SimPlan plan = SimPlan.calm(9, 3);
 
         assertThatThrownBy(() -> Reproduction.of(plan, p -> null))
                 .hasMessageContaining("not deterministic");
@@ -64,6 +64,6 @@ class ReproductionTest {
 
     @Test
     void aRealRunThatEndsWellIsNoViolation() {
-        assertThat(Reproduction.simulate(Plan.random(1))).isNull();
+        assertThat(Reproduction.simulate(SimPlan.random(1))).isNull();
     }
 }

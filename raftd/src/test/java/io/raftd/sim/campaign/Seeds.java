@@ -2,7 +2,7 @@ package io.raftd.sim.campaign;
 
 import static java.util.stream.Collectors.joining;
 
-import io.raftd.sim.Tally;
+import io.raftd.sim.RunStatistics;
 import java.security.SecureRandom;
 import java.util.Map;
 import java.util.PrimitiveIterator;
@@ -19,7 +19,7 @@ final class Seeds {
     }
 
     /** In some lines. */
-    static String describe(Tally tally, long tookNs) {
+    static String describe(RunStatistics tally, long tookNs) {
         double seconds = tookNs / 1e9;
         return """
                 %,d seeds, %,d events, %,.0f virtual s in %,.0f s; no violation

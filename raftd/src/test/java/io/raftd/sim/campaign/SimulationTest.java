@@ -3,8 +3,8 @@ package io.raftd.sim.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.sim.Fault;
-import io.raftd.sim.Plan;
-import io.raftd.sim.Tally;
+import io.raftd.sim.RunStatistics;
+import io.raftd.sim.SimPlan;
 import io.raftd.sim.Violation;
 import java.util.EnumSet;
 import java.util.Set;
@@ -20,12 +20,12 @@ class SimulationTest {
     void whatMustHoldHoldsUnderFaults() {
         Long seed = Long.getLong("sim.seed");
         if (seed != null) {
-            replay(Plan.random(seed));
+            replay(SimPlan.random(seed));
             return;
         }
         long start = System.nanoTime();
         long duration = Integer.getInteger("sim.seconds", SECONDS) * 1_000_000_000L;
-        Tally tally = Campaign.run(
+        RunStatistics tally = Campaign.run(
                 Seeds.fixedThenFresh(FIXED),
                 1,
                 t -> t.runs() >= FIXED && System.nanoTime() - start >= duration);
@@ -33,9 +33,9 @@ class SimulationTest {
         assertThat(tally.missing()).as("faults that never struck").isEmpty();
     }
 
-    private static void replay(Plan drawn) {
+    private static void replay(SimPlan drawn) {
         String only = System.getProperty("sim.faults");
-        Plan plan = only == null ? drawn : drawn.withFaults(faults(only));
+        SimPlan plan = only == null ? drawn : drawn.withFaults(faults(only));
         Violation violation = Reproduction.simulate(plan);
         if (violation != null) {
             throw new Reproduction(drawn, plan, violation).write();

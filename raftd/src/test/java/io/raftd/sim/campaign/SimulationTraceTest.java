@@ -20,7 +20,7 @@ class SimulationTraceTest {
 
     /** The traces of the first seeds, equal on two JVMs. */
     static List<String> traces(int seeds) throws IOException, InterruptedException {
-        List<String> one = new ChildJvm("-XX:+UseParallelGC").run(Traces.class, seeds);
+        List<String> one = new ChildJvm("-XX:+UseParallelGC").run(TracePrinter.class, seeds);
         List<String> other = new ChildJvm(
                         "-XX:+UseSerialGC",
                         "-XX:TieredStopAtLevel=1",
@@ -30,7 +30,7 @@ class SimulationTraceTest {
                         "-Duser.country=TR",
                         "-Duser.timezone=Asia/Kathmandu",
                         "-Dfile.encoding=ISO-8859-1")
-                .run(Traces.class, seeds);
+                .run(TracePrinter.class, seeds);
         assertThat(other).isEqualTo(one);
         return one;
     }

@@ -2,7 +2,7 @@ package io.raftd.sim.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.sim.Tally;
+import io.raftd.sim.RunStatistics;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ class SoakTest {
         double hours = Double.parseDouble(System.getProperty("sim.hours", "1"));
         long start = System.nanoTime();
         long[] nextLine = {start};
-        Tally tally = Campaign.run(
+        RunStatistics tally = Campaign.run(
                 Seeds.fixedThenFresh(0), Runtime.getRuntime().availableProcessors(), t -> {
                     long now = System.nanoTime();
                     if (now >= nextLine[0]) {

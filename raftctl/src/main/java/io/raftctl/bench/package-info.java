@@ -1,0 +1,5 @@
+/** Measuring a cluster under load. */
+@NullMarked
+package io.raftctl.bench;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** A node's log. */
-@NullMarked
-package io.raftctl.command.log;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,87 @@
+package io.raftctl.dashboard;
+
+import io.raftctl.cli.Console;
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftctl.dashboard.model.Action;
+import io.raftctl.dashboard.model.ActionRunner;
+import io.raftctl.dashboard.model.DashboardOptions;
+import io.raftctl.dashboard.model.UiEvent;
+import io.raftctl.dashboard.terminal.DashboardTerminal;
+import io.raftctl.dashboard.terminal.KeyDecoder;
+import io.raftctl.dashboard.terminal.TextRenderer;
+import io.raftctl.dashboard.terminal.UiEventQueue;
+import io.raftctl.dashboard.ui.Dashboard;
+import io.raftd.protocol.ErrorCode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+
+/** A dashboard before an operator's eyes, or once as text. */
+final class DashboardRunner {
+    private static final Duration DEED = Duration.ofMinutes(2);
+    private static final long TICK_MS = 1000;
+
+    private final Globals globals;
+    private final DashboardOptions manner;
+    private final int view;
+
+    /** {@code view}: the number of the one to begin with. */
+    DashboardRunner(Globals globals, DashboardOptions manner, int view) {
+        this.globals = globals;
+        this.manner = manner;
+        this.view = view;
+    }
+
+    /** On the terminal, until the operator leaves; returns the exit code. */
+    int live(PollSource source) {
+        Console console = globals.console();
+        UiEventQueue occasions = new UiEventQueue();
+        try (VerbActionRunner deeds = new VerbActionRunner(globals, occasions, DEED);
+                PollSource looks = source;
+                DashboardTerminal stage =
+                        DashboardTerminal.open(console.in(), console.out(), occasions)) {
+            Dashboard dashboard = dashboard(manner.readonly() ? new NoDeeds() : deeds);
+            looks.begin(occasions);
+            DashboardTerminal.End end =
+                    stage.play(dashboard, looks::nowMs, Math.min(TICK_MS, manner.refreshMs()));
+            return switch (end) {
+                case LEFT -> 0;
+                case INTERRUPTED -> ErrorCode.INTERRUPTED.exit();
+                case CUT_OFF -> throw new Failure(ErrorCode.FAILED, "the terminal is gone");
+            };
+        } catch (IOException e) {
+            throw new Failure(ErrorCode.FAILED, "can't use the terminal: " + e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new Failure(ErrorCode.INTERRUPTED, "interrupted");
+        }
+    }
+
+    /** As text of that size to standard output. */
+    void still(List<ProbeResult> seen, int columns, int rows) {
+        Dashboard dashboard = dashboard(new NoDeeds());
+        seen.forEach(each -> dashboard.on(new UiEvent.Looked(each.glimpse())));
+        globals.output().write(TextRenderer.of(dashboard, columns, rows, manner.color()));
+        globals.output().flush();
+    }
+
+    private Dashboard dashboard(ActionRunner deeds) {
+        Dashboard dashboard = new Dashboard(manner, deeds);
+        dashboard.on(KeyDecoder.of((char) ('0' + view)));
+        return dashboard;
+    }
+
+    /** For a dashboard that asks for none. */
+    private record NoDeeds() implements ActionRunner {
+        @Override
+        public void plan(Action deed) {
+            throw new IllegalStateException("asked for " + deed + ", though nothing may be done");
+        }
+
+        @Override
+        public void perform(Action deed) {
+            plan(deed);
+        }
+    }
+}

@@ -1,0 +1,197 @@
+package io.raftctl.dashboard.ui;
+
+import io.raftctl.dashboard.canvas.Canvas;
+import io.raftctl.dashboard.canvas.CellStyle;
+import io.raftctl.dashboard.canvas.Glyph;
+import io.raftctl.dashboard.model.DashboardState;
+import io.raftctl.dashboard.view.Pane;
+import io.raftctl.output.Text;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.Health;
+import io.raftd.client.view.Quorum;
+import io.raftd.client.view.StateSize;
+import java.util.List;
+import java.util.Locale;
+
+/** What is around every view: the cluster in a line, the views, and the keys. */
+final class ScreenFrame {
+    static final int COLUMNS = 60;
+    static final int ROWS = 15;
+
+    /** With fewer columns the first two lines say less. */
+    private static final int USUAL = 80;
+
+    /** From so many columns on the first line says more. */
+    private static final int WIDE = 110;
+
+    private static final int SHOWN_ID = 8;
+    private static final int TOP = 3;
+
+    private final Canvas canvas;
+    private final DashboardState seen;
+
+    /** A piece of a line. */
+    private record Piece(String text, CellStyle tone) {}
+
+    ScreenFrame(Canvas canvas, DashboardState seen) {
+        this.canvas = canvas;
+        this.seen = seen;
+    }
+
+    /** Says what size is needed. */
+    static void drawTooSmall(Canvas canvas) {
+        String need = "needs " + COLUMNS + "x" + ROWS;
+        String have = "this is " + canvas.columns() + "x" + canvas.rows();
+        int row = Math.max(0, canvas.rows() / 2 - 1);
+        int column = Math.max(0, (canvas.columns() - need.length()) / 2);
+        canvas.put(column, row, need, CellStyle.STRONG);
+        canvas.put(column, row + 1, have, CellStyle.PLAIN);
+    }
+
+    /** The first line; {@code clock}: at its right end. */
+    void drawCluster() {
+        Long lookedMs = seen.lookedMs();
+        String clock = lookedMs == null ? "" : clock(lookedMs);
+        Canvas left = canvas.part(0, 0, canvas.columns() - clock.length() - 1, 1);
+        int column = 0;
+        for (Piece piece : cluster()) {
+            left.put(column, 0, piece.text, piece.tone);
+            column += canvas.width(piece.text) + 2;
+        }
+        canvas.putRight(0, 0, clock, CellStyle.PLAIN);
+    }
+
+    private static String clock(long epochMs) {
+        String time = Text.time(epochMs);
+        return time.substring(time.indexOf('T') + 1, time.indexOf('.')) + "Z";
+    }
+
+    private List<Piece> cluster() {
+        ClusterView looked = seen.looked();
+        if (looked == null) {
+            return List.of(new Piece("raftctl dashboard", CellStyle.STRONG));
+        }
+        ClusterView answered = seen.answered();
+        ClusterView known = answered == null ? looked : answered;
+        String id = known.clusterId() == null
+                ? "not formed"
+                : known.clusterId().toString().substring(0, SHOWN_ID);
+        if (seen.isSilent()) {
+            return List.of(
+                    new Piece(id, CellStyle.STRONG),
+                    new Piece(canvas.glyph(Glyph.DOWN) + " unreachable", CellStyle.BAD),
+                    new Piece(
+                            known.leader() == null
+                                    ? ""
+                                    : "led by " + known.leader() + " when" + " seen last",
+                            CellStyle.FAINT));
+        }
+        String name = looked.leader() == null ? "no leader" : "leader " + looked.leader();
+        Piece leader = new Piece(name, looked.leader() == null ? CellStyle.BAD : CellStyle.PLAIN);
+        if (isNarrow()) {
+            return List.of(health(looked.health()), leader, quorum(looked));
+        }
+        String term = looked.term() == null ? "" : "term " + looked.term();
+        return List.of(
+                new Piece(id, CellStyle.STRONG),
+                health(looked.health()),
+                leader,
+                new Piece(term, CellStyle.PLAIN),
+                quorum(looked),
+                new Piece(canvas.columns() < WIDE ? "" : more(looked), CellStyle.PLAIN));
+    }
+
+    private Piece health(Health health) {
+        String word = " " + health.name().toLowerCase(Locale.ROOT);
+        return switch (health) {
+            case HEALTHY -> new Piece(canvas.glyph(Glyph.UP) + word, CellStyle.GOOD);
+            case DEGRADED -> new Piece(canvas.glyph(Glyph.WARNING) + word, CellStyle.WARNING);
+            case UNAVAILABLE -> new Piece(canvas.glyph(Glyph.DOWN) + word, CellStyle.BAD);
+        };
+    }
+
+    private boolean isNarrow() {
+        return canvas.columns() < USUAL;
+    }
+
+    private Piece quorum(ClusterView cluster) {
+        Quorum quorum = cluster.quorum();
+        if (quorum == null) {
+            return new Piece("", CellStyle.PLAIN);
+        }
+        String who = (isNarrow() ? "" : "quorum ") + quorum.reachable() + " of " + quorum.voters();
+        if (!quorum.isThere()) {
+            return new Piece(who + ", needs " + quorum.needed(), CellStyle.BAD);
+        }
+        int spare = quorum.canLose();
+        return new Piece(
+                who + ", " + spare + " may fail",
+                spare == 0 && quorum.voters() > 1 ? CellStyle.WARNING : CellStyle.PLAIN);
+    }
+
+    private static String more(ClusterView cluster) {
+        StateSize size = StateSize.of(cluster);
+        return (cluster.quorum() == null ? "" : cluster.quorum().needed() + " needed  ")
+                + (cluster.commitIndex() == null ? "" : "commit " + cluster.commitIndex() + "  ")
+                + (size == null ? "" : "state " + size + "  ")
+                + (cluster.joint() ? "joint configuration" : "");
+    }
+
+    /** The second line: the views, and at its right end what is unusual about the picture. */
+    void drawViews(List<Pane> panes, int current, String tags) {
+        Canvas left = canvas.part(0, 1, canvas.columns() - tags.length() - 1, 1);
+        int column = 0;
+        for (int i = 0; i < panes.size(); i++) {
+            boolean named = i == current || !isNarrow();
+            String name = (i + 1) + (named ? " " + panes.get(i).name() : "");
+            if (i == current) {
+                left.put(column, 0, "[" + name + "]", CellStyle.SELECTED);
+                column++;
+            } else {
+                left.put(column + 1, 0, name, CellStyle.PLAIN);
+                column += i + 1 == current ? 1 : 0;
+            }
+            column += name.length() + 1;
+        }
+        canvas.putRight(0, 1, tags, CellStyle.WARNING);
+    }
+
+    /** The third line: what is shown of the view. */
+    void drawHeading(String heading) {
+        canvas.rule(2, CellStyle.FAINT);
+        canvas.put(2, 2, canvas.columns() - 4, " " + heading + " ", CellStyle.FAINT);
+    }
+
+    /** The space for the view, below a banner when nothing answers. */
+    Canvas body() {
+        Canvas all = canvas.part(0, TOP, canvas.columns(), canvas.rows() - TOP - 1);
+        if (!seen.isSilent()) {
+            return all;
+        }
+        String banner = " " + canvas.glyph(Glyph.DOWN) + " Nothing has answered for "
+                + Text.duration(seen.silentMs()) + "; it goes on trying."
+                + (seen.answered() == null || isNarrow() ? "" : " Shown is what was seen last.");
+        all.blank(0, CellStyle.SELECTED);
+        all.put(0, 0, banner, CellStyle.SELECTED);
+        return all.below(2);
+    }
+
+    /** The last line. */
+    void drawBottom(String text, CellStyle tone) {
+        canvas.put(0, canvas.rows() - 1, text, tone);
+    }
+
+    /** As many of the keys as there is room for, and always the one that quits. */
+    String keys(boolean changes) {
+        StringBuilder line = new StringBuilder();
+        int room = canvas.columns() - KeyMap.QUIT.length() - 2;
+        for (KeyMap.Binding binding : KeyMap.ALL) {
+            room += binding.hint().equals(KeyMap.QUIT) ? KeyMap.QUIT.length() + 2 : 0;
+            boolean fits = line.length() + binding.hint().length() + 2 <= room;
+            if (!binding.hint().isEmpty() && fits && (changes || !binding.changes())) {
+                line.append(line.isEmpty() ? "" : "  ").append(binding.hint());
+            }
+        }
+        return line.toString();
+    }
+}

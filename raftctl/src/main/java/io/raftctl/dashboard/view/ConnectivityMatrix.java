@@ -1,0 +1,188 @@
+package io.raftctl.dashboard.view;
+
+import io.raftctl.dashboard.canvas.Canvas;
+import io.raftctl.dashboard.canvas.CellStyle;
+import io.raftctl.dashboard.canvas.Glyph;
+import io.raftctl.dashboard.canvas.Grid;
+import io.raftctl.dashboard.canvas.GridColumn;
+import io.raftctl.dashboard.model.DashboardState;
+import io.raftctl.dashboard.model.NodeState;
+import io.raftctl.output.Text;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
+import io.raftd.client.view.NodeView.Progress;
+import io.raftd.client.view.Quorum;
+import io.raftd.protocol.wire.Status;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Who thinks who leads, and who hears whom. */
+final class ConnectivityMatrix implements View<NodeItem> {
+    private static final int FIRST_RANK = 10;
+
+    /** What a node tells of another; the word says what the glyph does. */
+    private record Cell(Glyph glyph, String word, CellStyle tone) {
+        static final Cell UNKNOWN = new Cell(Glyph.UNKNOWN, "", CellStyle.FAINT);
+        static final Cell SELF = new Cell(Glyph.NONE, "self", CellStyle.FAINT);
+        static final Cell LINKED = new Cell(Glyph.COMMITTED, "link", CellStyle.GOOD);
+        static final Cell LOST = new Cell(Glyph.DOWN, "lost", CellStyle.BAD);
+    }
+
+    @Override
+    public String name() {
+        return "Matrix";
+    }
+
+    @Override
+    public String things() {
+        return "nodes";
+    }
+
+    @Override
+    public List<NodeItem> items(DashboardState seen, int columns) {
+        return NodeItem.all(seen);
+    }
+
+    @Override
+    public void draw(Canvas canvas, ViewInput<NodeItem> scene) {
+        DashboardState seen = scene.seen();
+        int used = new Grid<>(columns(canvas, seen))
+                .draw(
+                        canvas.part(0, 0, canvas.columns(), Math.max(4, canvas.rows() - 9)),
+                        scene.items(),
+                        scene.selected());
+        int row = used + 1;
+        canvas.put(0, row++, "A row is what a node tells of the others:", CellStyle.FAINT);
+        canvas.put(
+                2,
+                row++,
+                legend(canvas, Cell.LINKED) + "  connected    " + legend(canvas, Cell.LOST)
+                        + "  no connection    " + canvas.glyph(Glyph.COMMITTED)
+                        + " 12ms  heard so long ago",
+                CellStyle.FAINT);
+        row++;
+        canvas.put(0, row++, "Who leads", CellStyle.STRONG);
+        for (String claim : claims(seen)) {
+            for (String line : canvas.wrap(claim, canvas.columns() - 2)) {
+                canvas.put(2, row++, line, CellStyle.PLAIN);
+            }
+        }
+        problems(canvas.below(row + 1), scene.items());
+    }
+
+    private static String legend(Canvas canvas, Cell cell) {
+        return canvas.glyph(cell.glyph) + " " + cell.word;
+    }
+
+    private static List<GridColumn<NodeItem>> columns(Canvas canvas, DashboardState seen) {
+        List<GridColumn<NodeItem>> columns = new ArrayList<>();
+        columns.add(GridColumn.<NodeItem>left(
+                        "NODE", 0, item -> canvas.glyph(item.glyph()) + " " + item.name())
+                .toned(NodeItem::tone));
+        columns.add(GridColumn.<NodeItem>left("SAYS", 0, ConnectivityMatrix::claim)
+                .toned(NodeItem::age));
+        columns.add(
+                GridColumn.<NodeItem>right("TERM", FIRST_RANK, item -> item.say(Status::getTerm))
+                        .toned(NodeItem::age));
+        for (NodeState other : seen.nodes()) {
+            columns.add(GridColumn.<NodeItem>left(other.name(), 0, item -> {
+                        Cell cell = cell(item, other);
+                        return canvas.glyph(cell.glyph) + " " + cell.word;
+                    })
+                    .toned(item -> cell(item, other).tone));
+        }
+        return columns;
+    }
+
+    /** Whom it takes for the leader; of a silent node, since when it is silent. */
+    private static String claim(NodeItem item) {
+        Status status = item.sight().status();
+        if (status == null || !item.sight().isLive()) {
+            return item.state();
+        }
+        return status.getLeader().isEmpty() ? "no leader" : status.getLeader() + " leads";
+    }
+
+    private static Cell cell(NodeItem from, NodeState to) {
+        if (from.key().equals(to.key())) {
+            return Cell.SELF;
+        }
+        Status status = from.sight().status();
+        boolean member = to.view().membership() != NodeView.Membership.NONE;
+        if (status == null || !from.sight().isLive() || !member) {
+            return Cell.UNKNOWN;
+        }
+        if (from.problems().stream().anyMatch(line -> line.startsWith(to.name() + ":"))) {
+            return Cell.LOST;
+        }
+        Progress progress = to.view().progress();
+        return isLeader(from) && progress != null ? heard(progress) : Cell.LINKED;
+    }
+
+    private static boolean isLeader(NodeItem item) {
+        ClusterView cluster = item.seen().looked();
+        return cluster != null
+                && cluster.leaderNode() != null
+                && cluster.leaderNode().equals(item.sight().view());
+    }
+
+    private static Cell heard(Progress progress) {
+        Long ms = progress.lastContactMs();
+        String when = ms == null ? "never" : Text.duration(ms);
+        return progress.reachable()
+                ? new Cell(Glyph.COMMITTED, when, CellStyle.GOOD)
+                : new Cell(Glyph.DOWN, when, CellStyle.BAD);
+    }
+
+    /** Who says what, and whether that many voters are a quorum. */
+    private static List<String> claims(DashboardState seen) {
+        Map<String, List<NodeState>> claims = new LinkedHashMap<>();
+        for (NodeState node : seen.nodes()) {
+            Status status = node.view().status();
+            if (status != null) {
+                String claim = status.getLeader().isEmpty()
+                        ? "no leader is known"
+                        : status.getLeader() + " leads term " + status.getTerm();
+                claims.computeIfAbsent(claim, c -> new ArrayList<>()).add(node);
+            }
+        }
+        List<String> lines = new ArrayList<>();
+        claims.forEach((claim, nodes) -> lines.add(claim + ", say"
+                + (nodes.size() == 1 ? "s " : " ")
+                + ShortText.list(nodes.stream().map(NodeState::name).toList())
+                + quorum(seen, nodes)));
+        return lines.isEmpty() ? List.of("nothing answers") : lines;
+    }
+
+    private static String quorum(DashboardState seen, List<NodeState> nodes) {
+        Quorum all = seen.looked() == null ? null : seen.looked().quorum();
+        if (all == null) {
+            return "";
+        }
+        int voters = (int) nodes.stream().filter(node -> node.view().isVoter()).count();
+        return ": " + (voters >= all.needed() ? "a quorum" : "no quorum") + ", " + voters + " of "
+                + all.voters() + " voters";
+    }
+
+    private static void problems(Canvas canvas, List<NodeItem> nodes) {
+        canvas.put(0, 0, "Lost connections", CellStyle.STRONG);
+        int row = 1;
+        for (NodeItem node : nodes) {
+            for (String problem : node.problems()) {
+                canvas.put(2, row++, node.name() + " has none to " + problem, CellStyle.WARNING);
+            }
+            if (!node.sight().isLive()) {
+                canvas.put(
+                        2,
+                        row++,
+                        "we have none to " + node.name() + ": " + node.note(),
+                        CellStyle.WARNING);
+            }
+        }
+        if (row == 1) {
+            canvas.put(2, row, "none that is known", CellStyle.PLAIN);
+        }
+    }
+}

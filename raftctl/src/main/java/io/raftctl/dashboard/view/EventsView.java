@@ -1,0 +1,47 @@
+package io.raftctl.dashboard.view;
+
+import io.raftctl.dashboard.canvas.Canvas;
+import io.raftctl.dashboard.canvas.CellStyle;
+import io.raftctl.dashboard.canvas.Grid;
+import io.raftctl.dashboard.canvas.GridColumn;
+import io.raftctl.dashboard.model.DashboardState;
+import java.util.List;
+
+/** Everything that the nodes' journals tell. */
+final class EventsView implements View<EventLine> {
+    @Override
+    public String name() {
+        return "Events";
+    }
+
+    @Override
+    public String things() {
+        return "events";
+    }
+
+    @Override
+    public boolean followsEnd() {
+        return true;
+    }
+
+    @Override
+    public List<EventLine> items(DashboardState seen, int columns) {
+        return seen.events().stream().map(EventLine::of).toList();
+    }
+
+    @Override
+    public void draw(Canvas canvas, ViewInput<EventLine> scene) {
+        if (scene.items().isEmpty()) {
+            canvas.put(2, 1, "No events have been seen.", CellStyle.FAINT);
+            return;
+        }
+        long now = scene.seen().nowMs();
+        List<GridColumn<EventLine>> columns = List.of(
+                GridColumn.<EventLine>left("TIME", 0, line -> ShortText.clock(line, now)),
+                GridColumn.left("NODE", 0, EventLine::node),
+                GridColumn.right("TERM", 0, line -> String.valueOf(line.term())),
+                GridColumn.left("TYPE", 0, EventLine::type).toned(EventLine::tone),
+                GridColumn.rest("DETAIL", EventLine::words));
+        new Grid<>(columns).draw(canvas, scene.items(), scene.selected());
+    }
+}

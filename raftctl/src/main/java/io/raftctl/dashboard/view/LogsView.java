@@ -1,0 +1,115 @@
+package io.raftctl.dashboard.view;
+
+import io.raftctl.dashboard.canvas.Canvas;
+import io.raftctl.dashboard.canvas.CellStyle;
+import io.raftctl.dashboard.canvas.Glyph;
+import io.raftctl.dashboard.canvas.Grid;
+import io.raftctl.dashboard.canvas.GridColumn;
+import io.raftctl.dashboard.model.DashboardState;
+import io.raftctl.dashboard.model.NodeLog;
+import io.raftctl.dashboard.view.LogRow.Kind;
+import io.raftctl.dashboard.view.LogRow.Place;
+import io.raftctl.log.LogTail;
+import io.raftctl.output.Text;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The ends of the logs side by side. */
+final class LogsView implements View<LogRow> {
+    private static final Place NOTHING = new Place(Kind.UNKNOWN, null);
+
+    @Override
+    public String name() {
+        return "Log";
+    }
+
+    @Override
+    public String things() {
+        return "entries";
+    }
+
+    @Override
+    public boolean followsEnd() {
+        return true;
+    }
+
+    @Override
+    public List<LogRow> items(DashboardState seen, int columns) {
+        return LogRow.all(seen);
+    }
+
+    @Override
+    public void draw(Canvas canvas, ViewInput<LogRow> scene) {
+        if (scene.items().isEmpty()) {
+            canvas.put(2, 1, "No entries have been seen.", CellStyle.FAINT);
+            return;
+        }
+        int rows = canvas.rows() - 2;
+        new Grid<>(columns(canvas, scene.seen()))
+                .draw(canvas.part(0, 0, canvas.columns(), rows), scene.items(), scene.selected());
+        canvas.put(
+                2,
+                rows + 1,
+                String.join(
+                        "   ",
+                        canvas.glyph(Glyph.COMMITTED) + " committed, as it knows",
+                        canvas.glyph(Glyph.HELD) + " there",
+                        canvas.glyph(Glyph.DIFFERS) + " differs",
+                        canvas.glyph(Glyph.NONE) + " not there",
+                        canvas.glyph(Glyph.UNKNOWN) + " not looked at"),
+                CellStyle.FAINT);
+    }
+
+    private static List<GridColumn<LogRow>> columns(Canvas canvas, DashboardState seen) {
+        List<GridColumn<LogRow>> columns = new ArrayList<>();
+        columns.add(GridColumn.right("INDEX", 0, row -> String.valueOf(row.index())));
+        columns.add(
+                GridColumn.right("TERM", 0, row -> String.valueOf(row.entry().term())));
+        columns.add(GridColumn.left("TYPE", 1, row -> row.entry().type()));
+        columns.add(GridColumn.right("SIZE", 2, row -> Text.size(row.entry().sizeBytes())));
+        columns.add(GridColumn.<LogRow>left("STATE", 0, row -> row.state().word)
+                .toned(row -> row.state().tone));
+        for (NodeLog log : LogRow.logs(seen)) {
+            columns.add(GridColumn.<LogRow>left(
+                            header(log, seen), 0, row -> cell(canvas, place(row, log)))
+                    .toned(row -> tone(place(row, log))));
+        }
+        columns.add(GridColumn.<LogRow>rest("SUMMARY", row -> row.entry().summary())
+                .toned(row -> row.state().tone));
+        return columns;
+    }
+
+    /** The node, and how old what is shown of it is. */
+    private static String header(NodeLog log, DashboardState seen) {
+        Long looked = seen.lookedMs();
+        return looked == null || log.seenMs() >= looked
+                ? log.node()
+                : log.node() + " " + Text.duration(Math.max(0, seen.nowMs() - log.seenMs()))
+                        + " ago";
+    }
+
+    private static Place place(LogRow row, NodeLog log) {
+        return row.places().getOrDefault(log.node(), NOTHING);
+    }
+
+    private static String cell(Canvas canvas, Place place) {
+        LogTail.Line line = place.line();
+        String term = line == null ? "" : " " + line.term();
+        return switch (place.kind()) {
+            case COMMITTED -> canvas.glyph(Glyph.COMMITTED) + term;
+            case HELD -> canvas.glyph(Glyph.HELD) + term;
+            case DIFFERS -> canvas.glyph(Glyph.DIFFERS) + term + " differs";
+            case NONE -> canvas.glyph(Glyph.NONE);
+            case UNKNOWN -> canvas.glyph(Glyph.UNKNOWN);
+        };
+    }
+
+    private static CellStyle tone(Place place) {
+        return switch (place.kind()) {
+            case COMMITTED -> CellStyle.GOOD;
+            case HELD -> CellStyle.PLAIN;
+            case DIFFERS -> CellStyle.BAD;
+            case NONE, UNKNOWN -> CellStyle.FAINT;
+        };
+    }
+}

@@ -1,0 +1,153 @@
+package io.raftctl.dashboard.view;
+
+import io.raftctl.dashboard.canvas.Canvas;
+import io.raftctl.dashboard.canvas.CellStyle;
+import io.raftctl.dashboard.canvas.Glyph;
+import io.raftctl.dashboard.canvas.Grid;
+import io.raftctl.dashboard.canvas.GridColumn;
+import io.raftctl.dashboard.model.DashboardState;
+import io.raftctl.events.timeline.EventText;
+import io.raftctl.events.timeline.NodeEvent;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.Reason;
+import io.raftd.protocol.wire.Status;
+import java.util.List;
+
+/** Every node at a glance, what is not as it should be, and what happened last. */
+final class Overview implements View<NodeItem> {
+    /** From so many columns on nodes are shown as cards. */
+    private static final int CARDS = 120;
+
+    /** Rows for what is below the nodes, and on a canvas that is not as high as usual. */
+    private static final int BELOW = 8;
+
+    private static final int BELOW_ON_SMALL = 5;
+    private static final int USUAL = 20;
+
+    @Override
+    public String name() {
+        return "Overview";
+    }
+
+    @Override
+    public String things() {
+        return "nodes";
+    }
+
+    @Override
+    public List<NodeItem> items(DashboardState seen, int columns) {
+        return NodeItem.all(seen);
+    }
+
+    @Override
+    public void draw(Canvas canvas, ViewInput<NodeItem> scene) {
+        int below = canvas.rows() < USUAL ? BELOW_ON_SMALL : BELOW;
+        Canvas upper = canvas.part(0, 0, canvas.columns(), Math.max(4, canvas.rows() - below));
+        NodeCards cards = new NodeCards(upper, scene);
+        int used = canvas.columns() >= CARDS && cards.fit()
+                ? cards.draw()
+                : new Grid<>(columns(canvas)).draw(upper, scene.items(), scene.selected());
+        Canvas rest = canvas.below(used + 1);
+        int row = reasons(rest, scene.seen());
+        row = leadership(rest.below(row), scene.seen()) + row;
+        latest(rest.below(row), scene.seen());
+    }
+
+    private static List<GridColumn<NodeItem>> columns(Canvas canvas) {
+        return List.of(
+                GridColumn.<NodeItem>left(
+                                "NODE", 0, item -> canvas.glyph(item.glyph()) + " " + item.name())
+                        .toned(NodeItem::tone),
+                GridColumn.left("ROLE", 0, NodeItem::role).toned(NodeItem::age),
+                GridColumn.left("STATE", 0, NodeItem::state).toned(Overview::stateTone),
+                GridColumn.<NodeItem>right("TERM", 2, item -> item.say(Status::getTerm))
+                        .toned(NodeItem::age),
+                GridColumn.<NodeItem>left("VOTE", 9, item -> item.say(Status::getVotedFor))
+                        .toned(NodeItem::age),
+                GridColumn.<NodeItem>left("LEADER", 5, item -> item.say(Status::getLeader))
+                        .toned(NodeItem::age),
+                GridColumn.<NodeItem>right("COMMIT", 3, item -> item.say(Status::getCommitIndex))
+                        .toned(NodeItem::age),
+                GridColumn.<NodeItem>right("APPLIED", 6, item -> item.say(Status::getAppliedIndex))
+                        .toned(NodeItem::age),
+                GridColumn.right("LAG", 1, NodeItem::lag).toned(NodeItem::age),
+                GridColumn.right("CONTACT", 4, NodeItem::contact).toned(NodeItem::age),
+                GridColumn.right("FORCE P99", 7, NodeItem::force).toned(NodeItem::age),
+                GridColumn.right("DISK FREE", 8, NodeItem::disk).toned(NodeItem::age));
+    }
+
+    private static CellStyle stateTone(NodeItem item) {
+        return item.glyph() == Glyph.DOWN || item.glyph() == Glyph.WARNING
+                ? item.tone()
+                : CellStyle.PLAIN;
+    }
+
+    /** Why the cluster is not healthy; returns the rows that were used. */
+    private static int reasons(Canvas canvas, DashboardState seen) {
+        List<String> reasons = complaints(seen);
+        canvas.put(0, 0, "Health", CellStyle.STRONG);
+        if (reasons.isEmpty()) {
+            canvas.put(2, 1, "nothing to complain of", CellStyle.PLAIN);
+            return 3;
+        }
+        int room = Math.max(1, canvas.rows() - 2);
+        int shown = reasons.size() <= room ? reasons.size() : room - 1;
+        int row = 1;
+        for (String reason : reasons.subList(0, shown)) {
+            canvas.put(2, row++, canvas.glyph(Glyph.WARNING) + " " + reason, CellStyle.WARNING);
+        }
+        if (shown < reasons.size()) {
+            canvas.put(2, row++, "and " + (reasons.size() - shown) + " more", CellStyle.WARNING);
+        }
+        return row + 1;
+    }
+
+    private static List<String> complaints(DashboardState seen) {
+        ClusterView cluster = seen.looked();
+        if (seen.isSilent()) {
+            return NodeItem.all(seen).stream()
+                    .map(node -> node.name() + " does not answer: " + node.note())
+                    .toList();
+        }
+        return cluster == null
+                ? List.of()
+                : cluster.reasons().stream().map(Reason::message).toList();
+    }
+
+    private static int leadership(Canvas canvas, DashboardState seen) {
+        if (canvas.rows() < 2) {
+            return canvas.rows();
+        }
+        canvas.put(0, 0, "Last change of leader", CellStyle.STRONG);
+        if (seen.changes().isEmpty()) {
+            canvas.put(2, 1, "none that is known", CellStyle.PLAIN);
+            return 3;
+        }
+        var last = seen.changes().get(seen.changes().size() - 1);
+        String line = ShortText.clock(last.timeMs(), seen.nowMs()) + "  " + last.sentence();
+        int row = 1;
+        for (String part : canvas.wrap(line, canvas.columns() - 2)) {
+            canvas.put(2, row++, part, CellStyle.PLAIN);
+        }
+        return row + 1;
+    }
+
+    private static void latest(Canvas canvas, DashboardState seen) {
+        List<NodeEvent> events = seen.events();
+        int room = Math.min(canvas.rows() - 1, events.size());
+        if (room < 1) {
+            return;
+        }
+        canvas.put(0, 0, "Latest events", CellStyle.STRONG);
+        List<GridColumn<NodeEvent>> columns = List.of(
+                GridColumn.left("TIME", 0, e -> ShortText.clock(e.timeMs(), seen.nowMs())),
+                GridColumn.left("NODE", 0, NodeEvent::node),
+                GridColumn.left("TYPE", 0, NodeEvent::type),
+                GridColumn.rest("DETAIL", EventText::of));
+        new Grid<>(columns)
+                .draw(
+                        canvas.below(1),
+                        events.subList(events.size() - room, events.size()),
+                        events.size());
+    }
+}

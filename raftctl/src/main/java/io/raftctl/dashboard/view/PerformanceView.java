@@ -1,0 +1,184 @@
+package io.raftctl.dashboard.view;
+
+import io.raftctl.dashboard.canvas.BarChart;
+import io.raftctl.dashboard.canvas.Canvas;
+import io.raftctl.dashboard.canvas.CellStyle;
+import io.raftctl.dashboard.canvas.Glyph;
+import io.raftctl.dashboard.canvas.Grid;
+import io.raftctl.dashboard.canvas.GridColumn;
+import io.raftctl.dashboard.canvas.Sparkline;
+import io.raftctl.dashboard.model.DashboardState;
+import io.raftctl.dashboard.model.PerformanceSample;
+import io.raftctl.dashboard.model.PerformanceSample.Speed;
+import io.raftctl.output.Text;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** How fast the nodes are, and were: a bar a look, the latest at the right. */
+final class PerformanceView implements View<NodeItem> {
+    /** Columns that are not for bars, beside the names of nodes. */
+    private static final int NUMBERS = 44;
+
+    private static final int NAME = 17;
+    private static final int LEAST_CHART = 5;
+    private static final int MOST_CHART = 16;
+
+    /** The latest value, and the line of the values before. */
+    private record Series(List<@Nullable Double> values) {
+        @Nullable
+        Double latest() {
+            return values.isEmpty() ? null : values.get(values.size() - 1);
+        }
+
+        /** The greatest of the last so many; null when none is known. */
+        @Nullable
+        Double most(int columns) {
+            List<@Nullable Double> shown =
+                    values.subList(Math.max(0, values.size() - columns), values.size());
+            double most = Sparkline.most(shown);
+            return most > 0 ? (Double) most : null;
+        }
+    }
+
+    @Override
+    public String name() {
+        return "Performance";
+    }
+
+    @Override
+    public String things() {
+        return "nodes";
+    }
+
+    @Override
+    public List<NodeItem> items(DashboardState seen, int columns) {
+        return NodeItem.all(seen);
+    }
+
+    @Override
+    public void draw(Canvas canvas, ViewInput<NodeItem> scene) {
+        DashboardState seen = scene.seen();
+        reads(canvas, new Series(reads(seen)));
+        int names = 8;
+        for (NodeItem item : scene.items()) {
+            names = Math.max(names, canvas.width(item.name()) + 2);
+        }
+        int widest = canvas.columns() / 4;
+        int room = (canvas.columns() - NUMBERS - Math.min(names, widest)) / 2;
+        int bars = Math.max(4, Math.min(room, widest));
+        Canvas nodes = canvas.part(0, 4, canvas.columns(), canvas.rows() - 6);
+        int used = new Grid<>(columns(canvas, seen, bars))
+                .draw(nodes, scene.items(), scene.selected());
+        canvas.put(
+                2,
+                4 + used + 1,
+                "A bar is a look (every " + Text.duration(scene.refreshMs())
+                        + "), the latest at the right; MOST: of those shown",
+                CellStyle.FAINT);
+        if (scene.selected() >= 0) {
+            charts(canvas.below(4 + used + 3), scene.items().get(scene.selected()));
+        }
+    }
+
+    /** The selected node once more, higher, where there is room. */
+    private static void charts(Canvas canvas, NodeItem item) {
+        if (canvas.rows() < LEAST_CHART) {
+            return;
+        }
+        int half = canvas.columns() / 2;
+        int rows = Math.min(MOST_CHART, canvas.rows());
+        chart(
+                canvas.part(0, 0, half - 2, rows),
+                item.name() + ": operations a second",
+                new Series(ops(item.seen(), item.key())));
+        chart(
+                canvas.part(half, 0, half, rows),
+                item.name() + ": force p99",
+                new Series(forces(item.seen(), item.key())));
+    }
+
+    private static void chart(Canvas canvas, String title, Series series) {
+        canvas.put(0, 0, title, CellStyle.STRONG);
+        BarChart.draw(
+                canvas.part(2, 1, canvas.columns() - 2, canvas.rows() - 1),
+                series.values,
+                CellStyle.GOOD);
+    }
+
+    private static void reads(Canvas canvas, Series reads) {
+        canvas.put(0, 0, "Linearizable reads", CellStyle.STRONG);
+        if (reads.latest() == null) {
+            canvas.put(2, 1, "none was served", CellStyle.WARNING);
+        } else {
+            canvas.put(2, 1, "now " + ShortText.micros(reads.latest()), CellStyle.PLAIN);
+        }
+        int bars = canvas.columns() - 2 * NAME - 2;
+        canvas.put(
+                2 + NAME,
+                1,
+                Sparkline.of(reads.values, bars, canvas.glyph(Glyph.RAMP)),
+                CellStyle.GOOD);
+        canvas.putRight(0, 1, "most " + ShortText.micros(reads.most(bars)), CellStyle.PLAIN);
+        canvas.put(0, 3, "Nodes", CellStyle.STRONG);
+    }
+
+    private static List<GridColumn<NodeItem>> columns(
+            Canvas canvas, DashboardState seen, int bars) {
+        Function<NodeItem, Series> ops = item -> new Series(ops(seen, item.key()));
+        Function<NodeItem, Series> forces = item -> new Series(forces(seen, item.key()));
+        String ramp = canvas.glyph(Glyph.RAMP);
+        return List.of(
+                GridColumn.<NodeItem>left(
+                                "NODE", 0, item -> canvas.glyph(item.glyph()) + " " + item.name())
+                        .toned(NodeItem::tone),
+                GridColumn.<NodeItem>right(
+                        "OPS", 0, item -> ShortText.rate(ops.apply(item).latest())),
+                GridColumn.<NodeItem>left(
+                                "", 0, item -> Sparkline.of(ops.apply(item).values, bars, ramp))
+                        .toned(item -> CellStyle.GOOD),
+                GridColumn.<NodeItem>right(
+                        "MOST", 1, item -> ShortText.rate(ops.apply(item).most(bars))),
+                GridColumn.<NodeItem>right(
+                        "FORCE P99",
+                        0,
+                        item -> ShortText.micros(forces.apply(item).latest())),
+                GridColumn.<NodeItem>left(
+                                "", 0, item -> Sparkline.of(forces.apply(item).values, bars, ramp))
+                        .toned(item -> CellStyle.GOOD),
+                GridColumn.<NodeItem>right(
+                        "MOST", 2, item -> ShortText.micros(forces.apply(item).most(bars))));
+    }
+
+    private static List<@Nullable Double> reads(DashboardState seen) {
+        List<@Nullable Double> values = new ArrayList<>();
+        for (PerformanceSample sample : seen.samples()) {
+            values.add(number(sample.readUs()));
+        }
+        return values;
+    }
+
+    /** The operations a second of a node, look by look; null where it did not answer. */
+    static List<@Nullable Double> ops(DashboardState seen, String node) {
+        List<@Nullable Double> values = new ArrayList<>();
+        for (PerformanceSample sample : seen.samples()) {
+            Speed speed = sample.nodes().get(node);
+            values.add(speed == null ? null : (Double) speed.opsPerSecond());
+        }
+        return values;
+    }
+
+    private static List<@Nullable Double> forces(DashboardState seen, String node) {
+        List<@Nullable Double> values = new ArrayList<>();
+        for (PerformanceSample sample : seen.samples()) {
+            Speed speed = sample.nodes().get(node);
+            values.add(speed == null ? null : number(speed.forceP99Us()));
+        }
+        return values;
+    }
+
+    private static @Nullable Double number(@Nullable Long value) {
+        return value == null ? null : (Double) value.doubleValue();
+    }
+}

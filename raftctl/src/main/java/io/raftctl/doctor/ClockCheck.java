@@ -1,0 +1,51 @@
+package io.raftctl.doctor;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Whether the nodes' clocks agree. Nothing but the times in journals, logs and snapshots depends on
+ * them: sessions and timeouts go by monotonic clocks.
+ */
+final class ClockCheck implements DoctorCheck {
+    private static final long LIMIT_MS = 500;
+
+    @Override
+    public String subject() {
+        return "clocks";
+    }
+
+    @Override
+    public List<Finding> examine(ClusterFacts seen) {
+        List<ClockOffset> clocks = new ArrayList<>(seen.clocks());
+        clocks.sort(Comparator.comparingLong(ClockOffset::offsetMs));
+        List<Finding> findings = new ArrayList<>();
+        if (clocks.size() > 1) {
+            ClockOffset median = clocks.get((clocks.size() - 1) / 2);
+            for (ClockOffset clock : clocks) {
+                long apart = Math.abs(clock.offsetMs() - median.offsetMs());
+                if (apart - clock.errorMs() - median.errorMs() > LIMIT_MS) {
+                    String others = clocks.size() == 2 ? "that of " + median.node() : "the others";
+                    findings.add(offset(clock, median, others));
+                }
+            }
+        }
+        return findings;
+    }
+
+    private static Finding offset(ClockOffset clock, ClockOffset median, String others) {
+        long offset = clock.offsetMs() - median.offsetMs();
+        return Finding.of(
+                        FindingCode.CLOCK_OFFSET,
+                        clock.node(),
+                        "the clock of " + clock.node() + " is "
+                                + ClusterFacts.duration(Math.abs(offset))
+                                + (offset > 0 ? " ahead of " : " behind ") + others
+                                + ": times in its journal and log mislead",
+                        "status -o json")
+                .with("offsetMs", offset)
+                .with("errorMs", clock.errorMs() + median.errorMs())
+                .with("limitMs", LIMIT_MS);
+    }
+}

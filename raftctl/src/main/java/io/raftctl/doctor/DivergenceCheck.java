@@ -1,0 +1,34 @@
+package io.raftctl.doctor;
+
+import io.raftd.client.view.ClusterView.Alarm;
+import java.util.List;
+
+/**
+ * Whether a node holds entries that contradict those of a leader. That happens after the directory
+ * of some node was put back from an older copy.
+ */
+final class DivergenceCheck implements DoctorCheck {
+    @Override
+    public String subject() {
+        return "history";
+    }
+
+    @Override
+    public List<Finding> examine(ClusterFacts seen) {
+        return seen.now().alarms().stream()
+                .filter(Alarm::isDiverged)
+                .map(alarm -> contradiction(alarm.node()))
+                .toList();
+    }
+
+    private static Finding contradiction(String node) {
+        return Finding.of(
+                FindingCode.DIVERGED,
+                node,
+                node + " holds entries that contradict the leader's, and ignores that leader:"
+                        + " the directory of a node was put back from an older copy. Compare the"
+                        + " logs; then give the node that is wrong an empty directory, and replace"
+                        + " it",
+                "member replace " + node + " " + node);
+    }
+}

@@ -1,0 +1,181 @@
+package io.raftctl.doctor;
+
+import io.raftctl.doctor.ClusterFacts.Answer;
+import io.raftd.client.view.ClusterView.Alarm;
+import io.raftd.client.view.NodeView;
+import io.raftd.client.view.NodeView.Progress;
+import io.raftd.client.view.Quorum;
+import io.raftd.client.view.Reason;
+import io.raftd.protocol.wire.Status;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All that {@code raftctl health} complains of. Diverged replicas are left to {@link DigestCheck}
+ * and {@link DivergenceCheck}, and nodes of other clusters to {@link NonMemberCheck}.
+ */
+final class HealthCheck implements DoctorCheck {
+    private static final Set<Reason.Code> OTHERS =
+            Set.of(Reason.Code.DIVERGED, Reason.Code.OTHER_CLUSTER);
+
+    @Override
+    public String subject() {
+        return "health";
+    }
+
+    @Override
+    public List<Finding> examine(ClusterFacts seen) {
+        return seen.now().reasons().stream()
+                .filter(reason -> !OTHERS.contains(reason.code()))
+                .map(reason -> finding(seen, reason))
+                .toList();
+    }
+
+    private static Finding finding(ClusterFacts seen, Reason reason) {
+        return switch (reason.code()) {
+            case NOT_FORMED -> of(FindingCode.NOT_FORMED, reason, "status -o wide");
+            case NO_QUORUM -> noQuorum(seen, reason);
+            case NO_LEADER -> noLeader(seen, reason);
+            case WRITES_REFUSED -> of(FindingCode.WRITES_REFUSED, reason, "log stats");
+            case NOT_SERVING ->
+                of(FindingCode.NOT_SERVING, reason, "elections history --since 10m")
+                        .with("leader", String.valueOf(seen.now().leader()));
+            case UNREACHABLE -> unreachable(seen, reason);
+            case CUT_OFF -> cutOff(seen, reason);
+            case LAGGING -> lagging(seen, reason);
+            case REBUILDING -> of(FindingCode.REBUILDING, reason, untilCaughtUp(reason.node()));
+            case ALARM -> alarm(seen, reason);
+            case STATE_SIZE -> of(FindingCode.STATE_SIZE, reason, "status -o wide");
+            case DIVERGED, OTHER_CLUSTER ->
+                throw new IllegalArgumentException("left to another check");
+        };
+    }
+
+    private static Finding of(FindingCode code, Reason reason, String next) {
+        List<String> nodes = reason.node() == null ? List.of() : List.of(reason.node());
+        return Finding.of(code, nodes, reason.message(), next);
+    }
+
+    /** Who rebuilds its log elects nobody, and gets the log from a leader. */
+    private static Finding noLeader(ClusterFacts seen, Reason reason) {
+        List<NodeView> rebuilding = seen.now().nodes().stream()
+                .filter(node -> node.isVoter() && node.isRebuilding())
+                .toList();
+        Quorum quorum = seen.now().quorum();
+        if (quorum != null && quorum.reachable() - rebuilding.size() < quorum.needed()) {
+            return noneCanBeElected(seen, quorum, names(rebuilding));
+        }
+        String events = "events --since 5m --type election_timeout,prevote,vote";
+        return of(FindingCode.NO_LEADER, reason, AddressCheck.next(seen, events));
+    }
+
+    private static Finding noneCanBeElected(
+            ClusterFacts seen, Quorum quorum, List<String> rebuilding) {
+        int able = quorum.reachable() - rebuilding.size();
+        List<String> missing = missing(seen);
+        String message = "no leader can be elected: " + able + " of " + quorum.voters()
+                + " voters can vote, " + quorum.needed() + " needed. "
+                + String.join(", ", rebuilding) + " can't before a leader has given the log back. "
+                + (missing.isEmpty()
+                        ? ""
+                        : "Start " + String.join(", ", missing) + "; if that is lost for good, ")
+                + "'recover survey', 'recover plan' and 'recover apply' make a new cluster of what"
+                + " is left";
+        return Finding.of(FindingCode.NO_LEADER, List.of(), message, "recover survey --help")
+                .with("voters", quorum.voters())
+                .with("needed", quorum.needed())
+                .with("rebuilding", rebuilding)
+                .with("missing", missing);
+    }
+
+    private static List<String> missing(ClusterFacts seen) {
+        return names(seen.now().nodes().stream()
+                .filter(node -> node.isVoter() && !node.isReachable())
+                .toList());
+    }
+
+    private static List<String> names(List<NodeView> nodes) {
+        return nodes.stream().map(NodeView::name).toList();
+    }
+
+    private static Finding noQuorum(ClusterFacts seen, Reason reason) {
+        Quorum quorum = Objects.requireNonNull(seen.now().quorum());
+        return of(
+                        FindingCode.NO_QUORUM,
+                        reason,
+                        AddressCheck.next(seen, "wait leader --timeout 10m"))
+                .with("voters", quorum.voters())
+                .with("needed", quorum.needed())
+                .with("reachable", quorum.reachable())
+                .with("missing", missing(seen));
+    }
+
+    private static Finding unreachable(ClusterFacts seen, Reason reason) {
+        NodeView node = member(seen, reason.node(), false);
+        String back = untilCaughtUp(reason.node());
+        if (node == null) {
+            return of(FindingCode.UNREACHABLE, reason, back);
+        }
+        Answer wiped = seen.onAnotherDisk(node);
+        String next = wiped == null
+                ? AddressCheck.next(seen, node, back)
+                : NonMemberCheck.replacing(wiped);
+        return of(FindingCode.UNREACHABLE, reason, next)
+                .with("address", node.address())
+                .with("voter", node.isVoter())
+                .with("unreachableFrom", ConnectionCheck.unconnectedTo(seen, node.name()));
+    }
+
+    private static Finding cutOff(ClusterFacts seen, Reason reason) {
+        NodeView node = member(seen, reason.node(), true);
+        String ask = "-e " + (node == null ? "" : node.address()) + " health --local";
+        String next = node == null ? ask : AddressCheck.next(seen, node, ask);
+        Finding finding = of(FindingCode.CUT_OFF, reason, next)
+                .with("leader", String.valueOf(seen.now().leader()));
+        Progress progress = node == null ? null : node.progress();
+        return progress == null || progress.lastContactMs() == null
+                ? finding
+                : finding.with("lastContactMs", progress.lastContactMs());
+    }
+
+    private static Finding lagging(ClusterFacts seen, Reason reason) {
+        NodeView node = member(seen, reason.node(), true);
+        Finding finding = of(FindingCode.LAGGING, reason, untilCaughtUp(reason.node()))
+                .with("maxLagEntries", seen.maxLag());
+        Progress progress = node == null ? null : node.progress();
+        return progress == null
+                ? finding
+                : finding.with("lagEntries", progress.lagEntries())
+                        .with("matchIndex", progress.matchIndex());
+    }
+
+    private static Finding alarm(ClusterFacts seen, Reason reason) {
+        NodeView node = member(seen, reason.node(), true);
+        Status status = node == null ? null : node.status();
+        Finding finding = of(FindingCode.ALARM, reason, "log stats --node " + reason.node())
+                .with(
+                        "alarms",
+                        seen.now().alarms().stream()
+                                .filter(alarm -> alarm.node().equals(reason.node()))
+                                .map(Alarm::code)
+                                .toList());
+        return status == null
+                ? finding
+                : finding.with("diskFreeBytes", status.getDiskFreeBytes())
+                        .with("logBytes", status.getLogBytes());
+    }
+
+    private static @Nullable NodeView member(
+            ClusterFacts seen, @Nullable String id, boolean answers) {
+        return seen.now().members().stream()
+                .filter(node -> node.name().equals(id) && node.isReachable() == answers)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static String untilCaughtUp(@Nullable String node) {
+        return "wait caught-up=" + node + " --timeout 10m";
+    }
+}

@@ -1,0 +1,42 @@
+package io.raftctl.drill;
+
+import io.raftctl.cli.Globals;
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftctl.output.Column;
+import io.raftctl.output.Listing;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+/** {@code raftctl drill list}. */
+final class DrillListCommand implements Verb, Callable<Integer> {
+    private static final Listing.Shape<Drill> SHAPE = new Listing.Shape<>(
+            "drills",
+            List.of(
+                    Column.of("DRILL", Drill::name),
+                    Column.of("NODES", drill -> drill.cast().nodes()),
+                    Column.of("REHEARSES", Drill::about)),
+            (json, drill) -> json.put("drill", drill.name())
+                    .put("nodes", drill.cast().nodes())
+                    .put("about", drill.about()));
+
+    private final Globals globals;
+
+    DrillListCommand(Globals globals) {
+        this.globals = globals;
+    }
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about("Lists the drills.");
+        syntax.examples("raftctl drill list");
+    }
+
+    @Override
+    public Integer call() {
+        Listing<Drill> listing = globals.output().listing(SHAPE);
+        listing.add(Drill.all());
+        listing.end();
+        return 0;
+    }
+}

@@ -1,0 +1,55 @@
+package io.raftctl.events;
+
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftctl.events.timeline.EventOrder;
+import io.raftctl.events.timeline.EventTypes;
+import java.util.concurrent.Callable;
+
+/** {@code raftctl elections watch}. */
+final class ElectionsWatchCommand implements Verb, Callable<Integer> {
+    private final Globals globals;
+
+    private final JournalSourceOptions source = new JournalSourceOptions();
+
+    private final TimeRangeOptions period = new TimeRangeOptions();
+
+    ElectionsWatchCommand(Globals globals) {
+        this.globals = globals;
+    }
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Shows elections, and what leads to them, as they happen, until interrupted.",
+                "With --since it begins with what has happened since then.");
+        source.describe(syntax);
+        period.describe(syntax);
+        syntax.examples("raftctl elections watch", "raftctl elections watch --since 5m -o jsonl");
+    }
+
+    @Override
+    public Integer call() {
+        if (period.hasEnd() || source.isStored()) {
+            throw Failure.usage("a watch has no end and takes no directory: see raftctl elections"
+                    + " history --help");
+        }
+        TimeRangeOptions.Span span = period.span(System.currentTimeMillis());
+        EventStream stream = new EventStream(
+                globals,
+                source,
+                event -> span.has(event.timeMs()) && EventTypes.ELECTIONS.contains(event.type()));
+        try (RemoteJournals journals = JournalSourceOptions.running(globals)) {
+            if (period.hasBeginning()) {
+                stream.show(EventOrder.ordered(
+                        source.first(globals, journals.next()).found()));
+            } else {
+                source.first(globals, journals.skip());
+            }
+            stream.follow(journals);
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,44 @@
+package io.raftctl.events;
+
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftctl.events.timeline.NodeEvent;
+import io.raftctl.events.timeline.ReorderBuffer;
+import io.raftctl.output.Listing;
+import io.raftctl.output.OutputFormat;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Shows what running nodes tell, as it comes, until the process is ended. */
+final class EventStream {
+    private final Globals globals;
+    private final JournalSourceOptions source;
+    private final Predicate<NodeEvent> shown;
+    private final Listing<NodeEvent> listing;
+
+    EventStream(Globals globals, JournalSourceOptions source, Predicate<NodeEvent> shown) {
+        if (globals.format() == OutputFormat.JSON) {
+            throw Failure.usage("an endless stream is no JSON document: use -o jsonl");
+        }
+        this.globals = globals;
+        this.source = source;
+        this.shown = shown;
+        this.listing = globals.output().listing(EventRows.shape());
+    }
+
+    void show(List<NodeEvent> ordered) {
+        List<NodeEvent> rows = ordered.stream().filter(shown).toList();
+        if (!rows.isEmpty()) {
+            listing.add(rows);
+        }
+    }
+
+    void follow(Journals journals) {
+        ReorderBuffer arrivals = new ReorderBuffer();
+        while (true) {
+            globals.pause(JournalSourceOptions.INTERVAL);
+            Journals.Look look = source.tell(globals, journals.next());
+            show(arrivals.next(look.found()));
+        }
+    }
+}

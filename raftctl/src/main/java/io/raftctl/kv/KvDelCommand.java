@@ -1,0 +1,45 @@
+package io.raftctl.kv;
+
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftd.client.ClusterClient;
+import io.raftd.protocol.wire.Written;
+import java.util.concurrent.Callable;
+
+/** {@code raftctl kv del}. */
+final class KvDelCommand implements Verb, Callable<Integer> {
+    private final Globals globals;
+
+    private String key = "";
+
+    KvDelCommand(Globals globals) {
+        this.globals = globals;
+    }
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Deletes a key.",
+                "Prints the revision of the store, or 'unchanged' when there was no such key.");
+        syntax.parameter("KEY").about("the key").takes(String.class, value -> key = value);
+        syntax.examples("raftctl kv del greeting");
+    }
+
+    @Override
+    public Integer call() {
+        try (ClusterClient client = globals.client()) {
+            Written written =
+                    Failure.check(client.delete(KvCommand.key(key))).response().getWritten();
+            globals.output()
+                    .print(
+                            written.getExisted()
+                                    ? String.valueOf(written.getRevision())
+                                    : "unchanged",
+                            json -> json.put("deleted", written.getExisted())
+                                    .put("revision", written.getRevision()));
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package io.raftctl.member;
+
+import io.raftctl.cli.Globals;
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftctl.cluster.ClusterProbe;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+
+/** {@code raftctl leader show}. */
+final class LeaderShowCommand implements Verb, Callable<Integer> {
+    private final Globals globals;
+
+    LeaderShowCommand(Globals globals) {
+        this.globals = globals;
+    }
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about("Prints the leader that a quorum confirms; exit code 4 when there is none.");
+        syntax.examples("raftctl leader show", "raftctl leader show -o json");
+    }
+
+    @Override
+    public Integer call() {
+        Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
+        try (ClusterProbe lookout = new ClusterProbe(globals, timeout)) {
+            ClusterView view = lookout.look(ClusterProbe.MAX_LAG, timeout);
+            String leader = LeaderCommand.required(view);
+            NodeView node = view.member(leader);
+            globals.output()
+                    .print(
+                            leader,
+                            json -> json.put("leader", leader)
+                                    .put("address", node == null ? null : node.address())
+                                    .put("term", view.term()));
+            return 0;
+        }
+    }
+}

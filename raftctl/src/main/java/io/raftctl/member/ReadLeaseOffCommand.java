@@ -1,0 +1,39 @@
+package io.raftctl.member;
+
+import io.raftctl.cli.Globals;
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftd.protocol.wire.ChangeMembers;
+import java.util.concurrent.Callable;
+
+/** {@code raftctl read-lease off}. */
+final class ReadLeaseOffCommand implements Verb, Callable<Integer> {
+    private final Globals globals;
+
+    private final ChangeOptions options = new ChangeOptions();
+
+    ReadLeaseOffCommand(Globals globals) {
+        this.globals = globals;
+    }
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Lets a leader ask a quorum before each linearizable read, as it does by default.",
+                "'unchanged' when there is no lease.");
+        options.describe(syntax);
+        syntax.examples("raftctl read-lease off", "raftctl read-lease off --dry-run");
+    }
+
+    @Override
+    public Integer call() {
+        ChangeMembers.Builder change =
+                ChangeMembers.newBuilder().setSetLease(ChangeMembers.SetLease.getDefaultInstance());
+        try (ChangeRequester changes = new ChangeRequester(globals, options)) {
+            globals.output()
+                    .print(new ReadLeaseChangeDocument(
+                            changes.isDryRun(), changes.attempt(change)));
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,36 @@
+package io.raftctl.playground;
+
+import io.raftctl.cli.Globals;
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import java.util.concurrent.Callable;
+
+/** {@code raftctl playground destroy}. */
+final class PlaygroundDestroyCommand implements Verb, Callable<Integer> {
+    private final Globals globals;
+    private final DirectoryOption directory;
+
+    PlaygroundDestroyCommand(Globals globals, DirectoryOption directory) {
+        this.globals = globals;
+        this.directory = directory;
+    }
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Stops the nodes, and deletes the directory with all their data.",
+                "Asks before, and touches only a directory that a playground made.");
+        syntax.examples("raftctl playground destroy --yes");
+    }
+
+    @Override
+    public Integer call() {
+        boolean exists = Playground.exists(directory.path());
+        if (exists) {
+            globals.confirm("destroy " + directory.path());
+            directory.open().destroy();
+        }
+        directory.print(exists, "destroyed");
+        return 0;
+    }
+}

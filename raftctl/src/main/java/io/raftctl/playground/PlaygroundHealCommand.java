@@ -1,0 +1,29 @@
+package io.raftctl.playground;
+
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftd.protocol.wire.Faults;
+import java.util.concurrent.Callable;
+
+/** {@code raftctl playground heal}. */
+final class PlaygroundHealCommand implements Verb, Callable<Integer> {
+    private final DirectoryOption directory;
+
+    PlaygroundHealCommand(DirectoryOption directory) {
+        this.directory = directory;
+    }
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about("Takes all faults away: partitions, slow links and slow disks.");
+        syntax.examples("raftctl playground heal");
+    }
+
+    @Override
+    public Integer call() {
+        try (FaultInjector injection = directory.injection()) {
+            directory.print(injection.put((node, now) -> Faults.getDefaultInstance()), "healed");
+        }
+        return 0;
+    }
+}

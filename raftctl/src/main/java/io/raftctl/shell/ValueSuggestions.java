@@ -1,0 +1,104 @@
+package io.raftctl.shell;
+
+import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** The values that an option or a parameter may have, as far as they can be told. */
+final class ValueSuggestions {
+    /** The conditions of {@code raftctl wait}. */
+    private static final List<Suggestion> CONDITIONS = List.of(
+            new Suggestion("leader", "", true),
+            new Suggestion("healthy", "", true),
+            new Suggestion("voter=", "", false),
+            new Suggestion("member-count=", "", false),
+            new Suggestion("applied=", "", false),
+            new Suggestion("caught-up=", "", false));
+
+    private static final int MOST_FILES = 500;
+
+    private final LiveSuggestions known;
+
+    ValueSuggestions(LiveSuggestions known) {
+        this.known = known;
+    }
+
+    /** Those that begin with the word. */
+    List<Suggestion> of(ArgSpec arg, CommandSpec verb, String word) {
+        Class<?> type = arg.isMultiValue() ? arg.auxiliaryTypes()[0] : arg.type();
+        if (type == Path.class) {
+            return files(word, arg.paramLabel().equals("DIR"));
+        }
+        if (type.isEnum()) {
+            return Stream.of(type.getEnumConstants())
+                    .map(value -> value.toString().toLowerCase(Locale.ROOT))
+                    .filter(value -> value.startsWith(word))
+                    .map(value -> new Suggestion(value, "", true))
+                    .toList();
+        }
+        return switch (arg.paramLabel()) {
+            case "ID", "OLD", "NEW" -> isOfKeys(verb) ? List.of() : members("", word);
+            case "KEY", "PREFIX" ->
+                known.keys(word).stream()
+                        .map(key -> new Suggestion(key, "", true))
+                        .toList();
+            case "COND" -> conditions(word);
+            default -> List.of();
+        };
+    }
+
+    private static boolean isOfKeys(CommandSpec verb) {
+        return verb.parent() != null && verb.parent().name().equals("kv");
+    }
+
+    private List<Suggestion> members(String before, String word) {
+        return known.members().stream()
+                .map(id -> before + id)
+                .filter(text -> text.startsWith(word))
+                .map(text -> new Suggestion(text, "", true))
+                .toList();
+    }
+
+    private List<Suggestion> conditions(String word) {
+        for (String about : List.of("voter=", "caught-up=")) {
+            if (word.startsWith(about)) {
+                return members(about, word);
+            }
+        }
+        return CONDITIONS.stream().filter(each -> each.text().startsWith(word)).toList();
+    }
+
+    /** Hidden ones only where the word says so. A directory may go on. */
+    private static List<Suggestion> files(String word, boolean directoriesOnly) {
+        int slash = word.lastIndexOf('/');
+        String above = word.substring(0, slash + 1);
+        String name = word.substring(slash + 1);
+        List<Suggestion> choices = new ArrayList<>();
+        try (DirectoryStream<Path> entries =
+                Files.newDirectoryStream(Path.of(above.isEmpty() ? "." : above))) {
+            for (Path entry : entries) {
+                String found = entry.getFileName().toString();
+                boolean directory = Files.isDirectory(entry);
+                if (found.startsWith(name)
+                        && found.startsWith(".") == name.startsWith(".")
+                        && (directory || !directoriesOnly)
+                        && choices.size() < MOST_FILES) {
+                    choices.add(
+                            new Suggestion(above + found + (directory ? "/" : ""), "", !directory));
+                }
+            }
+        } catch (IOException | DirectoryIteratorException | InvalidPathException unreadable) {
+            return List.of();
+        }
+        return choices;
+    }
+}

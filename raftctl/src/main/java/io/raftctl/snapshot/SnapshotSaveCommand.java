@@ -1,0 +1,129 @@
+package io.raftctl.snapshot;
+
+import io.raftctl.cli.AtomicFile;
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftctl.cli.ProgressReporter;
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.offline.DamageException;
+import io.raftctl.offline.SnapshotFile;
+import io.raftctl.offline.SnapshotFile.Contents;
+import io.raftctl.output.Document;
+import io.raftd.client.view.ClusterView;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.SnapshotInfo;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+
+/** {@code raftctl snapshot save}. */
+final class SnapshotSaveCommand implements Verb, Callable<Integer> {
+    /** So often a snapshot may be gone before it was read. */
+    private static final int ATTEMPTS = 5;
+
+    private final Globals globals;
+
+    private Path file = Path.of("");
+
+    private @Nullable String node;
+    private boolean overwrite;
+
+    private final SnapshotTimeouts patience = new SnapshotTimeouts();
+
+    SnapshotSaveCommand(Globals globals) {
+        this.globals = globals;
+    }
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Saves the state of a running cluster to a file, mode 0600.",
+                "All that was committed before the call is in it. It is verified on the way;",
+                "FILE is complete and on the disk, or absent.");
+        syntax.parameter("FILE").about("the file to make").takes(Path.class, value -> file = value);
+        syntax.option("--node")
+                .label("ID")
+                .about("from which node (default: a follower, if one is fresh)")
+                .takes(String.class, value -> node = value);
+        syntax.option("--overwrite").about("replace FILE if it exists").flag(on -> overwrite = on);
+        patience.describe(syntax);
+        syntax.examples(
+                "raftctl snapshot save backup.snap",
+                "raftctl snapshot save backup.snap --overwrite -q",
+                "raftctl snapshot save backup.snap --node n3 -o json");
+    }
+
+    @Override
+    public Integer call() {
+        Path target = AtomicFile.target(file, overwrite);
+        Deadline endurance = patience.begin(globals);
+        try (ClusterProbe lookout = new ClusterProbe(globals, Globals.REQUEST_TIMEOUT)) {
+            ClusterView view = SnapshotSourceOptions.confirmed(globals, lookout, endurance);
+            String source = SnapshotSourceOptions.orFollower(view, node).name();
+            RemoteSnapshots snapshots = new RemoteSnapshots(globals, lookout, source, endurance);
+            Contents saved = save(snapshots, SnapshotSourceOptions.commit(view), target);
+            SnapshotDocument document = new SnapshotDocument(file.toString(), saved);
+            globals.output()
+                    .print(Document.line(
+                            "saved " + source + "'s snapshot to " + file + ": "
+                                    + document.summary(),
+                            document::json));
+            return 0;
+        }
+    }
+
+    private Contents save(RemoteSnapshots snapshots, long commit, Path target) {
+        try (ProgressReporter progress = globals.progress()) {
+            snapshots.awaitApplied(commit, progress);
+            return save(snapshots, commit, target, progress);
+        }
+    }
+
+    /** A newer one may take the place of a snapshot that was not read for a while. */
+    private Contents save(
+            RemoteSnapshots snapshots, long commit, Path target, ProgressReporter progress) {
+        for (int attempt = 1; ; attempt++) {
+            SnapshotInfo taken = snapshots.take(commit, progress);
+            if (taken.getIndex() < commit) {
+                throw new Failure(
+                        ErrorCode.FAILED,
+                        snapshots.node() + " has taken a snapshot of index " + taken.getIndex()
+                                + ", although it had applied " + commit);
+            }
+            try {
+                return download(snapshots, taken, target, progress);
+            } catch (Failure e) {
+                if (e.code() != ErrorCode.NOT_FOUND || attempt == ATTEMPTS) {
+                    throw e;
+                }
+                globals.say(e.getMessage() + "; begins anew");
+            }
+        }
+    }
+
+    private static Contents download(
+            RemoteSnapshots snapshots, SnapshotInfo taken, Path target, ProgressReporter progress) {
+        String name = "snapshot (" + taken.getIndex() + "," + taken.getTerm() + ") of "
+                + snapshots.node();
+        try (AtomicFile aside = AtomicFile.create(target)) {
+            Contents contents = SnapshotFile.read(
+                    name, new SnapshotDownload(snapshots, taken, aside, progress));
+            if (!contents.checksum().equals(taken.getDigest())) {
+                throw new DamageException(name + ": its SHA-256 is " + contents.checksum()
+                        + ", not " + taken.getDigest() + " as the node has it");
+            }
+            aside.publish();
+            return contents;
+        } catch (DamageException e) {
+            throw new Failure(
+                    ErrorCode.CORRUPT,
+                    e.getMessage() + "; nothing was saved; try another node with --node");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package io.raftctl;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.charset.CharacterCodingException;
+import org.junit.jupiter.api.Test;
+
+class Utf8ArgumentsTest {
+    @Test
+    void theLastWordsOfTheProcessAreItsArguments() throws Exception {
+        byte[] words = "java\0-cp\0x.jar\0Main\0put\0é\0\0".getBytes(UTF_8);
+        assertThat(Utf8Arguments.last(3, words)).containsExactly("put", "é", "");
+        assertThat(Utf8Arguments.last(0, words)).isEmpty();
+    }
+
+    @Test
+    void whatIsNotUtf8IsNotGuessed() {
+        byte[] words = {'a', 0, (byte) 0xff, 0};
+        assertThatThrownBy(() -> Utf8Arguments.last(1, words))
+                .isInstanceOf(CharacterCodingException.class);
+    }
+
+    @Test
+    void plainArgumentsAreTakenAsTheyAre() throws Exception {
+        String[] plain = {"kv", "get", "a"};
+        assertThat(Utf8Arguments.asUtf8(plain)).isSameAs(plain);
+    }
+}

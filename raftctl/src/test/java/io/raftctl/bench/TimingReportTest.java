@@ -1,0 +1,39 @@
+package io.raftctl.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftctl.output.Json;
+import io.raftctl.output.TextPage;
+import io.raftctl.output.TextStyle;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class TimingReportTest {
+    private static final TimingReport FIGURE = new TimingReport(
+            "W7", "failover", "Ms", List.of(9L, 3L, 5L), "5 ms", json -> json.put("fault", "kill"));
+
+    @Test
+    void theMedianIsOneOfTheTimes() {
+        assertThat(TimingReport.median(List.of(9L, 3L, 5L))).isEqualTo(5);
+        assertThat(TimingReport.median(List.of(4L, 3L, 2L, 1L))).isEqualTo(3);
+        assertThat(TimingReport.median(List.of(7L))).isEqualTo(7);
+    }
+
+    @Test
+    void peopleReadOneLine() {
+        TextPage page = new TextPage(new TextStyle(false, true, false));
+        FIGURE.text(page);
+        assertThat(page).hasToString("W7, failover: 5 ms\n");
+    }
+
+    /** What every object of a bench has is there, and null. */
+    @Test
+    void scriptsReadOneObject() {
+        assertThat(Json.object(FIGURE::json))
+                .isEqualTo("{\"schema\":1,\"op\":\"failover\",\"workload\":\"W7\","
+                        + "\"clients\":null,\"inflight\":null,\"sizeBytes\":null,"
+                        + "\"durationMs\":null,\"ops\":null,\"opsPerSecond\":null,"
+                        + "\"errors\":null,\"unknown\":null,\"latency\":null,"
+                        + "\"trialsMs\":[9,3,5],\"medianMs\":5,\"fault\":\"kill\"}");
+    }
+}

@@ -1,0 +1,51 @@
+package io.raftctl.cli;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftctl.Raftctl;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Only the verb that a command line names is registered, whatever stands before it. */
+class RaftctlTest {
+    @Test
+    void theValueOfAnOptionIsNoVerb() {
+        List<String> valued = CommandSpecs.all().options().stream()
+                .filter(option -> option.arity().max() > 0)
+                .flatMap(option -> Stream.of(option.names()))
+                .toList();
+        assertThat(valued).contains("-e", "--cluster", "--timeout");
+        for (String option : valued) {
+            assertThat(registered(option, "log", "kv", "get")).as(option).containsExactly("kv");
+        }
+    }
+
+    @Test
+    void theValueOfAGroupsOptionIsNoVerbOfIt() {
+        CommandLine up = parser("playground", "--dir", "down", "up");
+        CommandLine playground = requireNonNull(up.getSubcommands().get("playground"));
+        assertThat(playground.getSubcommands()).containsOnlyKeys("up");
+        assertThat(playground.getCommandSpec().options())
+                .extracting(OptionSpec::longestName)
+                .contains("--dir");
+    }
+
+    @Test
+    void everythingIsRegisteredWhereNoVerbIsNamed() {
+        assertThat(registered()).contains("kv", "log", "status");
+        assertThat(registered("--quiet", "nonsense")).contains("kv", "log", "status");
+    }
+
+    private static Iterable<String> registered(String... args) {
+        return parser(args).getSubcommands().keySet();
+    }
+
+    private static CommandLine parser(String... args) {
+        return Raftctl.commandLine(new Cli().globals(), new ArrayDeque<>(List.of(args)));
+    }
+}

@@ -1,0 +1,129 @@
+package io.raftctl.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftctl.cli.FakeCluster;
+import io.raftctl.cli.FakeNode.Answer;
+import io.raftctl.dashboard.model.Poll;
+import io.raftctl.dashboard.model.UiEvent;
+import io.raftctl.dashboard.terminal.UiEventQueue;
+import io.raftd.client.view.Reason;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.EventsPage;
+import io.raftd.protocol.wire.Request.OpCase;
+import io.raftd.protocol.wire.Response;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Looks at a cluster go on, whatever becomes of it. */
+class PollerTest {
+    private static final Duration REFRESH = Duration.ofMillis(50);
+    private static final int MOST_LOOKS = 600;
+
+    private final FakeCluster cluster = new FakeCluster();
+    private final UiEventQueue occasions = new UiEventQueue();
+
+    @TempDir
+    private Path directory;
+
+    @BeforeEach
+    void journals() {
+        cluster.on(
+                OpCase.EVENTS_READ,
+                (node, request, body) -> Answer.of(Response.newBuilder()
+                        .setEvents(EventsPage.newBuilder().setNode(node.id()))));
+    }
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    private Poll await(Predicate<Poll> wanted) throws InterruptedException {
+        for (int looks = 0; looks < MOST_LOOKS; looks++) {
+            for (UiEvent next : occasions.next(10_000)) {
+                Poll glimpse = ((UiEvent.Looked) next).glimpse();
+                if (wanted.test(glimpse)) {
+                    return glimpse;
+                }
+            }
+        }
+        throw new AssertionError("no look has shown it");
+    }
+
+    private Poller poller() {
+        return new Poller(cluster.cli().globals(), REFRESH, null);
+    }
+
+    @Test
+    void looksGoOnWhenNodesDie() throws InterruptedException {
+        try (Poller poller = poller()) {
+            poller.begin(occasions);
+            Poll whole = await(glimpse -> glimpse.readUs() != null);
+            assertThat(whole.cluster().leader()).isEqualTo("n1");
+            assertThat(whole.cluster().reasons()).isEmpty();
+            cluster.node(3).close();
+            await(glimpse -> !glimpse.cluster().nodes().get(2).isReachable());
+            cluster.node(1).close();
+            await(glimpse -> glimpse.readUs() == null && glimpse.cluster().leader() == null);
+            cluster.node(2).close();
+            await(glimpse -> !glimpse.cluster().isAnswered());
+            cluster.wipe(cluster.node(1));
+            await(glimpse -> glimpse.cluster().isAnswered());
+        }
+    }
+
+    @Test
+    void aReadThatIsNotServedIsComplainedOf() throws InterruptedException {
+        cluster.on(
+                OpCase.BARRIER,
+                (node, request, body) -> Answer.failed(ErrorCode.FAILED, "the disk is stalled"));
+        try (Poller poller = poller()) {
+            poller.begin(occasions);
+            Poll glimpse = await(each -> each.cluster().leader() != null);
+            assertThat(glimpse.readUs()).isNull();
+            assertThat(glimpse.cluster().reasons())
+                    .extracting(Reason::code)
+                    .contains(Reason.Code.NOT_SERVING);
+        }
+    }
+
+    @Test
+    void nodesWithoutJournalAndLogAreSeenAllTheSame() throws InterruptedException {
+        cluster.on(
+                OpCase.EVENTS_READ,
+                (node, request, body) -> Answer.failed(ErrorCode.FAILED, "no journal"));
+        try (Poller poller = poller()) {
+            poller.begin(occasions);
+            Poll glimpse = await(each -> each.cluster().isAnswered());
+            assertThat(glimpse.events()).isEmpty();
+            assertThat(glimpse.logs()).isEmpty();
+        }
+    }
+
+    @Test
+    void whatIsSeenIsRecorded() throws InterruptedException {
+        Path file = directory.resolve("recording");
+        Poll glimpse;
+        try (RecordingWriter recorder = RecordingWriter.create(file, REFRESH);
+                Poller poller = new Poller(cluster.cli().globals(), REFRESH, recorder)) {
+            poller.begin(occasions);
+            glimpse = await(each -> each.readUs() != null);
+        }
+        assertThat(Files.exists(file)).isTrue();
+        try (RecordingReader recording = RecordingReader.open(file)) {
+            ProbeResult seen = recording.next();
+            while (seen != null && seen.timeMs() < glimpse.timeMs()) {
+                seen = recording.next();
+            }
+            assertThat(seen).isNotNull();
+            assertThat(seen.glimpse()).isEqualTo(glimpse);
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.raftctl.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftctl.dashboard.model.UiEvent;
+import io.raftctl.dashboard.terminal.UiEventQueue;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A recording is played at its own pace. */
+class RecordingPlayerTest {
+    private static final long FIRST = 1_700_000_000_000L;
+
+    @TempDir
+    private Path directory;
+
+    private RecordingReader recording(long... times) {
+        Path file = directory.resolve("recording");
+        try (RecordingWriter recorder = RecordingWriter.create(file, Duration.ofSeconds(1))) {
+            for (long time : times) {
+                recorder.add(
+                        new ProbeResult(FIRST + time, List.of(), List.of(), Map.of(), null, null));
+            }
+        }
+        return RecordingReader.open(file);
+    }
+
+    private static List<UiEvent> play(RecordingPlayer player) throws InterruptedException {
+        UiEventQueue occasions = new UiEventQueue();
+        player.begin(occasions);
+        List<UiEvent> played = new ArrayList<>();
+        while (played.isEmpty() || !(played.get(played.size() - 1) instanceof UiEvent.Ended)) {
+            List<UiEvent> next = occasions.next(10_000);
+            assertThat(next).isNotEmpty();
+            played.addAll(next);
+        }
+        return played;
+    }
+
+    @Test
+    void looksComeAsFarApartAsTheyWereTaken() throws InterruptedException {
+        try (RecordingReader recording = recording(0, 120, 100, 250);
+                RecordingPlayer player = new RecordingPlayer(recording)) {
+            long begin = System.nanoTime();
+            List<UiEvent> played = play(player);
+            assertThat(System.nanoTime() - begin)
+                    .isGreaterThanOrEqualTo(TimeUnit.MILLISECONDS.toNanos(250));
+            assertThat(played.subList(0, 4))
+                    .extracting(each -> ((UiEvent.Looked) each).glimpse().timeMs() - FIRST)
+                    .containsExactly(0L, 120L, 100L, 250L);
+            assertThat(played).hasSize(5);
+            assertThat(player.nowMs()).isGreaterThanOrEqualTo(FIRST + 250);
+        }
+    }
+
+    @Test
+    void aRecordingWithoutALookEndsAtOnce() throws InterruptedException {
+        try (RecordingReader recording = recording();
+                RecordingPlayer player = new RecordingPlayer(recording)) {
+            assertThat(play(player)).containsExactly(new UiEvent.Ended());
+        }
+    }
+
+    @Test
+    void itEndsInTheMiddleOfAPause() throws InterruptedException {
+        try (RecordingReader recording = recording(0, 50_000)) {
+            RecordingPlayer player = new RecordingPlayer(recording);
+            UiEventQueue occasions = new UiEventQueue();
+            player.begin(occasions);
+            assertThat(occasions.next(10_000)).hasSize(1);
+            long begin = System.nanoTime();
+            player.close();
+            assertThat(System.nanoTime() - begin).isLessThan(TimeUnit.SECONDS.toNanos(10));
+        }
+    }
+}

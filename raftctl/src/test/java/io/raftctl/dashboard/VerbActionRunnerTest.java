@@ -1,0 +1,139 @@
+package io.raftctl.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftctl.cli.FakeCluster;
+import io.raftctl.cli.FakeNode.Answer;
+import io.raftctl.dashboard.model.Action;
+import io.raftctl.dashboard.model.ActionRunner;
+import io.raftctl.dashboard.model.UiEvent;
+import io.raftctl.dashboard.terminal.UiEventQueue;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.Request.OpCase;
+import io.raftd.protocol.wire.Response;
+import io.raftd.protocol.wire.Transferred;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Deeds as the verbs that do them. */
+class VerbActionRunnerTest {
+    private final FakeCluster cluster = new FakeCluster();
+    private final UiEventQueue answers = new UiEventQueue();
+    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+    private final CountDownLatch hold = new CountDownLatch(1);
+    private final CountDownLatch asked = new CountDownLatch(1);
+
+    @AfterEach
+    void close() {
+        hold.countDown();
+        cluster.close();
+    }
+
+    private VerbActionRunner deeds(Duration patience) {
+        return new VerbActionRunner(cluster.cli().globals(err), answers, patience);
+    }
+
+    private ActionRunner.Answer answer() throws InterruptedException {
+        List<UiEvent> next = answers.next(30_000);
+        assertThat(next).hasSize(1);
+        return ((UiEvent.Answered) next.get(0)).answer();
+    }
+
+    private void holdTransfers() {
+        cluster.on(OpCase.TRANSFER, (node, request, body) -> {
+            asked.countDown();
+            try {
+                assertThat(hold.await(60, TimeUnit.SECONDS)).isTrue();
+            } catch (InterruptedException e) {
+                throw new AssertionError(e);
+            }
+            return Answer.failed(ErrorCode.FAILED, "too late");
+        });
+    }
+
+    @Test
+    void aPlanIsADryRun() throws InterruptedException {
+        Action transfer = new Action.Transfer("n2");
+        try (VerbActionRunner deeds = deeds(Duration.ofMinutes(1))) {
+            deeds.plan(transfer);
+            assertThat(answer())
+                    .isEqualTo(new ActionRunner.Answer(
+                            transfer, true, 0, List.of("would go from n1 to n2")));
+            deeds.plan(new Action.TakeSnapshot(null));
+            assertThat(answer().lines()).hasSize(4);
+            deeds.plan(new Action.Remove("n3"));
+            ActionRunner.Answer remove = answer();
+            assertThat(remove.exit()).as("%s", remove).isZero();
+            deeds.plan(new Action.Remove("n9"));
+            ActionRunner.Answer unknown = answer();
+            assertThat(unknown.exit()).isEqualTo(7);
+            assertThat(unknown.lines()).hasSize(1);
+        }
+        assertThat(cluster.changes()).isEmpty();
+    }
+
+    @Test
+    void aDeedIsDoneWithoutAQuestion() throws InterruptedException {
+        cluster.on(
+                OpCase.TRANSFER,
+                (node, request, body) -> Answer.of(Response.newBuilder()
+                        .setTransferred(Transferred.newBuilder().setLeader("n2").setTerm(8))));
+        try (VerbActionRunner deeds = deeds(Duration.ofMinutes(1))) {
+            deeds.perform(new Action.Transfer(null));
+            ActionRunner.Answer answer = answer();
+            assertThat(answer.planned()).isFalse();
+            assertThat(answer.lines()).containsExactly("n2");
+            deeds.perform(new Action.Remove("n3"));
+            assertThat(answer().exit()).isZero();
+            assertThat(cluster.members(true)).containsExactly("n1", "n2");
+        }
+        assertThat(err.toString(StandardCharsets.UTF_8)).isEmpty();
+    }
+
+    @Test
+    void oneThatTakesTooLongIsInterrupted() throws InterruptedException {
+        holdTransfers();
+        try (VerbActionRunner deeds = deeds(Duration.ofMillis(300))) {
+            deeds.perform(new Action.Transfer("n2"));
+            ActionRunner.Answer answer = answer();
+            assertThat(answer.exit()).isIn(10, 130);
+            assertThat(answer.lines()).isNotEmpty();
+        }
+    }
+
+    @Test
+    void whatIsUnderWayWhenTheDashboardEndsIsTold() throws InterruptedException {
+        holdTransfers();
+        try (VerbActionRunner deeds = deeds(Duration.ofMinutes(1))) {
+            deeds.perform(new Action.Transfer("n2"));
+            assertThat(asked.await(30, TimeUnit.SECONDS)).isTrue();
+        }
+        assertThat(err.toString(StandardCharsets.UTF_8)).startsWith("raftctl: ");
+    }
+
+    @Test
+    void deedsAreVerbsAsTheyAreTyped() {
+        assertThat(line(new Action.Transfer(null), true)).isEqualTo("leader transfer --dry-run");
+        assertThat(line(new Action.Transfer("n2"), false)).isEqualTo("leader transfer --yes -- n2");
+        assertThat(line(new Action.TakeSnapshot(null), false))
+                .isEqualTo("snapshot take --all --yes");
+        assertThat(line(new Action.TakeSnapshot("n2"), true))
+                .isEqualTo("snapshot take --node n2 --dry-run");
+        assertThat(line(new Action.Add("n4", "h:1", true), true))
+                .isEqualTo("member add --learner --dry-run -- n4 h:1");
+        assertThat(line(new Action.Add("n4", "h:1", false), false))
+                .isEqualTo("member add --yes -- n4 h:1");
+        assertThat(line(new Action.Remove("n4"), false)).isEqualTo("member remove --yes -- n4");
+    }
+
+    private static String line(Action deed, boolean planned) {
+        return String.join(" ", VerbActionRunner.words(deed, planned))
+                .replace(" -o table --color never", "");
+    }
+}

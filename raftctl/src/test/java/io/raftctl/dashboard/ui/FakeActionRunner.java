@@ -1,0 +1,22 @@
+package io.raftctl.dashboard.ui;
+
+import io.raftctl.dashboard.model.Action;
+import io.raftctl.dashboard.model.ActionRunner;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Keeps what was asked for. */
+final class FakeActionRunner implements ActionRunner {
+    final List<Action> planned = new ArrayList<>();
+    final List<Action> performed = new ArrayList<>();
+
+    @Override
+    public void plan(Action deed) {
+        planned.add(deed);
+    }
+
+    @Override
+    public void perform(Action deed) {
+        performed.add(deed);
+    }
+}

@@ -1,0 +1,80 @@
+package io.raftctl.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ConfigurationCheckTest {
+    @Test
+    void whoStaysBehindGoesByAnOldConfiguration() {
+        FactsFixture patient = new FactsFixture()
+                .all(status -> status.setConfigIndex(9))
+                .node("n2", status -> status.setConfigIndex(1));
+        Finding finding = patient.finding(FindingCode.OTHER_CONFIGURATION);
+        assertThat(finding.nodes()).containsExactly("n2");
+        assertThat(finding.evidence())
+                .containsEntry("configIndex", 1L)
+                .containsEntry("leaderConfigIndex", 9L)
+                .containsEntry("voters", List.of("n1", "n2", "n3"));
+        assertThat(patient.codes()).containsExactly(FindingCode.OTHER_CONFIGURATION);
+    }
+
+    @Test
+    void aConfigurationThatTravelsIsNone() {
+        FactsFixture patient = new FactsFixture()
+                .at(1, "n1", status -> status.setConfigIndex(9))
+                .at(1, "n3", status -> status.setConfigIndex(12));
+        assertThat(patient.codes()).isEmpty();
+    }
+
+    @Test
+    void whoHasANewerOneThanTheLeaderGoesByAnother() {
+        FactsFixture patient = new FactsFixture().node("n2", status -> status.setConfigIndex(9));
+        assertThat(patient.finding(FindingCode.OTHER_CONFIGURATION).nodes()).containsExactly("n2");
+    }
+
+    @Test
+    void oneIndexIsOneListOfVoters() {
+        FactsFixture patient = new FactsFixture().node("n2", status -> status.removeVoters(2));
+        assertThat(patient.finding(FindingCode.OTHER_CONFIGURATION).message())
+                .contains("lists other voters");
+    }
+
+    @Test
+    void aChangeMayTakeAMomentAndNoMore() {
+        FactsFixture patient = new FactsFixture().all(status -> status.setJoint(true));
+        assertThat(patient.codes()).containsExactly(FindingCode.STAYS_JOINT);
+        assertThat(patient.at(0, "n1", status -> status.setJoint(false)).codes())
+                .isEmpty();
+    }
+
+    @Test
+    void anEvenNumberIsNoted() {
+        FactsFixture patient = new FactsFixture(4);
+        assertThat(patient.codes()).containsExactly(FindingCode.EVEN_VOTERS);
+        assertThat(patient.finding(FindingCode.EVEN_VOTERS).message())
+                .isEqualTo("4 voters can lose no more than 3 could");
+        assertThat(DiagnosisVerdict.of(patient.findings())).isEqualTo(DiagnosisVerdict.HEALTHY);
+    }
+
+    @Test
+    void oneVoterIsHealthyAndNoted() {
+        FactsFixture patient = new FactsFixture(1);
+        assertThat(patient.codes()).containsExactly(FindingCode.SINGLE_VOTER);
+        assertThat(DiagnosisVerdict.of(patient.findings())).isEqualTo(DiagnosisVerdict.HEALTHY);
+    }
+
+    @Test
+    void withOneMissingTheNextOneEndsIt() {
+        assertThat(new FactsFixture(5).silent("n5").codes())
+                .containsExactly(FindingCode.UNREACHABLE);
+        assertThat(new FactsFixture(5)
+                        .silent("n5")
+                        .silent("n4")
+                        .finding(FindingCode.NO_SPARE)
+                        .evidence())
+                .containsEntry("reachable", 3L)
+                .containsEntry("canLose", 0L);
+    }
+}

@@ -1,0 +1,104 @@
+package io.raftctl.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftd.protocol.wire.Faults;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Disks, clocks, versions, and faults put into them. */
+class MachineChecksTest {
+    private static final long MIB = 1 << 20;
+
+    @Test
+    void aDiskNeedsRoomForTheLogAgainAndASnapshot() {
+        FactsFixture patient = new FactsFixture()
+                .node("n2", status -> status.setLogBytes(100 * MIB).setDiskFreeBytes(612 * MIB));
+        assertThat(patient.codes()).isEmpty();
+        patient.node("n2", status -> status.setDiskFreeBytes(612 * MIB - 1));
+        assertThat(patient.codes()).containsExactly(FindingCode.LOW_DISK);
+        assertThat(patient.finding(FindingCode.LOW_DISK).evidence())
+                .containsEntry("diskFreeBytes", 612 * MIB - 1)
+                .containsEntry("wantedBytes", 612 * MIB);
+    }
+
+    @Test
+    void aForceThatTakesLongerThanAHeartbeatIsSlow() {
+        FactsFixture patient =
+                new FactsFixture().node("n3", status -> status.setForceP99Us(100_000));
+        assertThat(patient.codes()).isEmpty();
+        patient.node("n3", status -> status.setForceP99Us(152_000));
+        assertThat(patient.codes()).containsExactly(FindingCode.SLOW_DISK);
+        Finding finding = patient.finding(FindingCode.SLOW_DISK);
+        assertThat(finding.nodes()).containsExactly("n3");
+        assertThat(finding.message()).contains("152 ms or longer: more than a heartbeat");
+        assertThat(finding.evidence()).containsEntry("forceP99Us", 152_000L);
+    }
+
+    @Test
+    void aClockThatIsAheadOfTheOthersIsFound() {
+        FactsFixture patient = new FactsFixture()
+                .clock("n1", 5000, 10)
+                .clock("n2", 5003, 10)
+                .clock("n3", 6203, 10);
+        Finding finding = patient.finding(FindingCode.CLOCK_OFFSET);
+        assertThat(finding.nodes()).containsExactly("n3");
+        assertThat(finding.message()).startsWith("the clock of n3 is 1.2 s ahead of the others");
+        assertThat(finding.evidence())
+                .containsEntry("offsetMs", 1200L)
+                .containsEntry("errorMs", 20L);
+    }
+
+    @Test
+    void ofTwoClocksNobodyKnowsWhichIsRight() {
+        FactsFixture patient = new FactsFixture(2).clock("n1", 0, 1).clock("n2", -900, 1);
+        assertThat(patient.finding(FindingCode.CLOCK_OFFSET).message())
+                .startsWith("the clock of n1 is 900 ms ahead of that of n2");
+    }
+
+    /** A request that took long says little of the time. */
+    @Test
+    void theRoundTripIsAllowedFor() {
+        assertThat(new FactsFixture().clock("n3", 600, 100).codes()).isEmpty();
+        assertThat(new FactsFixture().clock("n3", 603, 100).codes())
+                .containsExactly(FindingCode.CLOCK_OFFSET);
+        assertThat(new FactsFixture().clock("n3", -603, 100).codes())
+                .containsExactly(FindingCode.CLOCK_OFFSET);
+    }
+
+    @Test
+    void membersShouldRunOneVersion() {
+        FactsFixture patient = new FactsFixture().node("n2", status -> status.setVersion("0.2.0"));
+        assertThat(patient.codes()).containsExactly(FindingCode.VERSIONS_DIFFER);
+        assertThat(patient.finding(FindingCode.VERSIONS_DIFFER).evidence())
+                .containsEntry("versions", List.of("0.1.0 on n1,n3", "0.2.0 on n2"));
+    }
+
+    @Test
+    void thatFaultsCanBePutIntoNodesIsNoted() {
+        FactsFixture patient =
+                new FactsFixture().all(status -> status.setFaults(Faults.getDefaultInstance()));
+        assertThat(patient.codes()).containsExactly(FindingCode.FAULT_INJECTION);
+        assertThat(patient.finding(FindingCode.FAULT_INJECTION).nodes())
+                .containsExactly("n1", "n2", "n3");
+        assertThat(DiagnosisVerdict.of(patient.findings())).isEqualTo(DiagnosisVerdict.HEALTHY);
+    }
+
+    @Test
+    void faultsInForceAreToBeHealed() {
+        Faults.Builder faults = Faults.newBuilder().setForceDelayMs(50);
+        faults.addLinksBuilder().setNode("n1").setDropSent(true);
+        faults.addLinksBuilder().setNode("n3").setDropReceived(true).setDelayMs(20);
+        FactsFixture patient = new FactsFixture().node("n2", status -> status.setFaults(faults));
+        assertThat(patient.codes())
+                .containsExactly(FindingCode.FAULTS_INJECTED, FindingCode.FAULT_INJECTION);
+        Finding finding = patient.finding(FindingCode.FAULTS_INJECTED);
+        assertThat(finding.nodes()).containsExactly("n2");
+        assertThat(finding.next()).isEqualTo("playground heal");
+        assertThat(finding.evidence())
+                .containsEntry("forceDelayMs", 50L)
+                .containsEntry("nothingSentTo", List.of("n1"))
+                .containsEntry("nothingReceivedFrom", List.of("n3"))
+                .containsEntry("delayedWith", List.of("n3"));
+    }
+}

@@ -1,0 +1,143 @@
+package io.raftctl.e2e;
+
+import io.raftctl.playground.LoopbackPorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/**
+ * The daemons of one test, each with a free port and a directory of its own. After the test none
+ * runs and nothing of them is left; but what they said on stderr is shown when the test has failed.
+ */
+public final class LaunchedDaemons
+        implements ProcessCluster, BeforeEachCallback, AfterEachCallback {
+    /** The most that a test has. */
+    private static final int MOST = 5;
+
+    /** With {@code -Dcluster.port=N} daemons take the ports from there on; else any free ones. */
+    private static final @Nullable Integer PORT = Integer.getInteger("cluster.port");
+
+    private static final AtomicInteger TAKEN = new AtomicInteger();
+
+    private final Path checkout;
+    private final List<String> options;
+    private final Map<String, LaunchedDaemon> all = new LinkedHashMap<>();
+    private List<Integer> ports = List.of();
+    private @Nullable Path directory;
+
+    /** {@code options}: for every daemon. */
+    public LaunchedDaemons(String... options) {
+        this(Launchers.ROOT, options);
+    }
+
+    /** The daemons run the raftd of another checkout until they are told to {@code use} one. */
+    public LaunchedDaemons(Path checkout, String... options) {
+        this.checkout = checkout;
+        this.options = List.of(options);
+    }
+
+    @Override
+    public void beforeEach(ExtensionContext context) throws IOException {
+        directory = Files.createTempDirectory("daemons");
+        ports = PORT == null ? LoopbackPorts.free(MOST) : next(PORT);
+    }
+
+    private static List<Integer> next(int first) {
+        int port = first + TAKEN.getAndAdd(MOST);
+        return IntStream.range(port, port + MOST).boxed().toList();
+    }
+
+    /** Daemons n1, n2 and so on, all of one new cluster, ready on return. */
+    public void bootstrap(int count) {
+        String list = ports.subList(0, count).stream()
+                .map(port -> "n" + (1 + ports.indexOf(port)) + "=127.0.0.1:" + port)
+                .collect(Collectors.joining(","));
+        for (int i = 1; i <= count; i++) {
+            add("n" + i, "--bootstrap", list).launch();
+        }
+        all.values().forEach(LaunchedDaemon::awaitReady);
+    }
+
+    /** One more, which waits to be admitted. */
+    LaunchedDaemon join(String id) {
+        return join(id, checkout);
+    }
+
+    /** The same, with the raftd of another checkout. */
+    public LaunchedDaemon join(String id, Path other) {
+        LaunchedDaemon joined = add(id, "--join", endpoints());
+        joined.use(other);
+        joined.start();
+        return joined;
+    }
+
+    /** The same, stopped, that is to start at another address: the port of that number, from 1. */
+    LaunchedDaemon move(String id, int port) {
+        LaunchedDaemon moved = get(id).at("127.0.0.1:" + ports.get(port - 1));
+        all.put(id, moved);
+        return moved;
+    }
+
+    private LaunchedDaemon add(String id, String... birth) {
+        if (directory == null) {
+            throw new IllegalStateException("no test runs");
+        }
+        String address = "127.0.0.1:" + ports.get(Integer.parseInt(id.substring(1)) - 1);
+        List<String> arguments = new ArrayList<>(List.of(birth));
+        arguments.addAll(options);
+        LaunchedDaemon daemon = new LaunchedDaemon(id, address, directory.resolve(id), arguments);
+        daemon.use(checkout);
+        all.put(id, daemon);
+        return daemon;
+    }
+
+    public LaunchedDaemon get(String id) {
+        LaunchedDaemon daemon = all.get(id);
+        if (daemon == null) {
+            throw new IllegalArgumentException("no daemon " + id);
+        }
+        return daemon;
+    }
+
+    /** Of those that run. */
+    @Override
+    public String endpoints() {
+        return all.values().stream()
+                .filter(LaunchedDaemon::isAlive)
+                .map(LaunchedDaemon::address)
+                .collect(Collectors.joining(","));
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) throws IOException {
+        all.values().forEach(LaunchedDaemon::kill);
+        if (context.getExecutionException().isPresent()) {
+            all.forEach((id, daemon) -> System.err.println(id + " said:\n" + daemon.said()));
+        }
+        if (directory != null) {
+            delete(directory);
+        }
+    }
+
+    /** A directory and all that is in it. */
+    static void delete(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package io.raftctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftctl.e2e.Launchers.Ended;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** A cluster that moves to another network: every node keeps its disk, and has a new address. */
+class MoveIT {
+    @RegisterExtension
+    final LaunchedDaemons daemons = new LaunchedDaemons();
+
+    private final NumberedKeys keys = new NumberedKeys(daemons, "key-", 100);
+
+    /** They start with the options that they always had, --bootstrap with the old addresses too. */
+    @Test
+    void allMembersFindEachOtherAtTheirNewAddresses() {
+        daemons.bootstrap(2);
+        daemons.awaitHealthy();
+        keys.write(50);
+        List.of("n1", "n2").forEach(id -> daemons.get(id).stop());
+        LaunchedDaemon n1 = daemons.move("n1", 4);
+        LaunchedDaemon n2 = daemons.move("n2", 5);
+        List.of(n1, n2).forEach(LaunchedDaemon::start);
+
+        Ended ill = daemons.ctl("doctor");
+        assertThat(ill.out()).contains("member update n1 " + n1.address());
+        Ended first = daemons.succeed("member", "update", "n1", n1.address(), "--timeout", "60s");
+        assertThat(first.err()).contains("raftctl member update n2 " + n2.address());
+        daemons.succeed("member", "update", "n2", n2.address(), "--timeout", "60s");
+        daemons.awaitHealthy();
+        keys.check();
+
+        List.of(n1, n2).forEach(LaunchedDaemon::stop);
+        List.of(n1, n2).forEach(LaunchedDaemon::start);
+        daemons.awaitHealthy();
+        keys.write(10);
+        keys.check();
+    }
+}

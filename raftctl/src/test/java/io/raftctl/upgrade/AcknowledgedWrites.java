@@ -1,0 +1,67 @@
+package io.raftctl.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.raftctl.e2e.ProcessCluster;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.LongStream;
+
+/**
+ * What {@link ClientLoad}s were told of their writes, and whether a cluster has done each of them
+ * once.
+ */
+final class AcknowledgedWrites {
+    private final Map<String, String> last = new HashMap<>();
+    private final Map<String, String> shared = new HashMap<>();
+    private final List<Long> sums = new ArrayList<>();
+
+    /** Takes all that one of the programs has printed. */
+    void add(List<String> lines) {
+        for (String line : lines) {
+            String[] words = line.split(" ", -1);
+            String value = words[words.length - 1];
+            if (words[0].equals("sum")) {
+                sums.add(Long.parseLong(value));
+            } else if (words[1].equals(ClientLoad.SHARED)) {
+                assertThat(shared.put(words[2], value))
+                        .as("another value that took the place of %s", words[2])
+                        .isNull();
+            } else {
+                last.put(words[1], value);
+            }
+        }
+    }
+
+    /** Each key has its last value; each comparison and each sum followed from the one before. */
+    void check(ProcessCluster cluster) {
+        Map<String, String> stored = new HashMap<>();
+        cluster.succeed("kv", "scan", "-o", "jsonl").out().lines().forEach(line -> {
+            JsonObject item = JsonParser.parseString(line).getAsJsonObject();
+            stored.put(item.get("key").getAsString(), item.get("value").getAsString());
+        });
+        assertThat(stored).as("last values of the keys of one writer").containsAllEntriesOf(last);
+        assertThat(stored).containsEntry(ClientLoad.SHARED, endOfTheChain());
+        assertThat(sums.stream().sorted())
+                .as("sums, each of one increment by 1")
+                .isEqualTo(LongStream.rangeClosed(1, sums.size()).boxed().toList());
+        assertThat(stored).containsEntry(ClientLoad.COUNT, Integer.toString(sums.size()));
+    }
+
+    /** The value to which all successful comparisons lead, one after the other. */
+    private String endOfTheChain() {
+        String value = ClientLoad.ABSENT;
+        Set<String> passed = new HashSet<>();
+        while (shared.containsKey(value) && passed.add(value)) {
+            value = shared.get(value);
+        }
+        assertThat(passed).as("values that were replaced").isEqualTo(shared.keySet());
+        return value;
+    }
+}

@@ -1,0 +1,69 @@
+package io.raftctl.upgrade;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.raftctl.e2e.Launchers.Ended;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * How a verb of raftctl ended that was asked for JSON.
+ *
+ * @param error its name, empty when there was none
+ * @param document the last line on stdout, null when there was none
+ */
+record VerbResult(int exit, String error, JsonElement document) {
+    static VerbResult of(Ended ended) {
+        JsonElement error = lastLine(ended.err());
+        return new VerbResult(
+                ended.exit(),
+                error.isJsonObject() && error.getAsJsonObject().has("error")
+                        ? error.getAsJsonObject().get("error").getAsString()
+                        : "",
+                lastLine(ended.out()));
+    }
+
+    private static JsonElement lastLine(String text) {
+        String last = text.lines().reduce("", (before, line) -> line);
+        return last.startsWith("{") ? JsonParser.parseString(last) : JsonNull.INSTANCE;
+    }
+
+    /** What a script that relies on this answer would miss in another one; its values if exact. */
+    List<String> missingIn(VerbResult other, boolean exact) {
+        List<String> missing = new ArrayList<>();
+        if (exit != other.exit || !error.equals(other.error)) {
+            missing.add("exit code %d %s, but was %d %s"
+                    .formatted(exit, error, other.exit, other.error));
+        }
+        compare("", document, other.document, exact, missing);
+        return missing;
+    }
+
+    private static void compare(
+            String where, JsonElement old, JsonElement now, boolean exact, List<String> missing) {
+        if (old instanceof JsonObject object) {
+            for (Map.Entry<String, JsonElement> each : object.entrySet()) {
+                String key = where + "." + each.getKey();
+                if (now instanceof JsonObject other && other.has(each.getKey())) {
+                    compare(key, each.getValue(), other.get(each.getKey()), exact, missing);
+                } else {
+                    missing.add("no " + key);
+                }
+            }
+        } else if (old instanceof JsonArray list && now instanceof JsonArray others) {
+            for (int i = 0; i < Math.min(list.size(), exact ? list.size() : 1); i++) {
+                if (i < others.size()) {
+                    compare(where + "[" + i + "]", list.get(i), others.get(i), exact, missing);
+                } else {
+                    missing.add("no " + where + "[" + i + "]");
+                }
+            }
+        } else if (exact && !old.equals(now)) {
+            missing.add("%s was %s, and is %s".formatted(where, old, now));
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package io.raftd;
+
+import io.raftd.metrics.Counters;
+import io.raftd.metrics.Counters.Counter;
+import io.raftd.metrics.Histogram;
+import io.raftd.metrics.Rate;
+import io.raftd.raft.Event;
+import io.raftd.raft.Member;
+import io.raftd.server.Gauges;
+import io.raftd.server.RequestDispatcher;
+import io.raftd.storage.DataDirectory;
+import io.raftd.storage.LogUsage;
+import io.raftd.transport.PeerLinks;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** What the daemon measures; used on the loop. */
+final class DaemonMetrics implements Gauges, RequestDispatcher.Served, Consumer<Event> {
+    private final DataDirectory storage;
+    private final PeerLinks links;
+    private final Histogram fsyncs;
+    private final Counters counters;
+    private final Rate served = new Rate(System.nanoTime());
+
+    /** {@code fsyncs}: of the log and the hard state, in ns. */
+    DaemonMetrics(DataDirectory storage, PeerLinks links, Histogram fsyncs, Counters counters) {
+        this.storage = storage;
+        this.links = links;
+        this.fsyncs = fsyncs;
+        this.counters = counters;
+    }
+
+    @Override
+    public void read() {
+        counters.add(Counter.READS, 1);
+        served.mark(System.nanoTime(), 1);
+    }
+
+    @Override
+    public void written(int bytes) {
+        counters.add(Counter.WRITES, 1);
+        counters.add(Counter.WRITTEN_BYTES, bytes);
+        served.mark(System.nanoTime(), 1);
+    }
+
+    /** Counts the elections. */
+    @Override
+    public void accept(Event event) {
+        if (event instanceof Event.VotesRequested e && !e.preVote()) {
+            counters.add(Counter.CAMPAIGNS, 1);
+        } else if (event instanceof Event.LeaderElected) {
+            counters.add(Counter.ELECTIONS_WON, 1);
+        } else if (event instanceof Event.LeaderChanged e && e.leader() != null) {
+            counters.add(Counter.LEADER_CHANGES, 1);
+        }
+    }
+
+    @Override
+    public long logBytes() {
+        LogUsage stats = storage.stats();
+        return stats == null ? 0 : stats.bytes();
+    }
+
+    @Override
+    public List<LogFile> logFiles() {
+        LogUsage stats = storage.stats();
+        if (stats == null) {
+            return List.of();
+        }
+        List<LogFile> files = new ArrayList<>();
+        stats.sealed().forEach(s -> files.add(file(s, true)));
+        files.add(file(stats.active(), false));
+        return files;
+    }
+
+    private static LogFile file(LogUsage.Segment s, boolean sealed) {
+        return new LogFile(s.file(), s.firstIndex(), s.lastIndex(), s.bytes(), sealed);
+    }
+
+    @Override
+    public long diskFreeBytes() {
+        LogUsage stats = storage.stats();
+        return stats == null ? 0 : stats.freeBytes();
+    }
+
+    @Override
+    public @Nullable Long fsyncP99Us() {
+        Histogram.Summary last = fsyncs.summary(System.nanoTime());
+        return last.count() == 0 ? null : TimeUnit.NANOSECONDS.toMicros(last.p99());
+    }
+
+    @Override
+    public double opsPerSecond() {
+        return served.perSecond(System.nanoTime());
+    }
+
+    @Override
+    public List<Member> elsewhere() {
+        return links.elsewhere();
+    }
+
+    @Override
+    public List<String> problems() {
+        return links.problems().entrySet().stream()
+                .map(e -> e.getKey().node() + ": " + e.getValue())
+                .toList();
+    }
+}

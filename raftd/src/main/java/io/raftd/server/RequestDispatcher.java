@@ -1,0 +1,298 @@
+package io.raftd.server;
+
+import com.google.protobuf.ByteString;
+import io.raftd.kv.Command;
+import io.raftd.kv.CommandCodec;
+import io.raftd.kv.Proposal;
+import io.raftd.kv.Query;
+import io.raftd.kv.SessionStamp;
+import io.raftd.node.Inbox;
+import io.raftd.node.Input;
+import io.raftd.node.NodeStatus;
+import io.raftd.node.Refusal;
+import io.raftd.node.StateMachine;
+import io.raftd.node.journal.JournalPage;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.CompareAndSet;
+import io.raftd.protocol.wire.EventsRead;
+import io.raftd.protocol.wire.Get;
+import io.raftd.protocol.wire.InjectFaults;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Response;
+import io.raftd.protocol.wire.Scan;
+import io.raftd.protocol.wire.Session;
+import io.raftd.protocol.wire.Transferred;
+import io.raftd.raft.ReplicaId;
+import io.raftd.server.ClientRequest.Arrival;
+import io.raftd.server.ClientRequest.Kind;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks requests and hands them to the node. What cannot be carried out is answered at once, with
+ * a definite error, and nothing of it reaches the node.
+ */
+public final class RequestDispatcher {
+    /** A question whose answer nobody reads. */
+    private static final Query ANYTHING = new Query.Get(new byte[1]);
+
+    private static final Refusal BUSY = new Refusal(
+            Refusal.Reason.BUSY, "the node has as many requests in hand as it takes", null);
+
+    private final Inbox inbox;
+    private final StatusReport report;
+    private final LogRequests logs;
+    private final EventJournal journal;
+    private final PeerAddresses whereabouts;
+    private final int maxBytes;
+    private final Served served;
+
+    /** Hears of each read and write of the store that was carried out. */
+    public interface Served {
+        void read();
+
+        /** {@code bytes}: of the command. */
+        void written(int bytes);
+    }
+
+    /** {@code maxBytes} of a key and its value together. */
+    public RequestDispatcher(
+            Inbox inbox,
+            StatusReport report,
+            EventJournal journal,
+            PeerAddresses whereabouts,
+            int maxBytes,
+            Served served) {
+        this.inbox = inbox;
+        this.report = report;
+        this.journal = journal;
+        this.whereabouts = whereabouts;
+        this.logs = new LogRequests(report);
+        this.maxBytes = maxBytes;
+        this.served = served;
+    }
+
+    void carryOut(Arrival arrival, Request request, byte[] body) {
+        String excess = excess(request, body);
+        if (excess != null) {
+            arrival.answer(ClientResponse.failed(ErrorCode.TOO_LARGE, excess));
+            return;
+        }
+        try {
+            dispatch(arrival, request, body);
+        } catch (IllegalArgumentException e) {
+            arrival.answer(
+                    ClientResponse.failed(ErrorCode.INVALID, String.valueOf(e.getMessage())));
+        }
+    }
+
+    /** What of the request is over its limit, or null. */
+    private @Nullable String excess(Request request, byte[] body) {
+        if (request.hasRestore()) {
+            NodeStatus.StateSize now = report.node().size();
+            @Nullable String restore = RestoreRequests.excess(request.getRestore(), now);
+            if (restore != null) {
+                return restore;
+            }
+        }
+        int key = longestKey(request);
+        if (key > Command.MAX_KEY_BYTES) {
+            return "key of " + key + " bytes > " + Command.MAX_KEY_BYTES;
+        }
+        int value = Math.max(body.length, request.getCompareAndSet().getValue().size());
+        if (key + value > maxBytes) {
+            return "key and value of " + (key + value) + " bytes > " + maxBytes;
+        }
+        return null;
+    }
+
+    private static int longestKey(Request request) {
+        return switch (request.getOpCase()) {
+            case PUT -> request.getPut().getKey().size();
+            case GET -> request.getGet().getKey().size();
+            case DELETE -> request.getDelete().getKey().size();
+            case COMPARE_AND_SET -> request.getCompareAndSet().getKey().size();
+            case INCREMENT -> request.getIncrement().getKey().size();
+            case RESTORE ->
+                request.getRestore().getBatch().getKeysList().stream()
+                        .mapToInt(ByteString::size)
+                        .max()
+                        .orElse(0);
+            case SCAN ->
+                Math.max(
+                        request.getScan().getPrefix().size(),
+                        request.getScan().getAfter().size());
+            case BARRIER,
+                    STATUS,
+                    TRANSFER,
+                    LOG_READ,
+                    LOG_STATS,
+                    LOG_VERIFY,
+                    CHANGE_MEMBERS,
+                    SNAPSHOT_TAKE,
+                    SNAPSHOT_LIST,
+                    SNAPSHOT_READ,
+                    SNAPSHOT_SEND,
+                    EVENTS_READ,
+                    INJECT_FAULTS,
+                    MEMBER_MOVED,
+                    OP_NOT_SET -> 0;
+        };
+    }
+
+    private void dispatch(Arrival arrival, Request request, byte[] body) {
+        switch (request.getOpCase()) {
+            case PUT, DELETE, COMPARE_AND_SET, INCREMENT, RESTORE ->
+                propose(arrival, request, command(request, body));
+            case GET -> {
+                Get get = request.getGet();
+                if (get.getKey().isEmpty()) {
+                    throw new IllegalArgumentException("the key is empty");
+                }
+                Query query = new Query.Get(get.getKey().toByteArray());
+                read(arrival, query, get.getStale(), ClientResponse::got);
+            }
+            case SCAN ->
+                read(
+                        arrival,
+                        scan(request.getScan()),
+                        request.getScan().getStale(),
+                        ClientResponse::page);
+            case BARRIER -> read(arrival, ANYTHING, false, ClientResponse::done);
+            case STATUS -> arrival.answer(report.answer());
+            case TRANSFER -> transfer(arrival, request.getTransfer().getTarget());
+            case CHANGE_MEMBERS ->
+                MembershipRequests.change(arrival, request.getChangeMembers(), this::submit);
+            case LOG_READ -> logs.read(arrival, request.getLogRead(), this::submit);
+            case LOG_STATS -> arrival.answer(logs.stats());
+            case LOG_VERIFY -> logs.verify(arrival, request.getLogVerify(), this::submit);
+            case SNAPSHOT_TAKE ->
+                SnapshotRequests.take(arrival, request.getSnapshotTake(), this::submit);
+            case SNAPSHOT_LIST ->
+                arrival.answer(SnapshotRequests.list(report.node().snapshot()));
+            case SNAPSHOT_READ ->
+                SnapshotRequests.read(arrival, request.getSnapshotRead(), this::submit);
+            case SNAPSHOT_SEND ->
+                SnapshotRequests.send(arrival, request.getSnapshotSend(), this::submit);
+            case EVENTS_READ -> readEvents(arrival, request.getEventsRead());
+            case INJECT_FAULTS -> injectFaults(arrival, request.getInjectFaults());
+            case MEMBER_MOVED ->
+                arrival.answer(MembershipRequests.moved(
+                        request.getMemberMoved().getMember(), report.node(), whereabouts));
+            case OP_NOT_SET ->
+                throw new IllegalArgumentException(
+                        "a request of a kind that is not known to this version");
+        }
+    }
+
+    private void propose(Arrival arrival, Request request, Command command) {
+        if (!request.hasSession()) {
+            throw new IllegalArgumentException("a write needs a session");
+        }
+        Session session = request.getSession();
+        SessionStamp stamp = new SessionStamp(
+                new UUID(session.getHigh(), session.getLow()),
+                session.getSequence(),
+                session.getFirstIncomplete(),
+                session.getClusterTimeMs());
+        byte[] encoded = CommandCodec.encode(new Proposal(stamp, command));
+        ClientRequest<StateMachine.Result> pending =
+                new ClientRequest<>(arrival, Kind.WRITE, result -> {
+                    served.written(encoded.length);
+                    return ClientResponse.written(result);
+                });
+        submit(pending, new Input.Propose(encoded, pending));
+    }
+
+    private static Command command(Request request, byte[] body) {
+        return switch (request.getOpCase()) {
+            case PUT -> new Command.Put(request.getPut().getKey().toByteArray(), body);
+            case DELETE -> new Command.Delete(request.getDelete().getKey().toByteArray());
+            case INCREMENT ->
+                new Command.Increment(
+                        request.getIncrement().getKey().toByteArray(),
+                        request.getIncrement().getBy());
+            case RESTORE -> RestoreRequests.step(request.getRestore(), body);
+            case COMPARE_AND_SET -> compareAndSet(request.getCompareAndSet(), body);
+            default -> throw new IllegalStateException(request.getOpCase() + " is no write");
+        };
+    }
+
+    private static Command compareAndSet(CompareAndSet wire, byte[] body) {
+        Command.Expect expect = switch (wire.getExpectCase()) {
+            case VALUE -> new Command.Expect.Value(wire.getValue().toByteArray());
+            case REVISION -> new Command.Expect.Revision(wire.getRevision());
+            case ABSENT -> new Command.Expect.Absent();
+            case EXPECT_NOT_SET ->
+                throw new IllegalArgumentException("a compare-and-set that expects nothing");
+        };
+        return new Command.CompareAndSet(wire.getKey().toByteArray(), expect, body);
+    }
+
+    private static Query scan(Scan wire) {
+        return new Query.Scan(
+                wire.getPrefix().toByteArray(),
+                wire.getAfter().toByteArray(),
+                wire.getLimit(),
+                Query.Scan.PAGE_BYTES);
+    }
+
+    private void read(
+            Arrival arrival,
+            Query query,
+            boolean stale,
+            Function<StateMachine.Answer, ClientResponse> f) {
+        ClientRequest<StateMachine.Answer> pending =
+                new ClientRequest<>(arrival, Kind.READ, answer -> {
+                    served.read();
+                    return f.apply(answer);
+                });
+        submit(pending, new Input.Read(query, stale, pending));
+    }
+
+    private void transfer(Arrival arrival, String target) {
+        ClientRequest<Long> pending = new ClientRequest<>(arrival, Kind.WRITE, this::transferred);
+        submit(pending, new Input.Transfer(target.isEmpty() ? null : target, pending));
+    }
+
+    private ClientResponse transferred(long term) {
+        ReplicaId leader = report.node().leader();
+        return ClientResponse.of(Response.newBuilder()
+                .setTransferred(Transferred.newBuilder()
+                        .setTerm(term)
+                        .setLeader(leader == null ? "" : leader.node())));
+    }
+
+    private void readEvents(Arrival arrival, EventsRead wire) {
+        String self = report.node().self().node();
+        ClientRequest<JournalPage> pending =
+                new ClientRequest<>(arrival, Kind.LOCAL, page -> EventRequests.page(page, self));
+        if (!pending.await()) {
+            pending.reject(BUSY);
+        } else {
+            journal.read(EventRequests.after(wire, self), EventRequests.maxBytes(wire), pending);
+        }
+    }
+
+    private void injectFaults(Arrival arrival, InjectFaults wire) {
+        NodeStatus now = report.node();
+        FaultInjection faults = report.faults();
+        ClientResponse answer =
+                FaultRequests.put(wire.getFaults(), faults, now.self().node());
+        if (faults != null) {
+            String active = faults.active().toString();
+            journal.record("fault_injected", now.term(), Map.of("faults", active));
+        }
+        arrival.answer(answer);
+    }
+
+    private void submit(ClientRequest<?> pending, Input input) {
+        if (!pending.await()) {
+            pending.reject(BUSY);
+        } else if (!inbox.offer(input)) {
+            pending.refused(BUSY);
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package io.raftd.transport;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPipeline;
+import io.netty.channel.socket.DuplexChannel;
+import io.netty.handler.codec.DecoderException;
+import io.netty.handler.timeout.ReadTimeoutException;
+import io.netty.handler.timeout.ReadTimeoutHandler;
+import io.netty.util.ReferenceCountUtil;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.Frame;
+import io.raftd.protocol.FrameException;
+import io.raftd.protocol.FrameKind;
+import io.raftd.protocol.wire.Refused;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The last handler of every accepted connection: ends it when something is wrong, telling the other
+ * side and, in few lines, the log. What still comes in is read and dropped for a while, because
+ * closing with unread bytes would reset the connection and could take the reason away from under
+ * its reader.
+ */
+@ChannelHandler.Sharable
+final class RejectHandler extends ChannelInboundHandlerAdapter {
+    private static final Logger log = LoggerFactory.getLogger(RejectHandler.class);
+    private static final long LINGER_MS = 1000;
+
+    private final Throttle throttle = new Throttle(TimeUnit.SECONDS.toNanos(10));
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object msg) {
+        ReferenceCountUtil.release(msg);
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable thrown) {
+        Throwable cause = thrown instanceof DecoderException && thrown.getCause() != null
+                ? thrown.getCause()
+                : thrown;
+        if (cause instanceof FrameException e) {
+            refuse(ctx.channel(), e.code(), String.valueOf(e.getMessage()));
+        } else if (cause instanceof IOException || cause instanceof ReadTimeoutException) {
+            log.debug(
+                    "connection of {} ended: {}", ctx.channel().remoteAddress(), cause.toString());
+            ctx.close();
+        } else {
+            log.error(
+                    "connection of {} is closed for an unexpected reason",
+                    ctx.channel().remoteAddress(),
+                    cause);
+            ctx.close();
+        }
+    }
+
+    void refuse(Channel channel, ErrorCode code, String message) {
+        int held = throttle.pass(System.nanoTime());
+        if (held >= 0) {
+            log.warn(
+                    "refused {}: {}{}",
+                    channel.remoteAddress(),
+                    message,
+                    held == 0 ? "" : " (and " + held + " more)");
+        }
+        stopReading(channel.pipeline());
+        Refused refused =
+                Refused.newBuilder().setCode(code.number()).setMessage(message).build();
+        channel.writeAndFlush(Frame.of(FrameKind.REFUSED, 0, refused.toByteArray(), Frame.EMPTY))
+                .addListener((ChannelFutureListener) done -> linger(channel));
+    }
+
+    /**
+     * Removes what takes frames in, from the decoder on. What stands before the decoder carries the
+     * bytes, as TLS does, and must carry the refusal too.
+     */
+    private void stopReading(ChannelPipeline pipeline) {
+        boolean ofFrames = false;
+        for (ChannelHandler handler : pipeline.toMap().values()) {
+            ofFrames |= handler instanceof FrameDecoder;
+            boolean sends = handler instanceof FrameEncoder || handler == this;
+            if (handler instanceof ReadTimeoutHandler || ofFrames && !sends) {
+                pipeline.remove(handler);
+            }
+        }
+    }
+
+    private static void linger(Channel channel) {
+        if (channel instanceof DuplexChannel duplex && channel.isActive()) {
+            duplex.shutdownOutput();
+            channel.config().setAutoRead(true);
+            channel.eventLoop().schedule(() -> channel.close(), LINGER_MS, TimeUnit.MILLISECONDS);
+        } else {
+            channel.close();
+        }
+    }
+}

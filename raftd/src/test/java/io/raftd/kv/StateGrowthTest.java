@@ -1,0 +1,41 @@
+package io.raftd.kv;
+
+import static io.raftd.kv.TestLog.bytes;
+import static io.raftd.kv.TestLog.session;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftd.kv.Command.CompareAndSet;
+import io.raftd.kv.Command.Delete;
+import io.raftd.kv.Command.Expect;
+import io.raftd.kv.Command.Increment;
+import io.raftd.kv.Command.Put;
+import org.junit.jupiter.api.Test;
+
+/** What a command is expected to add is what it adds. */
+class StateGrowthTest {
+    private final TestLog log = new TestLog();
+    private final KeyValueStore store = new KeyValueStore();
+    private long sequence;
+
+    private void assertGrowth(long expected, Command command) {
+        SessionStamp stamp = new SessionStamp(session(1), ++sequence, sequence, 0);
+        long before = store.items().bytes();
+        byte[] encoded = CommandCodec.encode(new Proposal(stamp, command));
+        assertThat(store.growth(encoded)).isEqualTo(expected);
+        store.apply(log.command(stamp, command));
+        assertThat(store.items().bytes() - before).isEqualTo(expected);
+        assertThat(store.growth(encoded)).as("executed already").isZero();
+    }
+
+    @Test
+    void ofEachKindOfCommand() {
+        assertGrowth(128 + 3 + 5, new Put(bytes("abc"), new byte[5]));
+        assertGrowth(2, new Put(bytes("abc"), new byte[7]));
+        assertGrowth(-7, new Put(bytes("abc"), new byte[0]));
+        assertGrowth(1, new CompareAndSet(bytes("abc"), new Expect.Revision(3), new byte[1]));
+        assertGrowth(-128 - 3 - 1, new Delete(bytes("abc")));
+        assertGrowth(0, new Delete(bytes("abc")));
+        assertGrowth(128 + 1 + 1, new Increment(bytes("n"), 1));
+        assertGrowth(0, new Increment(bytes("n"), 1));
+    }
+}

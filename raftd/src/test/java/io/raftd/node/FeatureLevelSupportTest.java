@@ -1,0 +1,62 @@
+package io.raftd.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftd.node.FeatureLevelSupport.Laggard;
+import io.raftd.raft.Configuration;
+import io.raftd.raft.Configuration.Half;
+import io.raftd.raft.Member;
+import io.raftd.raft.ReplicaId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class FeatureLevelSupportTest {
+    private static final Configuration CLUSTER =
+            new Configuration(new Half(List.of(member(1), member(2)), List.of(member(3))), null);
+
+    private final Map<ReplicaId, PeerCapabilities> traits = new HashMap<>();
+
+    private static Member member(int i) {
+        return new Member(new ReplicaId("n" + i, new UUID(i, i)), "host:" + i);
+    }
+
+    private FeatureLevelSupport outlook(Configuration c, int... levels) {
+        traits.clear();
+        for (int i = 0; i < levels.length; i++) {
+            if (levels[i] > 0) {
+                traits.put(member(i + 1).replica(), new PeerCapabilities(levels[i], 0));
+            }
+        }
+        return FeatureLevelSupport.of(c, traits);
+    }
+
+    @Test
+    void nobodyHoldsBackWhatAllSupport() {
+        assertThat(outlook(CLUSTER, 2, 2, 2)).isEqualTo(new FeatureLevelSupport(2, List.of()));
+        assertThat(outlook(CLUSTER, 1, 1, 1)).isEqualTo(new FeatureLevelSupport(1, List.of()));
+    }
+
+    @Test
+    void anOlderLearnerHoldsItBack() {
+        assertThat(outlook(CLUSTER, 2, 2, 1))
+                .isEqualTo(new FeatureLevelSupport(1, List.of(new Laggard("n3", 1))));
+    }
+
+    @Test
+    void soDoesAMemberThatHasNotSpoken() {
+        assertThat(outlook(CLUSTER, 2, 0, 2))
+                .isEqualTo(new FeatureLevelSupport(1, List.of(new Laggard("n2", 0))));
+        assertThat(outlook(CLUSTER.atLevel(2), 2, 0, 2))
+                .as("there is nothing to hold back")
+                .isEqualTo(new FeatureLevelSupport(2, List.of()));
+    }
+
+    @Test
+    void aMemberThatWentBackBelowTheLevelIsNamed() {
+        assertThat(outlook(CLUSTER.atLevel(2), 2, 1, 0))
+                .isEqualTo(new FeatureLevelSupport(2, List.of(new Laggard("n2", 1))));
+    }
+}

@@ -1,0 +1,58 @@
+package io.raftd.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftd.raft.Configuration;
+import io.raftd.raft.Member;
+import io.raftd.raft.ReplicaId;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class MemberCapabilitiesTest {
+    private static final Member N1 = member(1);
+    private static final Member N2 = member(2);
+    private static final Member N3 = member(3);
+    private static final PeerCapabilities OWN = new PeerCapabilities(2, 10);
+    private static final PeerCapabilities OTHER = new PeerCapabilities(1, 20);
+
+    private final MemberCapabilities traits =
+            new MemberCapabilities(N1.replica(), OWN, Configuration.of(List.of(N1, N2)));
+
+    private static Member member(int i) {
+        return new Member(new ReplicaId("n" + i, new UUID(i, i)), "host:" + i);
+    }
+
+    @Test
+    void aMemberIsKnownAsItSpokeLast() {
+        assertThat(traits.known()).isEqualTo(Map.of(N1.replica(), OWN));
+        traits.met(N2.replica(), OTHER);
+        assertThat(traits.known()).isEqualTo(Map.of(N1.replica(), OWN, N2.replica(), OTHER));
+        traits.met(N2.replica(), OWN);
+        assertThat(traits.known()).containsEntry(N2.replica(), OWN);
+    }
+
+    @Test
+    void onlyMembersAreKnown() {
+        traits.met(N3.replica(), OTHER);
+        assertThat(traits.known()).containsOnlyKeys(N1.replica());
+        traits.met(N2.replica(), OTHER);
+        traits.use(Configuration.of(List.of(N2, N3)));
+        traits.met(N3.replica(), OTHER);
+        assertThat(traits.known()).containsOnlyKeys(N1.replica(), N2.replica(), N3.replica());
+        traits.use(Configuration.of(List.of(N1, N3)));
+        assertThat(traits.known()).containsOnlyKeys(N1.replica(), N3.replica());
+    }
+
+    @Test
+    void theSmallestLimitOfTheStateIsThatOfAllWhoHaveSaidOne() {
+        assertThat(traits.maxStateBytes()).isEqualTo(10);
+        traits.met(N2.replica(), new PeerCapabilities(1, 0));
+        assertThat(traits.maxStateBytes()).isEqualTo(10);
+        traits.met(N2.replica(), new PeerCapabilities(1, 5));
+        assertThat(traits.maxStateBytes()).isEqualTo(5);
+        traits.use(Configuration.of(List.of(N1, N3)));
+        assertThat(traits.maxStateBytes()).isEqualTo(10);
+    }
+}

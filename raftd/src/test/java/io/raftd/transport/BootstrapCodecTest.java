@@ -1,0 +1,98 @@
+package io.raftd.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import io.raftd.node.BootstrapMessage;
+import io.raftd.protocol.Frame;
+import io.raftd.protocol.FrameKind;
+import io.raftd.protocol.Uuids;
+import io.raftd.raft.Entry;
+import io.raftd.transport.wire.Birth;
+import io.raftd.transport.wire.Replica;
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class BootstrapCodecTest {
+    private static final String ADDRESS = "127.0.0.1:7001";
+
+    @Test
+    void greetingsComeBackAsTheyWere() {
+        BootstrapMessage empty = new BootstrapMessage.Greeting(
+                SampleMessages.N1,
+                ADDRESS,
+                null,
+                List.of("n1=a:1", "n2=b:2"),
+                List.of(SampleMessages.N1, SampleMessages.N2));
+        BootstrapMessage member = new BootstrapMessage.Greeting(
+                SampleMessages.N1, ADDRESS, SampleMessages.CLUSTER, List.of(), List.of());
+        assertThat(decoded(BootstrapCodec.encode(empty))).isEqualTo(empty);
+        assertThat(decoded(BootstrapCodec.encode(member))).isEqualTo(member);
+    }
+
+    @Test
+    void theFirstEntryComesBackToTheByte() {
+        Entry genesis = SampleMessages.genesis();
+        Frame frame = BootstrapCodec.encode(new BootstrapMessage.Born(
+                SampleMessages.N1, ADDRESS, SampleMessages.CLUSTER, genesis));
+        BootstrapMessage.Born born = (BootstrapMessage.Born) decoded(frame);
+        assertThat(born.cluster()).isEqualTo(SampleMessages.CLUSTER);
+        assertThat(Arrays.copyOfRange(
+                        born.genesis().buffer(), born.genesis().offset(), genesis.length()))
+                .isEqualTo(Arrays.copyOfRange(genesis.buffer(), 0, genesis.length()));
+    }
+
+    @Test
+    void aFirstEntryOfAnotherClusterIsRefused() {
+        assertBad(
+                BootstrapCodec.encode(new BootstrapMessage.Born(
+                        SampleMessages.N1, ADDRESS, new UUID(9, 9), SampleMessages.genesis())),
+                "not the first one of cluster");
+        assertBad(
+                BootstrapCodec.encode(new BootstrapMessage.Born(
+                        SampleMessages.N1,
+                        ADDRESS,
+                        SampleMessages.CLUSTER,
+                        SampleMessages.entry(
+                                2, 0, Entry.chainSeed(SampleMessages.CLUSTER), new byte[0]))),
+                "entry 2 is not the first one");
+    }
+
+    @Test
+    void badIdsNamesAndBodiesAreRefused() {
+        Birth.Builder shortId = Birth.newBuilder();
+        shortId.getGreetingBuilder().setCluster(ByteString.copyFrom(new byte[15]));
+        assertBad(frame(shortId, Frame.EMPTY), "id of 15 bytes");
+        Birth.Builder badName = Birth.newBuilder();
+        badName.getGreetingBuilder()
+                .addHeard(Replica.newBuilder()
+                        .setNode("no space")
+                        .setDisk(ByteString.copyFrom(new byte[16])));
+        assertBad(frame(badName, Frame.EMPTY), "no space");
+        assertBad(frame(Birth.newBuilder(), Frame.EMPTY), "not known to this version");
+        Birth.Builder born = Birth.newBuilder();
+        born.getBornBuilder().setCluster(Uuids.bytes(SampleMessages.CLUSTER));
+        assertBad(frame(born, Frame.EMPTY), "cut off");
+        Entry genesis = SampleMessages.genesis();
+        assertBad(
+                frame(born, Arrays.copyOf(genesis.buffer(), genesis.length() + 1)),
+                "more than one entry");
+    }
+
+    private static Frame frame(Birth.Builder header, byte[] body) {
+        return Frame.of(FrameKind.BIRTH, 0, header.build().toByteArray(), body);
+    }
+
+    private static BootstrapMessage decoded(Frame frame) {
+        return BootstrapCodec.decode(frame, SampleMessages.N1, ADDRESS);
+    }
+
+    private static void assertBad(Frame frame, String message) {
+        assertThatThrownBy(() -> decoded(frame))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining(message);
+    }
+}

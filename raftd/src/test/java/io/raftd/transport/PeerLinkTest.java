@@ -1,0 +1,20 @@
+package io.raftd.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.ConnectException;
+import org.junit.jupiter.api.Test;
+
+class PeerLinkTest {
+    @Test
+    void aRefusedCallIsToldInAnyLanguage() {
+        assertThat(PeerLink.isRefused(new ConnectException(
+                        "finishConnect(..) failed with error(-111): Verbindungsaufbau abgelehnt")))
+                .isTrue();
+        assertThat(PeerLink.isRefused(new ConnectException("Connection refused: /127.0.0.1:7001")))
+                .isTrue();
+        assertThat(PeerLink.isRefused(new ConnectException(
+                        "finishConnect(..) failed with error(-110): Connection timed out")))
+                .isFalse();
+    }
+}
