@@ -9,7 +9,6 @@ import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
 import io.raftd.protocol.ErrorCode;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -63,7 +62,7 @@ final class HelpCommand implements Verb, Callable<Integer> {
             globals.output().print(EXIT_CODES);
             return 0;
         }
-        CommandLine line = Raftctl.commandLine(globals, new ArrayDeque<>(words));
+        CommandLine line = globals.runner().parser(globals, words);
         for (String word : words) {
             CommandLine verb = line.getSubcommands().get(word);
             if (verb == null) {

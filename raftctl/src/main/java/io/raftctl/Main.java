@@ -1,5 +1,6 @@
 package io.raftctl;
 
+import io.raftctl.cli.CommandRunner;
 import io.raftctl.cli.Console;
 import io.raftd.protocol.ErrorCode;
 import java.io.FileDescriptor;
@@ -42,7 +43,7 @@ public final class Main {
         Console console = new Console(
                 System.in, new FileOutputStream(FileDescriptor.out), err, System.getenv());
         try {
-            return Raftctl.run(console, new LazyFront(), Utf8Arguments.asUtf8(args));
+            return new CommandRunner(Raftctl::new).run(console, Utf8Arguments.asUtf8(args));
         } catch (CharacterCodingException e) {
             err.println("raftctl: an argument is not UTF-8; values may come from --file or -");
             return ErrorCode.USAGE.exit();

@@ -1,5 +1,6 @@
 package io.raftd;
 
+import io.raftd.units.Quantities;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;

@@ -5,6 +5,7 @@ import io.raftd.node.SnapshotPolicy;
 import io.raftd.node.StateBudget;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.NodeId;
+import io.raftd.units.Quantities;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;

@@ -6,6 +6,7 @@ import io.raftd.metrics.Counters;
 import io.raftd.metrics.Counters.Counter;
 import io.raftd.metrics.Histogram;
 import io.raftd.node.NodeStatus;
+import io.raftd.signals.Signals;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.DiskFiles;
 import io.raftd.storage.Files;

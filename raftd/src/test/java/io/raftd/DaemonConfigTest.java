@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.raftd.node.NodeOptions.Listed;
 import io.raftd.node.StateBudget;
+import io.raftd.units.Quantities;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.raftctl.bench;
 
-import io.raftctl.cli.Durations;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftd.units.Quantities;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -71,8 +71,8 @@ final class BenchWorkloadCommand implements Verb, Callable<Integer> {
         LoadPlan plan = plan(name, duration).named(name);
         LoadRun load = new LoadRun(globals, plan.keys(), plan.size()).checkService();
         LoadRun before = plan.size() == BIG ? of(warming(1)) : load;
-        before.apply(warming(64).lasting(Durations.parts(warmup, 3, 4)), "warming up");
-        before.apply(warming(1).lasting(Durations.parts(warmup, 1, 4)), "warming up");
+        before.apply(warming(64).lasting(Quantities.fraction(warmup, 3, 4)), "warming up");
+        before.apply(warming(1).lasting(Quantities.fraction(warmup, 1, 4)), "warming up");
         if (!plan.writes()) {
             load.fill(plan.keys(), plan.size());
         }

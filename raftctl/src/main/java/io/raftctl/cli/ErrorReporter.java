@@ -11,7 +11,7 @@ import picocli.CommandLine.ParseResult;
  * Says on standard error why a command line failed, and gives its exit code. A hidden verb is asked
  * by programs, for what may just as well be missing: it never fails.
  */
-public record ErrorReporter(Globals globals)
+record ErrorReporter(Globals globals)
         implements IExecutionExceptionHandler, IParameterExceptionHandler {
     @Override
     public int handleExecutionException(Exception e, CommandLine verb, ParseResult parsed) {
@@ -42,7 +42,7 @@ public record ErrorReporter(Globals globals)
         return verb.getCommandSpec().usageMessage().hidden();
     }
 
-    public int report(Failure failure) {
+    int report(Failure failure) {
         if (failure.code() != ErrorCode.OK) {
             Failure located = failure.at(globals.origin());
             globals.console().err().println(globals.wantsJson() ? located.json() : located.text());

@@ -1,21 +1,17 @@
 package io.raftctl.cli;
 
-import io.raftctl.offline.DamageException;
-import io.raftctl.offline.DirectoryException;
 import io.raftctl.output.Json;
 import io.raftctl.output.OutputException;
-import io.raftctl.playground.PlaygroundException;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import java.nio.file.InvalidPathException;
 import java.util.List;
 
 /** How a verb ends that did not do what it was asked for. */
-public final class Failure extends RuntimeException {
+public final class Failure extends CodedException {
     /** Why one endpoint was of no use. */
     public record Endpoint(String endpoint, String cause) {}
 
-    private final ErrorCode code;
     private final transient List<Endpoint> endpoints;
 
     public Failure(ErrorCode code, String message) {
@@ -23,8 +19,7 @@ public final class Failure extends RuntimeException {
     }
 
     public Failure(ErrorCode code, String message, List<Endpoint> endpoints) {
-        super(message);
-        this.code = code;
+        super(code, message);
         this.endpoints = List.copyOf(endpoints);
     }
 
@@ -41,9 +36,9 @@ public final class Failure extends RuntimeException {
     /** What {@code e}, thrown by a verb while its thread was interrupted, amounts to. */
     static Failure ofInterrupted(Exception e) {
         if (e instanceof Failure failure
-                && (failure.code == ErrorCode.UNKNOWN_OUTCOME
-                        || failure.code == ErrorCode.PARTLY_DONE
-                        || failure.code == ErrorCode.INTERRUPTED)) {
+                && (failure.code() == ErrorCode.UNKNOWN_OUTCOME
+                        || failure.code() == ErrorCode.PARTLY_DONE
+                        || failure.code() == ErrorCode.INTERRUPTED)) {
             return failure;
         }
         // Whatever it says is wrong may be so only because it was cut short.
@@ -70,20 +65,8 @@ public final class Failure extends RuntimeException {
         if (e instanceof Failure failure) {
             return failure;
         }
-        if (e instanceof PlaygroundException playground) {
-            return new Failure(playground.code(), String.valueOf(e.getMessage()));
-        }
-        if (e instanceof DamageException) {
-            return new Failure(ErrorCode.CORRUPT, String.valueOf(e.getMessage()));
-        }
-        if (e instanceof DirectoryException directory) {
-            return new Failure(
-                    switch (directory.kind()) {
-                        case IN_USE, UNFIT -> ErrorCode.REFUSED;
-                        case MISSING -> ErrorCode.NOT_FOUND;
-                        case UNREADABLE -> ErrorCode.FAILED;
-                    },
-                    String.valueOf(e.getMessage()));
+        if (e instanceof CodedException coded) {
+            return new Failure(coded.code(), String.valueOf(e.getMessage()));
         }
         if (e instanceof InvalidPathException path) {
             return usage(path.getMessage() + ": file names beyond ASCII need a UTF-8 locale");
@@ -100,10 +83,6 @@ public final class Failure extends RuntimeException {
         return new Failure(ErrorCode.USAGE, message);
     }
 
-    public ErrorCode code() {
-        return code;
-    }
-
     /** Why endpoints were of no use; empty where that is not the point. */
     public List<Endpoint> endpoints() {
         return endpoints;
@@ -111,7 +90,9 @@ public final class Failure extends RuntimeException {
 
     /** The same, with the place of the command line before the message. */
     Failure at(String origin) {
-        return origin.isEmpty() ? this : new Failure(code, origin + ": " + getMessage(), endpoints);
+        return origin.isEmpty()
+                ? this
+                : new Failure(code(), origin + ": " + getMessage(), endpoints);
     }
 
     /** For people: the message, and a line for each endpoint. */
@@ -125,9 +106,9 @@ public final class Failure extends RuntimeException {
 
     /** For scripts. */
     String json() {
-        return Json.object(json -> json.put("error", code.name())
+        return Json.object(json -> json.put("error", code().name())
                 .put("message", getMessage())
-                .put("exitCode", code.exit())
+                .put("exitCode", code().exit())
                 .array(
                         "endpoints",
                         endpoints,

@@ -3,7 +3,6 @@ package io.raftctl.cli;
 import io.raftctl.output.Output;
 import io.raftctl.output.OutputFormat;
 import io.raftctl.output.TextStyle;
-import io.raftctl.shell.Front;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.ClusterMemory;
@@ -44,9 +43,10 @@ public final class Globals {
     private static final Duration DEFAULT_DIAL_TIMEOUT = Duration.ofSeconds(2);
 
     private final Console console;
-    private final @Nullable Front front;
+    private final CommandRunner runner;
     private final String origin;
     private final String[] args;
+    private boolean nested;
     private boolean reported;
 
     private @Nullable String endpoints;
@@ -66,19 +66,18 @@ public final class Globals {
     private @Nullable String remembered;
     private InterruptNotice lastWords = new InterruptNotice();
 
-    /** {@code front}: null where lines can't be read. */
-    public Globals(Console console, @Nullable Front front, String... args) {
-        this(console, front, "", args);
+    Globals(Console console, CommandRunner runner, String... args) {
+        this(console, runner, "", args);
     }
 
-    private Globals(Console console, @Nullable Front front, String origin, String... args) {
+    private Globals(Console console, CommandRunner runner, String origin, String... args) {
         this.console = console;
-        this.front = front;
+        this.runner = runner;
         this.origin = origin;
         this.args = args;
     }
 
-    public void describe(Syntax syntax) {
+    void describe(Syntax syntax) {
         syntax.option("-e", "--endpoints")
                 .label("HOST:PORT,...")
                 .about("nodes to ask; any one will do (default " + DEFAULT_ENDPOINTS + ")")
@@ -88,12 +87,12 @@ public final class Globals {
                 .label("CLUSTER-ID")
                 .about("talk to this cluster only, whatever the endpoints lead to")
                 .inherited()
-                .takes(UUID.class, NamedValues::cluster, id -> cluster = id);
+                .takes(UUID.class, OptionValues::cluster, id -> cluster = id);
         syntax.option("-o", "--output")
                 .label("FORMAT")
                 .about("table, wide, json or jsonl (default table)")
                 .inherited()
-                .takes(OutputFormat.class, NamedValues::format, as -> format = as);
+                .takes(OutputFormat.class, OptionValues::format, as -> format = as);
         syntax.option("--timeout")
                 .label("DURATION")
                 .about("how long to try, such as 500ms, 2s or 1m (default 5s; wait and "
@@ -113,7 +112,7 @@ public final class Globals {
                 .label("WHEN")
                 .about("auto, always or never (default auto)")
                 .inherited()
-                .takes(Color.class, NamedValues::color, when -> color = when);
+                .takes(Color.class, OptionValues::color, when -> color = when);
         syntax.option("-q", "--quiet")
                 .about("no messages but errors")
                 .inherited()
@@ -127,7 +126,7 @@ public final class Globals {
                 .label("FORMAT")
                 .about("the same as --output, for hands used to etcdctl")
                 .inherited()
-                .takes(OutputFormat.class, NamedValues::format, as -> format = as);
+                .takes(OutputFormat.class, OptionValues::format, as -> format = as);
     }
 
     /**
@@ -135,8 +134,9 @@ public final class Globals {
      *
      * @param from where the line stands, for its errors; may be empty
      */
-    public Globals ofLine(Console with, String from, String... words) {
-        Globals line = new Globals(with, null, from, words);
+    Globals nested(Console with, String from, String... words) {
+        Globals line = new Globals(with, runner, from, words);
+        line.nested = true;
         line.endpoints = endpoints;
         line.cluster = cluster;
         line.remembered = endpoints;
@@ -153,7 +153,7 @@ public final class Globals {
     }
 
     /** Where the command line stands, empty when it is the process's own. */
-    public String origin() {
+    String origin() {
         return origin;
     }
 
@@ -163,13 +163,18 @@ public final class Globals {
     }
 
     /** Whether an error was told. */
-    public boolean isReported() {
+    boolean isReported() {
         return reported;
     }
 
-    /** Who reads the lines of a shell; null within one. */
-    public @Nullable Front front() {
-        return front;
+    /** Returns whether another verb, such as the shell, runs this command line. */
+    public boolean isNested() {
+        return nested;
+    }
+
+    /** Returns the runner of this command line, for verbs that parse or run other verbs. */
+    public CommandRunner runner() {
+        return runner;
     }
 
     public Console console() {
@@ -188,7 +193,7 @@ public final class Globals {
 
     /** The form of the data. */
     public OutputFormat format() {
-        return or(format, "OUTPUT", NamedValues::format, OutputFormat.TABLE);
+        return or(format, "OUTPUT", OptionValues::format, OutputFormat.TABLE);
     }
 
     /** Whether errors go to a script; asked of command lines that could not be parsed, too. */
@@ -204,7 +209,7 @@ public final class Globals {
 
     /** Whether what goes to the stream, {@code STDOUT} for example, is to have colours. */
     public boolean colors(String stream) {
-        return switch (or(color, "COLOR", NamedValues::color, Color.AUTO)) {
+        return switch (or(color, "COLOR", OptionValues::color, Color.AUTO)) {
             case ALWAYS -> true;
             case NEVER -> false;
             case AUTO ->
@@ -235,7 +240,7 @@ public final class Globals {
 
     /** How long a verb may try that by default tries for {@code fallback}. */
     public Duration timeout(Duration fallback) {
-        return or(timeout, "TIMEOUT", Durations::parse, fallback);
+        return or(timeout, "TIMEOUT", OptionValues::duration, fallback);
     }
 
     /** For requests that may take so long by default. */
@@ -255,7 +260,7 @@ public final class Globals {
 
     /** The only cluster to talk to, or null for the one that the endpoints lead to. */
     public @Nullable UUID cluster() {
-        return cluster != null ? cluster : variable("CLUSTER", NamedValues::cluster);
+        return cluster != null ? cluster : variable("CLUSTER", OptionValues::cluster);
     }
 
     /** For single requests. */
@@ -264,7 +269,7 @@ public final class Globals {
     }
 
     public Duration dialTimeout() {
-        return or(dialTimeout, "DIAL_TIMEOUT", Durations::parse, DEFAULT_DIAL_TIMEOUT);
+        return or(dialTimeout, "DIAL_TIMEOUT", OptionValues::duration, DEFAULT_DIAL_TIMEOUT);
     }
 
     private <T> T or(@Nullable T flag, String variable, Function<String, T> reader, T fallback) {

@@ -1,10 +1,8 @@
 package io.raftctl.cli;
 
 import io.raftd.protocol.ErrorCode;
+import io.raftd.signals.Signals;
 import java.io.Closeable;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +25,11 @@ public final class Interrupts implements Closeable {
             return interrupts;
         }
         for (String signal : List.of("INT", "TERM")) {
-            Object handler = handler(() -> {
+            Object previous = Signals.handle(signal, () -> {
                 interrupts.close();
                 thread.interrupt();
             });
-            interrupts.former.put(signal, handle(signal, handler));
+            interrupts.former.put(signal, previous);
         }
         return interrupts;
     }
@@ -55,43 +53,10 @@ public final class Interrupts implements Closeable {
         }
     }
 
-    private static Object handler(Runnable action) {
-        InvocationHandler invoked = (proxy, method, args) -> switch (method.getName()) {
-            case "handle" -> {
-                action.run();
-                yield null;
-            }
-            case "equals" -> proxy == args[0];
-            case "hashCode" -> System.identityHashCode(proxy);
-            default -> "interrupts a thread";
-        };
-        try {
-            return Proxy.newProxyInstance(
-                    Interrupts.class.getClassLoader(),
-                    new Class<?>[] {Class.forName("sun.misc.SignalHandler")},
-                    invoked);
-        } catch (ClassNotFoundException e) {
-            throw new IllegalStateException("this JVM has no signals", e);
-        }
-    }
-
-    /** Returns the handler before it. */
-    private static Object handle(String name, Object handler) {
-        try {
-            Class<?> signal = Class.forName("sun.misc.Signal");
-            Method handle =
-                    signal.getMethod("handle", signal, Class.forName("sun.misc.SignalHandler"));
-            return handle.invoke(
-                    null, signal.getConstructor(String.class).newInstance(name), handler);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("this JVM does not let SIG" + name + " be handled", e);
-        }
-    }
-
     /** Signals do again what they did before. */
     @Override
     public synchronized void close() {
-        former.forEach(Interrupts::handle);
+        former.forEach(Signals::install);
         former.clear();
     }
 }

@@ -7,7 +7,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** In a verb's help, its own options; those of all verbs stand in the root's. */
-public final class OptionListRenderer implements IHelpSectionRenderer {
+final class OptionListRenderer implements IHelpSectionRenderer {
     @Override
     public String render(CommandLine.Help help) {
         CommandSpec spec = help.commandSpec();

@@ -1,6 +1,7 @@
 package io.raftctl.cli;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -28,12 +29,12 @@ public final class Syntax {
     private ArgGroupSpec.@Nullable Builder group;
     private int parameters;
 
-    private Syntax(CommandSpec spec) {
+    Syntax(CommandSpec spec) {
         this.spec = spec;
     }
 
     /** The model of a verb. */
-    public static CommandSpec of(Verb verb) {
+    static CommandSpec of(Verb verb) {
         CommandSpec spec = CommandSpec.wrapWithoutInspection(verb);
         UsageMessageSpec usage = spec.usageMessage();
         usage.abbreviateSynopsis(true);
@@ -260,10 +261,17 @@ public final class Syntax {
     }
 
     /** For files: picocli's own would look for what it calls by reflection. */
-    public static final class PathConverter implements ITypeConverter<Path> {
+    static final class PathConverter implements ITypeConverter<Path> {
         @Override
         public Path convert(String text) {
             return Path.of(text);
+        }
+    }
+
+    static final class DurationConverter implements ITypeConverter<Duration> {
+        @Override
+        public Duration convert(String text) {
+            return OptionValues.duration(text);
         }
     }
 

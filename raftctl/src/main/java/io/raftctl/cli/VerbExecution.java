@@ -8,7 +8,7 @@ import picocli.CommandLine.RunLast;
 import picocli.CommandLine.ScopeType;
 
 /** Runs the verb, unless a command above it was given an option that the verb would not see. */
-public final class VerbExecution implements IExecutionStrategy {
+final class VerbExecution implements IExecutionStrategy {
     @Override
     public int execute(ParseResult parsed) {
         for (ParseResult above = parsed; above.hasSubcommand(); above = above.subcommand()) {

@@ -47,13 +47,13 @@ public final class VerbThread extends Thread {
     }
 
     /** By the thread itself: interrupts are held off from now on. False if one has come already. */
-    public synchronized boolean hold() {
+    synchronized boolean hold() {
         held = !isInterrupted();
         return held;
     }
 
     /** By the thread itself: what was held off comes now. */
-    public synchronized void release() {
+    synchronized void release() {
         held = false;
         if (pending) {
             pending = false;

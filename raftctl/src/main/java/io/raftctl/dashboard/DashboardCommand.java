@@ -109,7 +109,7 @@ public final class DashboardCommand implements Verb, Callable<Integer> {
     }
 
     private void checkTerminal() {
-        if (globals.front() == null) {
+        if (globals.isNested()) {
             throw Failure.usage("within a shell there is no room for a dashboard: leave the shell,"
                     + " or use dashboard --once");
         }

@@ -1,6 +1,5 @@
 package io.raftctl.dashboard;
 
-import io.raftctl.Raftctl;
 import io.raftctl.cli.Console;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.VerbThread;
@@ -118,7 +117,7 @@ final class VerbActionRunner implements ActionRunner, Closeable {
                 said,
                 new PrintStream(said, true, StandardCharsets.UTF_8),
                 environment);
-        return Raftctl.run(globals.ofLine(console, "", words), words);
+        return globals.runner().runNested(globals, console, "", words);
     }
 
     private static List<String> lines(ByteArrayOutputStream said) {

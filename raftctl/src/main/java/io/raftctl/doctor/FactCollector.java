@@ -1,6 +1,5 @@
 package io.raftctl.doctor;
 
-import io.raftctl.cli.Durations;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
@@ -11,6 +10,7 @@ import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.StatusQuery;
+import io.raftd.units.Quantities;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ final class FactCollector implements Closeable {
     FactCollector(Globals globals, long maxLag) {
         this.globals = globals;
         this.timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
-        this.patience = Durations.parts(timeout, 1, 2);
+        this.patience = Quantities.fraction(timeout, 1, 2);
         this.maxLag = maxLag;
         this.lookout = new ClusterProbe(globals, timeout);
     }

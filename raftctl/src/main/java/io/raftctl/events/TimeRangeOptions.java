@@ -1,12 +1,11 @@
 package io.raftctl.events;
 
-import io.raftctl.cli.Durations;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
+import io.raftd.units.Quantities;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.TypeConversionException;
 
 /** From when to when. */
 final class TimeRangeOptions {
@@ -55,8 +54,8 @@ final class TimeRangeOptions {
             boolean date = text.indexOf('T') > 0 || text.indexOf('t') > 0;
             return date
                     ? OffsetDateTime.parse(text).toInstant().toEpochMilli()
-                    : nowMs - Durations.parse(text).toMillis();
-        } catch (DateTimeException | TypeConversionException | ArithmeticException e) {
+                    : nowMs - Quantities.positiveDuration(text).toMillis();
+        } catch (DateTimeException | IllegalArgumentException | ArithmeticException e) {
             throw Failure.usage(option + " '" + text + "' is neither a time such as"
                     + " 2026-01-31T12:00:00Z nor a duration such as 10m");
         }

@@ -1,8 +1,11 @@
 package io.raftctl.offline;
 
+import io.raftctl.cli.CodedException;
+import io.raftd.protocol.ErrorCode;
+
 /** Bytes of a log or of a snapshot are not what was written. */
-public final class DamageException extends RuntimeException {
+public final class DamageException extends CodedException {
     public DamageException(String message) {
-        super(message);
+        super(ErrorCode.CORRUPT, message);
     }
 }

@@ -1,21 +1,16 @@
 package io.raftctl.playground;
 
+import io.raftctl.cli.CodedException;
 import io.raftd.protocol.ErrorCode;
 
 /** A playground could not do what it was asked for. */
-public final class PlaygroundException extends RuntimeException {
-    private final ErrorCode code;
+public final class PlaygroundException extends CodedException {
 
     PlaygroundException(ErrorCode code, String message) {
-        super(message);
-        this.code = code;
+        super(code, message);
     }
 
     static PlaygroundException refused(String message) {
         return new PlaygroundException(ErrorCode.REFUSED, message);
-    }
-
-    public ErrorCode code() {
-        return code;
     }
 }

@@ -1,9 +1,7 @@
 package io.raftctl.shell;
 
-import io.raftctl.Raftctl;
 import io.raftctl.cli.Globals;
 import io.raftctl.output.Text;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -94,7 +92,7 @@ final class CommandCompleter {
     /** All commands as they stand; making them takes a while, and once only. */
     synchronized CommandSpec root() {
         if (root == null) {
-            root = Raftctl.commandLine(globals, new ArrayDeque<>()).getCommandSpec();
+            root = globals.runner().parser(globals, List.of()).getCommandSpec();
         }
         return root;
     }

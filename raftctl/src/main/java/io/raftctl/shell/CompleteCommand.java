@@ -1,6 +1,5 @@
 package io.raftctl.shell;
 
-import io.raftctl.cli.Durations;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -9,6 +8,7 @@ import io.raftctl.playground.DirectoryOption;
 import io.raftctl.playground.LocalNode;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.NodeId;
+import io.raftd.units.Quantities;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -97,7 +97,7 @@ public final class CompleteCommand implements Verb, Callable<Integer> {
      * pass.
      */
     private List<String> members(Predicate<NodeView> wanted) {
-        Duration look = Durations.parts(budget, 4, 5);
+        Duration look = Quantities.fraction(budget, 4, 5);
         try (ClusterProbe lookout = new ClusterProbe(globals, look)) {
             return lookout.tryLook(ClusterProbe.MAX_LAG, look).members().stream()
                     .filter(wanted)

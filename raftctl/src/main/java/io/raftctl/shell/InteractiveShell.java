@@ -1,6 +1,7 @@
 package io.raftctl.shell;
 
 import io.raftctl.cli.Console;
+import io.raftctl.cli.SystemTerminal;
 import io.raftctl.cli.VerbThread;
 import java.io.IOError;
 import java.io.IOException;
@@ -61,6 +62,15 @@ final class InteractiveShell {
                 .build();
         if (keepHistory) {
             loadHistory();
+        }
+    }
+
+    /** Runs a shell on the terminal of this process and returns its exit code. */
+    static int runOnSystemTerminal(ShellSession session, boolean keepHistory) {
+        try (Terminal terminal = SystemTerminal.open()) {
+            return new InteractiveShell(session, terminal, keepHistory).run();
+        } catch (IOException e) {
+            return session.failed("can't use the terminal: " + e.getMessage());
         }
     }
 

@@ -1,9 +1,17 @@
 package io.raftctl.shell;
 
+import io.raftctl.cli.Console;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftd.files.FileProblem;
+import java.io.BufferedInputStream;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -49,12 +57,39 @@ public final class ShellCommand implements Verb, Callable<Integer> {
 
     @Override
     public Integer call() {
-        Front front = globals.front();
-        if (front == null) {
+        if (globals.isNested()) {
             throw Failure.usage("this is a shell already: verbs need no other");
         }
         try (ShellSession session = new ShellSession(globals)) {
-            return front.read(session, new Front.Manner(file, !noHistory));
+            if (file != null && !file.toString().equals("-")) {
+                return runFile(session, file);
+            }
+            if (file != null || !globals.console().isTerminal("STDIN")) {
+                Console console = withSharedInput(globals.console());
+                return new ScriptRunner(session, "stdin", console.in(), console).run();
+            }
+            return InteractiveShell.runOnSystemTerminal(session, !noHistory);
+        }
+    }
+
+    /** The same for one verb after another: none closes the standard input. */
+    private static Console withSharedInput(Console console) {
+        InputStream in = new FilterInputStream(new BufferedInputStream(console.in())) {
+            @Override
+            public void close() {}
+        };
+        return new Console(in, console.out(), console.err(), console.environment());
+    }
+
+    private static int runFile(ShellSession session, Path file) {
+        try (InputStream text = new BufferedInputStream(Files.newInputStream(file))) {
+            return new ScriptRunner(
+                            session, file.toString(), text, withSharedInput(session.console()))
+                    .run();
+        } catch (NoSuchFileException e) {
+            return session.notFound("no file " + file);
+        } catch (IOException e) {
+            return session.failed("can't read " + file + ": " + FileProblem.reason(e));
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.raftctl.shell;
 
 import com.google.protobuf.ByteString;
-import io.raftctl.Raftctl;
 import io.raftctl.cli.Console;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * The verbs as a shell has them: each line is run with commands of its own. What it knows of the
  * cluster beside that, for the prompt and for completion, never fails and never takes long.
  */
-public final class ShellSession implements Closeable, LiveSuggestions {
+final class ShellSession implements Closeable, LiveSuggestions {
     /** How old the members may be that are offered, and how long newer ones may take. */
     private static final Duration AGE = Duration.ofSeconds(5);
 
@@ -50,12 +49,12 @@ public final class ShellSession implements Closeable, LiveSuggestions {
     }
 
     /** The shell's own surroundings. */
-    public Console console() {
+    Console console() {
         return globals.console();
     }
 
     /** Tells the operator something, unless the shell is quiet. */
-    public void say(String message) {
+    void say(String message) {
         globals.say(message);
     }
 
@@ -66,54 +65,52 @@ public final class ShellSession implements Closeable, LiveSuggestions {
      * @param origin where the line stands, for its errors; may be empty
      * @return the verb's exit code
      */
-    public int run(Console with, String origin, List<String> words) {
-        String[] args = words.toArray(String[]::new);
-        return Raftctl.run(globals.ofLine(with, origin, args), args);
+    int run(Console with, String origin, List<String> words) {
+        return globals.runner().runNested(globals, with, origin, words.toArray(String[]::new));
     }
 
     /** Says why a line can't be run, and returns its exit code. */
-    public int misuse(String origin, String message) {
+    int misuse(String origin, String message) {
         return fail(origin, ErrorCode.USAGE, message);
     }
 
     /** Says that there is no such thing, and returns the exit code. */
-    public int notFound(String message) {
+    int notFound(String message) {
         return fail("", ErrorCode.NOT_FOUND, message);
     }
 
     /** Says what went wrong with the shell itself, and returns the exit code. */
-    public int failed(String message) {
+    int failed(String message) {
         return fail("", ErrorCode.FAILED, message);
     }
 
     private int fail(String origin, ErrorCode code, String message) {
-        return Raftctl.fail(
-                globals.ofLine(console(), origin, new String[0]), new Failure(code, message));
+        return globals.runner().report(globals, origin, new Failure(code, message));
     }
 
     /** Makes the first completion as fast as the next; may run beside anything else. */
-    public void prepare() {
+    void prepare() {
         completion.root();
     }
 
     /** How the last of some words may go on. */
-    public List<Suggestion> complete(List<String> before, String word) {
+    List<Suggestion> complete(List<String> before, String word) {
         return completion.complete(before, word);
     }
 
     /** What is to run, on any thread, when {@link #glance} may have changed. */
-    public void onChange(Runnable action) {
+    void onChange(Runnable action) {
         changed = action;
     }
 
     /** Lets the cluster be looked at anew, and waits for that, but no longer than so. */
-    public void refresh(Duration patience) {
+    void refresh(Duration patience) {
         watch().refresh();
         watch().await(patience);
     }
 
     /** The cluster in a few words, as it was last seen; empty when it was not yet. */
-    public String glance() {
+    String glance() {
         ClusterView view = watch().view();
         return view == null ? "" : StatusDocument.glance(view, globals.colors("STDOUT"));
     }

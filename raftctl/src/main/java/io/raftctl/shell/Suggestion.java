@@ -7,4 +7,4 @@ package io.raftctl.shell;
  * @param description in a few words; may be empty
  * @param whole whether it is complete then, so that a next word may begin
  */
-public record Suggestion(String text, String description, boolean whole) {}
+record Suggestion(String text, String description, boolean whole) {}

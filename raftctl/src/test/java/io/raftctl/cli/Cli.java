@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.raftctl.Raftctl;
-import io.raftctl.shell.Front;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
@@ -15,12 +14,10 @@ import java.util.Map;
 
 /** Runs command lines in this process, against captured streams. */
 public final class Cli {
+    public static final CommandRunner RUNNER = new CommandRunner(Raftctl::new);
+
     private final Map<String, String> environment = new HashMap<>();
     private byte[] in = {};
-
-    private static final Front NO_SHELL = (session, manner) -> {
-        throw new AssertionError("no shell was to be run");
-    };
 
     /** How a command line ended, and what it said. */
     public record Result(int exit, String out, String err, byte[] bytes) {
@@ -45,23 +42,17 @@ public final class Cli {
         return this;
     }
 
-    /** A command line that runs no shell. */
     public Result run(String... words) {
-        return run(NO_SHELL, words);
-    }
-
-    /** With that to read a shell's lines. */
-    public Result run(Front front, String... words) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        int exit = run(front, out, err, words);
+        int exit = RUNNER.run(console(out, err), words);
         return new Result(exit, out.toString(UTF_8), err.toString(UTF_8), out.toByteArray());
     }
 
     /** With such a standard output; what it has taken is left to it. */
     public Result run(OutputStream out, String... words) {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        int exit = run(NO_SHELL, out, err, words);
+        int exit = RUNNER.run(console(out, err), words);
         return new Result(exit, "", err.toString(UTF_8), new byte[0]);
     }
 
@@ -72,15 +63,16 @@ public final class Cli {
 
     /** The options of a command line without any, whose messages go there. */
     public Globals globals(OutputStream err) {
-        return new Globals(console(OutputStream.nullOutputStream(), err), NO_SHELL);
+        return globals(console(OutputStream.nullOutputStream(), err));
+    }
+
+    /** Returns default global options for the given console. */
+    public static Globals globals(Console console) {
+        return new Globals(console, RUNNER);
     }
 
     private Console console(OutputStream out, OutputStream err) {
         return new Console(
                 new ByteArrayInputStream(in), out, new PrintStream(err, true, UTF_8), environment);
-    }
-
-    private int run(Front front, OutputStream out, OutputStream err, String... words) {
-        return Raftctl.run(console(out, err), front, words);
     }
 }

@@ -1,14 +1,7 @@
 package io.raftctl.cli;
 
-import io.raftctl.Raftctl;
 import io.raftctl.cluster.WaitCondition;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
@@ -23,13 +16,7 @@ public final class CommandSpecs {
     }
 
     private static CommandLine line() {
-        OutputStream nowhere = OutputStream.nullOutputStream();
-        Console console = new Console(
-                InputStream.nullInputStream(),
-                nowhere,
-                new PrintStream(nowhere, false, StandardCharsets.UTF_8),
-                Map.of());
-        return Raftctl.commandLine(new Globals(console, null), new ArrayDeque<>());
+        return Cli.RUNNER.parser(new Cli().globals(), List.of());
     }
 
     /** Reads a command line, without the program's name, and runs nothing; fails if it is none. */

@@ -3,7 +3,6 @@ package io.raftctl.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.Raftctl;
 import io.raftctl.cli.Cli.Result;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -215,6 +214,6 @@ class GlobalsTest {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Console console = new Console(
                 InputStream.nullInputStream(), out, new PrintStream(err, true, UTF_8), Map.of());
-        return Raftctl.run(console, "version") + " " + err.toString(UTF_8);
+        return Cli.RUNNER.run(console, "version") + " " + err.toString(UTF_8);
     }
 }

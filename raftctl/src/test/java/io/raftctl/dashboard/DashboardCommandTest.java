@@ -87,10 +87,7 @@ class DashboardCommandTest {
         Result dumb = terminal().with("TERM", "dumb").run("dashboard");
         assertThat(dumb.exit()).isEqualTo(2);
         assertThat(dumb.err()).contains("TERM");
-        Result shell = cli().run(
-                        (session, manner) -> session.run(
-                                session.console(), "", List.of("dashboard", "--readonly")),
-                        "shell");
+        Result shell = cli().stdin("dashboard --readonly\n").run("shell");
         assertThat(shell.exit()).isEqualTo(2);
         assertThat(shell.err()).contains("within a shell");
     }

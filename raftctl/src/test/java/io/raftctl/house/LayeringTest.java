@@ -1,5 +1,6 @@
 package io.raftctl.house;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
@@ -10,10 +11,12 @@ import static com.tngtech.archunit.core.domain.JavaModifier.VOLATILE;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
+import static com.tngtech.archunit.lang.conditions.ArchConditions.be;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -26,6 +29,9 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
+import io.raftctl.cli.CodedException;
+import io.raftctl.cli.SystemTerminal;
+import io.raftctl.cli.Verb;
 import io.raftctl.house.Sources.Source;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -34,9 +40,10 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.Timer;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiFunction;
 import java.util.stream.BaseStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -57,18 +64,31 @@ class LayeringTest {
     private static final String FILES = "io.raftd.files";
     private static final String PROTOCOL = "io.raftd.protocol";
     private static final String CLIENT = "io.raftd.client";
-    private static final String COMMAND = "io.raftctl.command";
+    private static final String UNITS = "io.raftd.units";
+    private static final String SIGNALS = "io.raftd.signals";
+    private static final String RAFTCTL = "io.raftctl";
+    private static final String CLI = "io.raftctl.cli";
     private static final String OUTPUT = "io.raftctl.output";
-    private static final String SHELL = "io.raftctl.shell";
-    private static final String TERMINAL = "io.raftctl.terminal";
-    private static final String TUI = "io.raftctl.tui";
     private static final String OFFLINE = "io.raftctl.offline";
-    private static final String TIMELINE = "io.raftctl.timeline";
+    private static final String CLUSTER = "io.raftctl.cluster";
+    private static final String BENCH = "io.raftctl.bench";
+    private static final String DASHBOARD = "io.raftctl.dashboard";
+    private static final String DOCTOR = "io.raftctl.doctor";
+    private static final String DRILL = "io.raftctl.drill";
+    private static final String EVENTS = "io.raftctl.events";
+    private static final String TIMELINE = "io.raftctl.events.timeline";
+    private static final String LOG = "io.raftctl.log";
     private static final String PLAYGROUND = "io.raftctl.playground";
-    private static final String COMMAND_LINE = "io.raftctl";
+    private static final String RECOVER = "io.raftctl.recover";
+    private static final String SHELL = "io.raftctl.shell";
+    private static final String SNAPSHOT = "io.raftctl.snapshot";
+    private static final String KV_VERBS = "io.raftctl.kv";
 
-    /** What of ours each room may know beside itself. */
-    private static final Map<String, Set<String>> ARROWS = Map.ofEntries(
+    /** The subpackages of the dashboard, which draw it and handle its keys. */
+    private static final String DASHBOARD_UI = "io.raftctl.dashboard.*";
+
+    /** The layers that each layer may use. Packages of verbs are covered by the next two tables. */
+    private static final Map<String, Set<String>> LAYERS = Map.ofEntries(
             Map.entry(RAFT, Set.of()),
             Map.entry(METRICS, Set.of()),
             Map.entry(NODE, Set.of(RAFT, METRICS)),
@@ -78,35 +98,53 @@ class LayeringTest {
             Map.entry(SERVER, Set.of(RAFT, NODE, KV, METRICS, PROTOCOL)),
             Map.entry(
                     DAEMON,
-                    Set.of(RAFT, NODE, STORAGE, TRANSPORT, KV, SERVER, METRICS, FILES, PROTOCOL)),
+                    Set.of(
+                            RAFT, NODE, STORAGE, TRANSPORT, KV, SERVER, METRICS, FILES, PROTOCOL,
+                            UNITS, SIGNALS)),
+            Map.entry(UNITS, Set.of()),
+            Map.entry(SIGNALS, Set.of()),
             Map.entry(FILES, Set.of()),
             Map.entry(PROTOCOL, Set.of()),
             Map.entry(CLIENT, Set.of(PROTOCOL)),
             Map.entry(OUTPUT, Set.of()),
-            Map.entry(OFFLINE, Set.of(RAFT, NODE, STORAGE, KV, FILES)),
+            Map.entry(CLI, Set.of(PROTOCOL, CLIENT, OUTPUT, FILES, UNITS, SIGNALS)),
+            Map.entry(OFFLINE, Set.of(RAFT, NODE, STORAGE, KV, FILES, PROTOCOL, CLI)),
             Map.entry(TIMELINE, Set.of()),
-            Map.entry(PLAYGROUND, Set.of(PROTOCOL, CLIENT, FILES)),
-            Map.entry(TERMINAL, Set.of()),
-            Map.entry(TUI, Set.of(PROTOCOL, CLIENT, OUTPUT, TIMELINE, TERMINAL)),
-            Map.entry(
-                    COMMAND,
-                    Set.of(PROTOCOL, CLIENT, OUTPUT, OFFLINE, TIMELINE, PLAYGROUND, TUI, FILES)),
-            Map.entry(SHELL, Set.of(COMMAND, TERMINAL, FILES)),
-            Map.entry(COMMAND_LINE, Set.of(PROTOCOL, CLIENT, OUTPUT, COMMAND, SHELL)));
+            Map.entry(DASHBOARD_UI, Set.of(PROTOCOL, CLIENT, OUTPUT, TIMELINE, LOG, CLI)));
 
-    /** The only rooms that may know a library. */
-    private static final Map<String, Set<String>> LIBRARIES = Map.of(
-            "io.netty", Set.of(TRANSPORT, SERVER, DAEMON),
-            "com.google.protobuf", Set.of(PROTOCOL, CLIENT, TRANSPORT, SERVER, COMMAND),
-            "picocli", Set.of(COMMAND, COMMAND_LINE, DAEMON),
-            "com.google.gson", Set.of(OUTPUT),
-            "org.jline", Set.of(SHELL, TUI, TERMINAL),
-            "com.googlecode.lanterna", Set.of(TUI),
-            "org.tomlj", Set.of(DAEMON),
-            "org.openjdk.jmh", Set.of(),
-            // Not what raftctl uses, too: it runs without this, and without all of the daemon's.
-            "org.slf4j", Set.of(TRANSPORT, SERVER, DAEMON),
-            "ch.qos.logback", Set.of(DAEMON));
+    /** The layers that every package of verbs may use. */
+    private static final Set<String> FOR_ALL_VERBS =
+            Set.of(CLI, OUTPUT, CLUSTER, CLIENT, PROTOCOL, FILES, UNITS);
+
+    /** The additional layers that some packages of verbs may use. */
+    private static final Map<String, Set<String>> FOR_SOME_VERBS = Map.ofEntries(
+            Map.entry(BENCH, Set.of(PLAYGROUND)),
+            Map.entry(DASHBOARD, Set.of(DASHBOARD_UI, EVENTS, TIMELINE, LOG)),
+            Map.entry(DOCTOR, Set.of(EVENTS, TIMELINE)),
+            Map.entry(DRILL, Set.of(PLAYGROUND, OFFLINE)),
+            Map.entry(EVENTS, Set.of(TIMELINE, OFFLINE)),
+            Map.entry(LOG, Set.of(OFFLINE)),
+            Map.entry(RECOVER, Set.of(OFFLINE, RAFT, NODE, STORAGE, KV)),
+            Map.entry(SHELL, Set.of(PLAYGROUND)),
+            Map.entry(SNAPSHOT, Set.of(OFFLINE)));
+
+    /** The packages of verbs: every package of raftctl that is not listed in {@link #LAYERS}. */
+    private static final DescribedPredicate<JavaClass> VERBS =
+            describe("are in a package of verbs", type -> isVerbLayer(layer(type)));
+
+    /** The only classes that may use each library. */
+    private static final Map<String, DescribedPredicate<JavaClass>> LIBRARIES = Map.of(
+            "io.netty", in(TRANSPORT, SERVER, DAEMON),
+            "com.google.protobuf", in(PROTOCOL, CLIENT, TRANSPORT, SERVER).or(VERBS),
+            "picocli", in(DAEMON, RAFTCTL, CLI, SHELL, BENCH, KV_VERBS, RECOVER),
+            "com.google.gson", in(OUTPUT),
+            "org.jline", in(SHELL, DASHBOARD_UI).or(belongToAnyOf(SystemTerminal.class)),
+            "com.googlecode.lanterna", in(DASHBOARD_UI),
+            "org.tomlj", in(DAEMON),
+            "org.openjdk.jmh", in(),
+            // raftctl runs without the daemon's libraries, so code that it shares must not log.
+            "org.slf4j", in(TRANSPORT, SERVER, DAEMON),
+            "ch.qos.logback", in(DAEMON));
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .importPaths(Sources.MODULES.stream()
@@ -114,40 +152,67 @@ class LayeringTest {
                     .toList());
 
     /** What runs in the simulator as it does in the daemon, and turns on one thread. */
-    private static final DescribedPredicate<JavaClass> SIMULATED = reside(Set.of(RAFT, NODE, KV));
+    private static final DescribedPredicate<JavaClass> SIMULATED = in(RAFT, NODE, KV);
 
     @Test
-    void everyPackageHasItsPlace() {
-        assertThat(CLASSES).isNotEmpty();
-        check(classes().should().resideInAnyPackage(patterns(ARROWS.keySet())));
+    void everyPackageBelongsToALayer() {
+        assertThat(layers()).containsAll(LAYERS.keySet()).containsAll(FOR_SOME_VERBS.keySet());
+        check(classes().should(be(in(LAYERS.keySet()).or(VERBS).or(in(RAFTCTL)))));
     }
 
     @TestFactory
-    Stream<DynamicTest> aRoomKnowsOnlyThoseToItsLeft() {
-        return each(ARROWS, (room, others) -> {
-            var known = reside(others).or(reside(Set.of(room)));
-            return noClasses()
-                    .that(reside(Set.of(room)))
-                    .should()
-                    .dependOnClassesThat(reside(ARROWS.keySet()).and(not(known)));
-        });
+    Stream<DynamicTest> layerUsesOnlyItsAllowedLayers() {
+        return layers().stream()
+                .map(layer -> test(
+                        layer,
+                        noClasses()
+                                .that(in(layer))
+                                .should()
+                                .dependOnClassesThat(
+                                        in(layers()).and(not(in(layer).or(allowedFor(layer)))))));
     }
 
     @TestFactory
-    Stream<DynamicTest> aLibraryIsKnownOnlyInItsRooms() {
-        return each(
-                LIBRARIES,
-                (library, rooms) -> noClasses()
-                        .that(not(reside(rooms)))
-                        .should()
-                        .dependOnClassesThat()
-                        .resideInAPackage(library + ".."));
+    Stream<DynamicTest> libraryIsUsedOnlyWhereAllowed() {
+        return new TreeMap<>(LIBRARIES)
+                .entrySet().stream()
+                        .map(library -> test(
+                                library.getKey(),
+                                noClasses()
+                                        .that(not(library.getValue()))
+                                        .should()
+                                        .dependOnClassesThat()
+                                        .resideInAPackage(library.getKey() + "..")));
+    }
+
+    /** Each subpackage counts as a package of its own here. */
+    @Test
+    void packagesFormNoCycle() {
+        slices().matching("io.(**)").should().beFreeOfCycles().check(CLASSES);
+    }
+
+    @Test
+    void commandsDoNotUseDaemonCodeDirectly() {
+        check(noClasses()
+                .that()
+                .implement(Verb.class)
+                .should()
+                .dependOnClassesThat(in(RAFT, NODE, STORAGE, KV)));
+    }
+
+    @Test
+    void offlineAndDashboardUiDoNotParseOrRunCommands() {
+        check(noClasses()
+                .that(in(OFFLINE, DASHBOARD_UI))
+                .should()
+                .dependOnClassesThat(in(CLI).and(
+                                not(belongToAnyOf(CodedException.class, SystemTerminal.class)))));
     }
 
     @Test
     void transportKnowsOnlyTheFramesOfTheClientProtocol() {
         check(noClasses()
-                .that(reside(Set.of(TRANSPORT)))
+                .that(in(TRANSPORT))
                 .should()
                 .dependOnClassesThat(
                         nameMatching("io\\.raftd\\.protocol\\.wire\\.(Request|Response).*")));
@@ -156,22 +221,21 @@ class LayeringTest {
     @Test
     void theCoreKnowsValuesOnly() {
         check(classes()
-                .that(reside(Set.of(RAFT)))
+                .that(in(RAFT))
                 .should()
-                .onlyDependOnClassesThat(reside(Set.of(RAFT))
-                        .or(resideInAnyPackage(
-                                "java.lang",
-                                "java.lang.annotation",
-                                "java.lang.invoke",
-                                "java.lang.runtime",
-                                "java.util",
-                                "java.util.function",
-                                "java.util.stream",
-                                "java.util.zip",
-                                "org.jspecify.annotations"))));
+                .onlyDependOnClassesThat(in(RAFT).or(resideInAnyPackage(
+                        "java.lang",
+                        "java.lang.annotation",
+                        "java.lang.invoke",
+                        "java.lang.runtime",
+                        "java.util",
+                        "java.util.function",
+                        "java.util.stream",
+                        "java.util.zip",
+                        "org.jspecify.annotations"))));
         // System.arraycopy alone is a function of its arguments.
         check(noClasses()
-                .that(reside(Set.of(RAFT)))
+                .that(in(RAFT))
                 .should()
                 .accessTargetWhere(JavaAccess.Predicates.target(
                                 owner(belongToAnyOf(System.class, Runtime.class)))
@@ -236,7 +300,7 @@ class LayeringTest {
     @Test
     void onlyMainEndsTheProcess() {
         check(noClasses()
-                .that(not(reside(Set.of(DAEMON, COMMAND_LINE))))
+                .that(not(in(DAEMON, RAFTCTL)))
                 .should()
                 .callMethodWhere(call(System.class, "exit").or(call(Runtime.class, "exit|halt"))));
     }
@@ -245,23 +309,45 @@ class LayeringTest {
         rule.allowEmptyShould(true).check(CLASSES);
     }
 
-    private static Stream<DynamicTest> each(
-            Map<String, Set<String>> rooms, BiFunction<String, Set<String>, ArchRule> rule) {
-        return rooms.entrySet().stream()
-                .sorted(Map.Entry.comparingByKey())
-                .map(entry -> dynamicTest(
-                        entry.getKey(), () -> check(rule.apply(entry.getKey(), entry.getValue()))));
+    private static DynamicTest test(String name, ArchRule rule) {
+        return dynamicTest(name, () -> check(rule));
     }
 
-    private static DescribedPredicate<JavaClass> reside(Set<String> rooms) {
-        return resideInAnyPackage(patterns(rooms));
+    private static DescribedPredicate<JavaClass> allowedFor(String layer) {
+        if (layer.equals(RAFTCTL)) {
+            return VERBS.or(in(CLI, OUTPUT, PROTOCOL));
+        }
+        return isVerbLayer(layer)
+                ? in(FOR_ALL_VERBS).or(in(FOR_SOME_VERBS.getOrDefault(layer, Set.of())))
+                : in(LAYERS.getOrDefault(layer, Set.of()));
     }
 
-    /** The two roots are rooms of their own; every other room goes on below. */
-    private static String[] patterns(Set<String> rooms) {
-        return rooms.stream()
-                .map(room -> room.equals(DAEMON) || room.equals(COMMAND_LINE) ? room : room + "..")
-                .toArray(String[]::new);
+    private static boolean isVerbLayer(String layer) {
+        return layer.startsWith(RAFTCTL + ".") && !LAYERS.containsKey(layer);
+    }
+
+    private static Set<String> layers() {
+        return new TreeSet<>(CLASSES.stream().map(LayeringTest::layer).toList());
+    }
+
+    /** Returns the layer of a class, which is usually the first three parts of its package name. */
+    private static String layer(JavaClass type) {
+        String name = type.getPackageName();
+        if (name.startsWith(DASHBOARD + ".")) {
+            return DASHBOARD_UI;
+        }
+        if (name.startsWith(TIMELINE)) {
+            return TIMELINE;
+        }
+        return String.join(".", Stream.of(name.split("\\.")).limit(3).toList());
+    }
+
+    private static DescribedPredicate<JavaClass> in(String... layers) {
+        return in(Set.of(layers));
+    }
+
+    private static DescribedPredicate<JavaClass> in(Set<String> layers) {
+        return describe("are in " + layers, type -> layers.contains(layer(type)));
     }
 
     private static DescribedPredicate<JavaCall<?>> call(Class<?> owner, String methods) {

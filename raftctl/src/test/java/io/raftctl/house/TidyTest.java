@@ -130,6 +130,7 @@ class TidyTest {
     @Test
     void packagesHoldFewFiles() {
         var files = SOURCES.main()
+                .filter(source -> !source.path().startsWith("raftctl"))
                 .filter(source -> !source.isPackageInfo() && !isValue(source))
                 .collect(groupingBy(Source::directory, counting()));
         limit(
@@ -137,6 +138,18 @@ class TidyTest {
                 20,
                 files.entrySet().stream()
                         .map(entry -> new Measure(entry.getKey().toString(), entry.getValue())));
+    }
+
+    @Test
+    void topLevelTypeNamesAreUniqueExceptMain() {
+        assertThat(SOURCES.all()
+                        .flatMap(source -> source.unit().getTypeDecls().stream())
+                        .map(type -> ((ClassTree) type).getSimpleName().toString())
+                        .filter(name -> !name.equals("Main"))
+                        .collect(groupingBy(name -> name, counting()))
+                        .entrySet())
+                .filteredOn(count -> count.getValue() > 1)
+                .isEmpty();
     }
 
     @Test

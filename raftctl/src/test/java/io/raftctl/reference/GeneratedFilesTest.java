@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class GeneratedFilesTest {
     /** Makes the files anew, to be read before they are kept. */
     private static final String COMMAND = "mvn -q -B -pl raftctl -am test"
-            + " -Dtest=GeneratedTest -Dsurefire.failIfNoSpecifiedTests=false"
+            + " -Dtest=GeneratedFilesTest -Dsurefire.failIfNoSpecifiedTests=false"
             + " -Dgenerated.update=true";
 
     @TestFactory

@@ -110,7 +110,8 @@ class CompletionCommandTest {
                 "members -o json -e 127.0.0.1:1"
             })
     void whateverIsWrongNothingIsSaid(String words) {
-        assertThat(asked(new Cli(), words.split(" "))).isEmpty();
+        Cli cli = new Cli().with("RAFTCTL_ENDPOINTS", "127.0.0.1:1");
+        assertThat(asked(cli, words.split(" "))).isEmpty();
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.raftctl.shell;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.Raftctl;
+import io.raftctl.cli.Cli;
 import io.raftctl.cli.Console;
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode.Answer;
@@ -65,16 +65,13 @@ class InteractiveShellTest {
                         "1",
                         "XDG_STATE_HOME",
                         state.toString()));
-        shell = CompletableFuture.supplyAsync(() -> Raftctl.run(
-                console,
-                (session, manner) -> {
-                    try {
-                        return new InteractiveShell(session, terminal, manner.history()).run();
-                    } catch (IOException e) {
-                        throw new AssertionError(e);
-                    }
-                },
-                "shell"));
+        shell = CompletableFuture.supplyAsync(() -> {
+            try (ShellSession session = new ShellSession(Cli.globals(console))) {
+                return new InteractiveShell(session, terminal, true).run();
+            } catch (IOException e) {
+                throw new AssertionError(e);
+            }
+        });
     }
 
     @AfterEach

@@ -43,33 +43,31 @@ class LineCompleterTest {
     /** What is offered at the end of each line, as it would be written there. */
     private static Map<String, List<String>> offered(Cli cli, String... lines) {
         Map<String, List<String>> all = new LinkedHashMap<>();
-        cli.run(
-                (session, manner) -> {
-                    // The first look may take longer than somebody who types would wait.
-                    session.refresh(Duration.ofSeconds(20));
-                    try (DumbTerminal terminal = new DumbTerminal(
-                            InputStream.nullInputStream(), OutputStream.nullOutputStream())) {
-                        LineReader reader =
-                                LineReaderBuilder.builder().terminal(terminal).build();
-                        LineCompleter completer = new LineCompleter(session);
-                        for (String line : lines) {
-                            LineParser.Before parsed = (LineParser.Before) new LineParser()
-                                    .parse(line, line.length(), ParseContext.COMPLETE);
-                            List<Candidate> candidates = new ArrayList<>();
-                            completer.complete(reader, parsed, candidates);
-                            all.put(
-                                    line,
-                                    candidates.stream()
-                                            .map(c -> parsed.escape(c.value(), c.complete())
-                                                    .toString())
-                                            .toList());
-                        }
-                        return 0;
-                    } catch (IOException e) {
-                        throw new AssertionError(e);
-                    }
-                },
-                "shell");
+        try (ShellSession session = new ShellSession(cli.globals())) {
+            // The first look may take longer than somebody who types would wait.
+            session.refresh(Duration.ofSeconds(20));
+            try (DumbTerminal terminal = new DumbTerminal(
+                    InputStream.nullInputStream(), OutputStream.nullOutputStream())) {
+                LineReader reader =
+                        LineReaderBuilder.builder().terminal(terminal).build();
+                LineCompleter completer = new LineCompleter(session);
+                for (String line : lines) {
+                    LineParser.Before parsed = (LineParser.Before)
+                            new LineParser().parse(line, line.length(), ParseContext.COMPLETE);
+                    List<Candidate> candidates = new ArrayList<>();
+                    completer.complete(reader, parsed, candidates);
+                    all.put(
+                            line,
+                            candidates.stream()
+                                    .map(c -> parsed.escape(c.value(), c.complete())
+                                            .toString())
+                                    .toList());
+                }
+
+            } catch (IOException e) {
+                throw new AssertionError(e);
+            }
+        }
         return all;
     }
 
@@ -148,7 +146,7 @@ class LineCompleterTest {
         Files.createDirectory(dir.resolve("one-dir"));
         String word = dir + "/one";
         Map<String, List<String>> all = offered(
-                new Cli(),
+                cluster.cli(),
                 "snapshot save " + word,
                 "log show --data-dir " + word,
                 "kv put a --file " + dir + "/.h",

@@ -3,7 +3,6 @@ package io.raftctl.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.raftctl.Raftctl;
 import io.raftctl.cli.Cli;
 import io.raftctl.cli.Cli.Result;
 import io.raftctl.cli.Console;
@@ -59,12 +58,12 @@ class ScriptRunnerTest {
         String[] words = new String[options.length + 1];
         System.arraycopy(options, 0, words, 0, options.length);
         words[options.length] = "shell";
-        return cluster.cli().stdin(lines).run(new LineFront(), words);
+        return cluster.cli().stdin(lines).run(words);
     }
 
     private Result file(String lines) throws IOException {
         Path script = Files.writeString(dir.resolve("seed"), lines);
-        return cluster.cli().stdin("from outside").run(new LineFront(), "shell", "-f", "" + script);
+        return cluster.cli().stdin("from outside").run("shell", "-f", "" + script);
     }
 
     @Test
@@ -128,17 +127,17 @@ class ScriptRunnerTest {
     void whatIsNotUtf8IsMisuse() throws IOException {
         Path script = dir.resolve("seed");
         Files.write(script, "version\nkv put a \u00e9\n".getBytes(StandardCharsets.ISO_8859_1));
-        Result result = new Cli().run(new LineFront(), "shell", "-f", script.toString());
+        Result result = new Cli().run("shell", "-f", script.toString());
         assertThat(result.exit()).isEqualTo(2);
         assertThat(result.err()).isEqualTo("raftctl: " + script + ":2: is not UTF-8\n");
     }
 
     @Test
     void aFileThatIsNotThereIsNamed() {
-        Result result = new Cli().run(new LineFront(), "shell", "-f", "/no/such");
+        Result result = new Cli().run("shell", "-f", "/no/such");
         assertThat(result.exit()).isEqualTo(7);
         assertThat(result.err()).isEqualTo("raftctl: no file /no/such\n");
-        Result directory = new Cli().run(new LineFront(), "shell", "-f", dir.toString());
+        Result directory = new Cli().run("shell", "-f", dir.toString());
         assertThat(directory.exit()).isEqualTo(1);
         assertThat(directory.err()).contains("can't read " + dir);
     }
@@ -214,7 +213,7 @@ class ScriptRunnerTest {
                 head,
                 new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8),
                 Map.of("RAFTCTL_ENDPOINTS", cluster.endpoints()));
-        assertThat(Raftctl.run(script, new LineFront(), "shell")).isZero();
+        assertThat(Cli.RUNNER.run(script, "shell")).isZero();
         assertThat(store).hasSize(1);
     }
 }

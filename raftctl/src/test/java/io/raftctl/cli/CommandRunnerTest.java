@@ -3,8 +3,6 @@ package io.raftctl.cli;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.Raftctl;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -12,7 +10,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** Only the verb that a command line names is registered, whatever stands before it. */
-class RaftctlTest {
+class CommandRunnerTest {
     @Test
     void theValueOfAnOptionIsNoVerb() {
         List<String> valued = CommandSpecs.all().options().stream()
@@ -46,6 +44,6 @@ class RaftctlTest {
     }
 
     private static CommandLine parser(String... args) {
-        return Raftctl.commandLine(new Cli().globals(), new ArrayDeque<>(List.of(args)));
+        return Cli.RUNNER.parser(new Cli().globals(), List.of(args));
     }
 }

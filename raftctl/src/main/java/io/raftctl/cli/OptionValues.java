@@ -1,17 +1,19 @@
 package io.raftctl.cli;
 
 import io.raftctl.output.OutputFormat;
+import io.raftd.units.Quantities;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import picocli.CommandLine.TypeConversionException;
 
 /** Values that have a name of their own: enumerations in lower case, and clusters by their id. */
-final class NamedValues {
+final class OptionValues {
     private static final Pattern CLUSTER =
             Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
-    private NamedValues() {}
+    private OptionValues() {}
 
     static OutputFormat format(String text) {
         return oneOf(OutputFormat.values(), text);
@@ -19,6 +21,14 @@ final class NamedValues {
 
     static Globals.Color color(String text) {
         return oneOf(Globals.Color.values(), text);
+    }
+
+    static Duration duration(String text) {
+        try {
+            return Quantities.positiveDuration(text);
+        } catch (IllegalArgumentException e) {
+            throw new TypeConversionException(e.getMessage());
+        }
     }
 
     static UUID cluster(String text) {

@@ -1,0 +1,154 @@
+package io.raftctl.cli;
+
+import io.raftd.protocol.ErrorCode;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
+
+/**
+ * Parses a command line, runs the verb that it names, and reports errors. Verbs that run other
+ * verbs, such as the shell and the dashboard, get the runner from {@link Globals#runner}.
+ */
+public final class CommandRunner {
+    private final Function<Globals, Verb> root;
+
+    /** {@code root} creates the top-level command. It is called once for each command line. */
+    public CommandRunner(Function<Globals, Verb> root) {
+        this.root = root;
+    }
+
+    /** Runs the command line of the process and returns its exit code. */
+    public int run(Console console, String... args) {
+        return run(new Globals(console, this, args), args);
+    }
+
+    private int run(Globals globals, String... args) {
+        CommandLine line = parser(globals, List.of(args));
+        line.setOut(new PrintWriter(globals.console().out(), false, StandardCharsets.UTF_8));
+        ErrorReporter errors = new ErrorReporter(globals);
+        line.setExecutionStrategy(new VerbExecution());
+        line.setExecutionExceptionHandler(errors);
+        line.setParameterExceptionHandler(errors);
+        int exit = line.execute(args);
+        if (exit != 0 && !globals.isReported() && !globals.origin().isEmpty()) {
+            errors.report(new Failure(codeOf(exit), "ended with exit code " + exit));
+        }
+        return exit;
+    }
+
+    /**
+     * Runs a command line from within another verb and returns its exit code.
+     *
+     * @param parent the global options of the calling verb, which serve as defaults
+     * @param origin a prefix for error messages, such as {@code script:3}; may be empty
+     */
+    public int runNested(Globals parent, Console console, String origin, String... args) {
+        return run(parent.nested(console, origin, args), args);
+    }
+
+    /** Reports why a nested command line could not be started, and returns the exit code. */
+    public int report(Globals parent, String origin, Failure failure) {
+        return new ErrorReporter(parent.nested(parent.console(), origin)).report(failure);
+    }
+
+    /** Returns the error code for a verb that failed with an exit code but no message. */
+    private static ErrorCode codeOf(int exit) {
+        for (ErrorCode code : ErrorCode.values()) {
+            if (code.exit() == exit) {
+                return code;
+            }
+        }
+        return ErrorCode.FAILED;
+    }
+
+    /**
+     * Builds the parser for these arguments. If they name a verb, only that verb is registered,
+     * because describing all verbs takes longer than running most of them.
+     *
+     * <p>No lambda on this path may implement a picocli type, or be declared in a class that does.
+     * Such a lambda keeps many classes out of the class-data archive, so the JVM would have to open
+     * the jars.
+     */
+    public CommandLine parser(Globals globals, List<String> args) {
+        CommandSpec spec = Syntax.of(root.apply(globals));
+        globals.describe(new Syntax(spec));
+        CommandLine line = new CommandLine(spec);
+        line.setCommandName("raftctl");
+        register(line, Set.of(), new ArrayDeque<>(args));
+        adapt(line);
+        line.setExpandAtFiles(false);
+        line.registerConverter(Duration.class, new Syntax.DurationConverter());
+        line.registerConverter(Path.class, new Syntax.PathConverter());
+        line.getHelpSectionMap()
+                .put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, new OptionListRenderer());
+        line.setHelpSectionMap(line.getHelpSectionMap());
+        line.setColorScheme(CommandLine.Help.defaultColorScheme(Ansi.OFF));
+        return line;
+    }
+
+    /** {@code above}: the names of options with a value that the commands above take. */
+    private static void register(CommandLine line, Set<String> above, Deque<String> args) {
+        if (line.getCommand() instanceof VerbGroup group) {
+            Set<String> valued = new HashSet<>(above);
+            for (OptionSpec option : line.getCommandSpec().options()) {
+                if (option.arity().max() > 0) {
+                    valued.addAll(List.of(option.names()));
+                }
+            }
+            String word = nextWord(args, valued);
+            if (word != null && group.has(word)) {
+                add(line, group, word, valued, args);
+            } else {
+                for (String name : group.names()) {
+                    add(line, group, name, valued, new ArrayDeque<>());
+                }
+            }
+        }
+    }
+
+    /** Takes the next argument that is neither an option nor its value; null when there is none. */
+    private static @Nullable String nextWord(Deque<String> args, Set<String> valued) {
+        for (String arg = args.poll(); arg != null; arg = args.poll()) {
+            if (valued.contains(arg)) {
+                args.poll();
+            } else if (!arg.startsWith("-")) {
+                return arg;
+            }
+        }
+        return null;
+    }
+
+    /** Only once all of them are below the root have they the options of every verb. */
+    private static void adapt(CommandLine line) {
+        if (line.getCommand() instanceof ParserSettings verb) {
+            verb.adapt(line.getCommandSpec());
+        }
+        for (CommandLine child : line.getSubcommands().values()) {
+            adapt(child);
+        }
+    }
+
+    private static void add(
+            CommandLine line,
+            VerbGroup group,
+            String name,
+            Set<String> valued,
+            Deque<String> args) {
+        CommandLine verb = new CommandLine(Syntax.of(group.create(name)));
+        register(verb, valued, args);
+        line.addSubcommand(name, verb);
+    }
+}
