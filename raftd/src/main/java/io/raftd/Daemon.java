@@ -129,13 +129,13 @@ final class Daemon {
         ExecutorService background =
                 Executors.newSingleThreadExecutor(DaemonThreads.named("raftd-bg"));
         NodeOptions options = options(config, opened.recovered().cluster() != null);
-        HandshakeInfo local =
-                new HandshakeInfo(this::status, version, config.maxRequest(), options.traits());
+        HandshakeInfo local = new HandshakeInfo(
+                this::status, version, config.limits().maxRequest(), options.capabilities());
         links = new PeerLinks(
                 sockets,
                 background,
                 local,
-                config.electionTimeout().toMillis(),
+                config.timing().electionTimeout().toMillis(),
                 news(),
                 this.fatal);
         InjectedFaults faults = instruments.faults();
@@ -164,12 +164,17 @@ final class Daemon {
                 this::status,
                 local::welcome,
                 new RequestDispatcher(
-                        turns, report, journal, links::moved, config.maxRequest(), measures),
+                        turns,
+                        report,
+                        journal,
+                        links::moved,
+                        config.limits().maxRequest(),
+                        measures),
                 this.fatal);
         Identity.Parent parent = storage.parent();
         AddressClaim claim = new AddressClaim(parent == null ? null : parent.cluster());
         listener = new Listener(sockets, local, links, turns, admission(config), claim);
-        slowDisk = new SlowDiskDetector(instruments.fsyncs(), config.electionTimeout());
+        slowDisk = new SlowDiskDetector(instruments.fsyncs(), config.timing().electionTimeout());
         this.version = version;
         notes = opened.notes();
         notes.forEach(log::warn);
@@ -192,8 +197,8 @@ final class Daemon {
                 clients::connection,
                 share.clients(),
                 share.strangers(),
-                FrameLimits.request(config.maxRequest()),
-                Math.max(5000, 4 * config.electionTimeout().toMillis()));
+                FrameLimits.request(config.limits().maxRequest()),
+                Math.max(5000, 4 * config.timing().electionTimeout().toMillis()));
     }
 
     /** What the node found tells its restarts apart in a timeline. */
@@ -207,7 +212,10 @@ final class Daemon {
         values.put("lastIndex", now.log().lastIndex());
         values.put("lastTerm", now.log().lastTerm());
         values.put(
-                "snapshotIndex", now.snapshot() == null ? null : now.snapshot().index());
+                "snapshotIndex",
+                now.snapshots().newest() == null
+                        ? null
+                        : now.snapshots().newest().index());
         values.put("notes", notes);
         journal.record("started", now.term(), values);
     }
@@ -243,17 +251,18 @@ final class Daemon {
 
     private static NodeOptions options(DaemonConfig config, boolean member) {
         Settings settings = Settings.of(
-                config.electionTimeout().toNanos(), config.heartbeat().toNanos());
+                config.timing().electionTimeout().toNanos(),
+                config.timing().heartbeat().toNanos());
         return new NodeOptions(
                 address(config, member).toString(),
-                config.bootstrap(),
+                config.seeds().bootstrap(),
                 settings,
                 INBOX_BYTES,
-                config.snapshots(),
+                config.limits().snapshots(),
                 new PeerCapabilities(
                         PeerCapabilities.THIS_RELEASE.featureLevel(),
-                        config.state().maxBytes()),
-                config.state());
+                        config.limits().state().maxBytes()),
+                config.limits().state());
     }
 
     /** Binds the port; from then on the node calls others, and turns. */
@@ -286,8 +295,8 @@ final class Daemon {
             }
 
             @Override
-            public void met(ReplicaId peer, PeerCapabilities traits) {
-                turns().offer(new Input.Met(peer, traits));
+            public void met(ReplicaId peer, PeerCapabilities capabilities) {
+                turns().offer(new Input.Met(peer, capabilities));
             }
         };
     }
@@ -302,9 +311,8 @@ final class Daemon {
 
     private void turned() {
         clients.flush();
-        NodeStatus now = status();
-        term = now.term();
-        if (now.state() == NodeStatus.State.REMOVED) {
+        term = node.term();
+        if (node.isRemoved()) {
             turns.stop();
             journal.record("removed", term, Map.of());
             fatal.accept(new ExitException(
@@ -332,7 +340,7 @@ final class Daemon {
             log.warn(slow);
         }
         wasSlow = slow != null;
-        boolean full = status().full();
+        boolean full = status().alarms().full();
         if (full && !wasFull) {
             log.warn("no disk space left for new entries; free some space");
             fault("no_space", "the disk has no room for new entries");
@@ -361,7 +369,7 @@ final class Daemon {
         journal.record("stopping", term, Map.of());
         listener.close();
         if (leads()) {
-            turns.offer(new Input.Transfer(null, new HandOver()));
+            turns.offer(new Input.TransferLeadership(null, new HandOver()));
             loop.schedule(this::drain, HAND_OVER_MS, TimeUnit.MILLISECONDS);
         } else {
             drain();

@@ -19,40 +19,56 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
 /**
- * A checked configuration.
+ * The daemon's configuration, parsed and validated.
  *
- * @param listen where the port is bound
- * @param advertise under which the others reach the node, by its options
- * @param advertised whether {@code --advertise} is among them
- * @param bootstrap empty when the node is to join, or was started on a directory with data
- * @param join nodes of the cluster that is to admit this one
- * @param snapshots when the node takes one by itself
- * @param maxRequest bytes of a key and its value together
- * @param state how large it may become
- * @param faultInjection whether faults may be put into the node on request
+ * @param data the data directory
+ * @param faultInjection whether clients may inject faults into the node
  */
 record DaemonConfig(
         String id,
-        Endpoint listen,
-        Endpoint advertise,
-        boolean advertised,
+        Addresses addresses,
         Path data,
-        List<Listed> bootstrap,
-        List<Endpoint> join,
-        Duration electionTimeout,
-        Duration heartbeat,
-        long segmentSize,
-        SnapshotPolicy snapshots,
-        int maxRequest,
-        StateBudget state,
-        Level logLevel,
-        LogFormat logFormat,
-        @Nullable Path pidFile,
-        @Nullable Path readyFile,
+        Seeds seeds,
+        Timing timing,
+        Limits limits,
+        Logging logging,
+        Markers markers,
         boolean faultInjection) {
 
     private static final int MAX_ADDRESS = 255;
     private static final int MAX_MEMBERS = 64;
+
+    /**
+     * The node's own addresses.
+     *
+     * @param listen the address to bind
+     * @param advertise where other nodes reach this node, according to its settings
+     * @param advertised whether {@code --advertise} was given
+     */
+    record Addresses(Endpoint listen, Endpoint advertise, boolean advertised) {}
+
+    /**
+     * The nodes through which an empty node gets a cluster. At least one list is empty.
+     *
+     * @param bootstrap all nodes of a new cluster
+     * @param join nodes of the existing cluster that will admit this node
+     */
+    record Seeds(List<Listed> bootstrap, List<Endpoint> join) {}
+
+    record Timing(Duration electionTimeout, Duration heartbeat) {}
+
+    /**
+     * The size limits of the log, of requests and of the replicated state.
+     *
+     * @param segmentSize the size of a log file, in bytes
+     * @param maxRequest the maximum size of a key plus its value, in bytes
+     */
+    record Limits(long segmentSize, SnapshotPolicy snapshots, int maxRequest, StateBudget state) {}
+
+    record Logging(Level level, LogFormat format) {}
+
+    /** The optional files that exist only while the node runs. */
+    record Markers(@Nullable Path pidFile, @Nullable Path readyFile) {}
 
     /** Throws ExitException, naming the setting and what is wrong with it. */
     static DaemonConfig of(SettingValues options) {
@@ -70,26 +86,27 @@ record DaemonConfig(
                 text -> Setting.ELECTION_TIMEOUT.within(text, Quantities::duration));
         return new DaemonConfig(
                 id,
-                listen,
-                advertise,
-                options.has(Setting.ADVERTISE),
+                new Addresses(listen, advertise, options.has(Setting.ADVERTISE)),
                 options.get(Setting.DATA, FileNames::data),
-                bootstrap,
-                join,
-                electionTimeout,
-                heartbeat(options, electionTimeout),
-                size(options, Setting.SEGMENT_SIZE),
-                new SnapshotPolicy(
-                        size(options, Setting.SNAPSHOT_LOG_SIZE),
-                        options.get(Setting.SNAPSHOT_ENTRIES, DaemonConfig::entries)),
-                Math.toIntExact(size(options, Setting.MAX_REQUEST)),
-                StateBudget.of(
-                        options.has(Setting.MAX_STATE) ? size(options, Setting.MAX_STATE) : 0,
-                        Runtime.getRuntime().maxMemory()),
-                options.get(Setting.LOG_LEVEL, DaemonConfig::level),
-                options.get(Setting.LOG_FORMAT, LogFormat::parse),
-                options.find(Setting.PID_FILE, DaemonConfig::path),
-                options.find(Setting.READY_FILE, DaemonConfig::path),
+                new Seeds(bootstrap, join),
+                new Timing(electionTimeout, heartbeat(options, electionTimeout)),
+                new Limits(
+                        size(options, Setting.SEGMENT_SIZE),
+                        new SnapshotPolicy(
+                                size(options, Setting.SNAPSHOT_LOG_SIZE),
+                                options.get(Setting.SNAPSHOT_ENTRIES, DaemonConfig::entries)),
+                        Math.toIntExact(size(options, Setting.MAX_REQUEST)),
+                        StateBudget.of(
+                                options.has(Setting.MAX_STATE)
+                                        ? size(options, Setting.MAX_STATE)
+                                        : 0,
+                                Runtime.getRuntime().maxMemory())),
+                new Logging(
+                        options.get(Setting.LOG_LEVEL, DaemonConfig::level),
+                        options.get(Setting.LOG_FORMAT, LogFormat::parse)),
+                new Markers(
+                        options.find(Setting.PID_FILE, DaemonConfig::path),
+                        options.find(Setting.READY_FILE, DaemonConfig::path)),
                 faultInjection(options, listen));
     }
 
@@ -99,22 +116,27 @@ record DaemonConfig(
      * {@code --advertise} always holds, because a port may be forwarded.
      */
     Endpoint address(boolean member) {
+        Endpoint advertise = addresses.advertise;
         boolean moved = member
-                && !advertised
-                && listen.host().equals(advertise.host())
-                && listen.port() != advertise.port();
-        return moved ? listen : advertise;
+                && !addresses.advertised
+                && listen().host().equals(advertise.host())
+                && listen().port() != advertise.port();
+        return moved ? listen() : advertise;
+    }
+
+    Endpoint listen() {
+        return addresses.listen;
     }
 
     /** To bind; throws ExitException when the host is none of this machine's. */
     InetSocketAddress bindAddress() {
-        return new InetSocketAddress(host(listen), listen.port());
+        return new InetSocketAddress(host(listen()), listen().port());
     }
 
     /** Why a node that belongs to no cluster would not come to one, or null when it may. */
     @Nullable
-    String unborn() {
-        return bootstrap.isEmpty() && join.isEmpty()
+    String missingSeeds() {
+        return seeds.bootstrap.isEmpty() && seeds.join.isEmpty()
                 ? "--data " + data + " holds no cluster's data:"
                         + " say --bootstrap to found a cluster, or --join to be admitted to one"
                 : null;

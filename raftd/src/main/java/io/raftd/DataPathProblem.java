@@ -69,7 +69,7 @@ final class DataPathProblem {
      */
     static @Nullable String foreign(DaemonConfig config) throws IOException {
         Path data = config.data().toAbsolutePath();
-        Set<String> own = Stream.of(config.pidFile(), config.readyFile())
+        Set<String> own = Stream.of(config.markers().pidFile(), config.markers().readyFile())
                 .filter(Objects::nonNull)
                 .map(Path::toAbsolutePath)
                 .filter(file -> data.equals(file.getParent()))

@@ -20,9 +20,7 @@ final class DiskThread implements Executor {
     /** {@code fatal} hears what a job throws; no job runs after it. */
     DiskThread(String name, Consumer<Throwable> fatal) {
         this.fatal = fatal;
-        Thread thread = new Thread(this::run, name);
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.named(name).newThread(this::run).start();
     }
 
     @Override

@@ -49,9 +49,7 @@ final class LogWriter extends UnsynchronizedAppenderBase<ILoggingEvent> {
         context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(writer);
         context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(ch.qos.logback.classic.Level.WARN);
         setLevel(level);
-        Thread thread = new Thread(writer::run, "raftd-log");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.named("raftd-log").newThread(writer::run).start();
         return writer;
     }
 

@@ -42,7 +42,9 @@ public final class Main {
             return e.code();
         }
         LogWriter logs = LogWriter.install(
-                config.logFormat(), config.logLevel(), new FileOutputStream(FileDescriptor.err));
+                config.logging().format(),
+                config.logging().level(),
+                new FileOutputStream(FileDescriptor.err));
         ExitCode code = serve(config, new Service(config, version, () -> options(asked)));
         logs.flush(FLUSH_MS);
         return code;

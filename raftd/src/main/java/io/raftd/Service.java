@@ -66,8 +66,8 @@ final class Service {
         Signals.handle("INT", () -> stop(ExitCode.INTERRUPTED));
         Signals.handle("HUP", this::reload);
         Files files = openData();
-        MarkerFile ready = new MarkerFile(config.readyFile());
-        writePid(new MarkerFile(config.pidFile()));
+        MarkerFile ready = new MarkerFile(config.markers().readyFile());
+        writePid(new MarkerFile(config.markers().pidFile()));
         try {
             start(new Daemon.Start(recover(files), files.forAnotherThread()), ready);
             return exit.get();
@@ -125,12 +125,12 @@ final class Service {
         DataDirectory.Opened opened = DataDirectory.open(
                 files,
                 config.id(),
-                new DataDirectory.Options(config.segmentSize()),
+                new DataDirectory.Options(config.limits().segmentSize()),
                 UUID::randomUUID);
-        String unborn = opened.recovered().cluster() == null ? config.unborn() : null;
-        if (unborn != null) {
+        String missingSeeds = opened.recovered().cluster() == null ? config.missingSeeds() : null;
+        if (missingSeeds != null) {
             opened.storage().close();
-            throw ExitException.usage(unborn);
+            throw ExitException.usage(missingSeeds);
         }
         return opened;
     }

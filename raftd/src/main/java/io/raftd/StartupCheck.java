@@ -97,11 +97,11 @@ final class StartupCheck {
     }
 
     private void withoutCluster(String what) {
-        String unborn = config.unborn();
-        if (unborn == null) {
+        String missingSeeds = config.missingSeeds();
+        if (missingSeeds == null) {
             good(what);
         } else {
-            bad(ExitCode.USAGE, unborn);
+            bad(ExitCode.USAGE, missingSeeds);
         }
     }
 

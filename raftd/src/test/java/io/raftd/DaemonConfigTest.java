@@ -51,17 +51,18 @@ class DaemonConfigTest {
     void defaults() {
         DaemonConfig c = config(BASE + " --join 127.0.0.1:7002");
         assertThat(c.id()).isEqualTo("n1");
-        assertThat(c.advertise()).isEqualTo(c.listen());
-        assertThat(c.electionTimeout()).isEqualTo(Duration.ofSeconds(1));
-        assertThat(c.heartbeat()).isEqualTo(Duration.ofMillis(100));
-        assertThat(c.segmentSize()).isEqualTo(64 << 20);
-        assertThat(c.maxRequest()).isEqualTo(1 << 20);
-        assertThat(c.state()).isEqualTo(StateBudget.of(0, Runtime.getRuntime().maxMemory()));
-        assertThat(c.logLevel()).isEqualTo(Level.INFO);
-        assertThat(c.logFormat()).isEqualTo(LogFormat.TEXT);
-        assertThat(c.pidFile()).isNull();
-        assertThat(c.join()).hasSize(1);
-        assertThat(c.bootstrap()).isEmpty();
+        assertThat(c.addresses().advertise()).isEqualTo(c.listen());
+        assertThat(c.timing().electionTimeout()).isEqualTo(Duration.ofSeconds(1));
+        assertThat(c.timing().heartbeat()).isEqualTo(Duration.ofMillis(100));
+        assertThat(c.limits().segmentSize()).isEqualTo(64 << 20);
+        assertThat(c.limits().maxRequest()).isEqualTo(1 << 20);
+        assertThat(c.limits().state())
+                .isEqualTo(StateBudget.of(0, Runtime.getRuntime().maxMemory()));
+        assertThat(c.logging().level()).isEqualTo(Level.INFO);
+        assertThat(c.logging().format()).isEqualTo(LogFormat.TEXT);
+        assertThat(c.markers().pidFile()).isNull();
+        assertThat(c.seeds().join()).hasSize(1);
+        assertThat(c.seeds().bootstrap()).isEmpty();
     }
 
     @Test
@@ -71,21 +72,21 @@ class DaemonConfigTest {
                 + " --election-timeout=300ms --heartbeat=50ms --segment-size=64KiB"
                 + " --max-request=7MiB --max-state=2GiB --log-level=DEBUG --log-format=json"
                 + " --pid-file=/p --ready-file=/r --insecure --enable-fault-injection");
-        assertThat(c.advertise()).hasToString("localhost:7001");
-        assertThat(c.bootstrap())
+        assertThat(c.addresses().advertise()).hasToString("localhost:7001");
+        assertThat(c.seeds().bootstrap())
                 .containsExactly(
                         new Listed("n1", "localhost:7001"),
                         new Listed("n2", "h:2"),
                         new Listed("n3", "[::1]:3"));
-        assertThat(c.electionTimeout()).isEqualTo(Duration.ofMillis(300));
-        assertThat(c.heartbeat()).isEqualTo(Duration.ofMillis(50));
-        assertThat(c.segmentSize()).isEqualTo(64 << 10);
-        assertThat(c.maxRequest()).isEqualTo(7 << 20);
-        assertThat(c.state().maxBytes()).isEqualTo(2L << 30);
-        assertThat(c.state().chosen()).isTrue();
-        assertThat(c.logLevel()).isEqualTo(Level.DEBUG);
-        assertThat(c.logFormat()).isEqualTo(LogFormat.JSON);
-        assertThat(c.readyFile()).isEqualTo(Path.of("/r"));
+        assertThat(c.timing().electionTimeout()).isEqualTo(Duration.ofMillis(300));
+        assertThat(c.timing().heartbeat()).isEqualTo(Duration.ofMillis(50));
+        assertThat(c.limits().segmentSize()).isEqualTo(64 << 10);
+        assertThat(c.limits().maxRequest()).isEqualTo(7 << 20);
+        assertThat(c.limits().state().maxBytes()).isEqualTo(2L << 30);
+        assertThat(c.limits().state().chosen()).isTrue();
+        assertThat(c.logging().level()).isEqualTo(Level.DEBUG);
+        assertThat(c.logging().format()).isEqualTo(LogFormat.JSON);
+        assertThat(c.markers().readyFile()).isEqualTo(Path.of("/r"));
         assertThat(c.faultInjection()).isTrue();
         assertThat(config(BASE).faultInjection()).isFalse();
     }
@@ -102,7 +103,7 @@ class DaemonConfigTest {
     @Test
     void theBootstrapListSaysWhereTheNodeIsReached() {
         DaemonConfig c = config(BASE + " --bootstrap n1=localhost:7001,n2=h:2");
-        assertThat(c.advertise()).hasToString("localhost:7001");
+        assertThat(c.addresses().advertise()).hasToString("localhost:7001");
     }
 
     @Test
@@ -116,7 +117,7 @@ class DaemonConfigTest {
 
     @Test
     void theHeartbeatFollowsAShortElectionTimeout() {
-        assertThat(config(BASE + " --election-timeout 150ms").heartbeat())
+        assertThat(config(BASE + " --election-timeout 150ms").timing().heartbeat())
                 .isEqualTo(Duration.ofMillis(50));
     }
 
@@ -124,11 +125,13 @@ class DaemonConfigTest {
     void flagOverEnvironmentOverFileOverDefault() throws IOException {
         String file = BASE + " --config " + file("log-level = \"warn\"\n");
         Map<String, String> environment = Map.of(SettingValues.LOG_LEVEL_VARIABLE, "debug");
-        assertThat(config(file).logLevel()).isEqualTo(Level.WARN);
-        assertThat(config(file, environment).logLevel()).isEqualTo(Level.DEBUG);
-        assertThat(config(file + " --log-level error", environment).logLevel())
+        assertThat(config(file).logging().level()).isEqualTo(Level.WARN);
+        assertThat(config(file, environment).logging().level()).isEqualTo(Level.DEBUG);
+        assertThat(config(file + " --log-level error", environment).logging().level())
                 .isEqualTo(Level.ERROR);
-        assertThat(config(file, Map.of(SettingValues.LOG_LEVEL_VARIABLE, "")).logLevel())
+        assertThat(config(file, Map.of(SettingValues.LOG_LEVEL_VARIABLE, ""))
+                        .logging()
+                        .level())
                 .isEqualTo(Level.WARN);
     }
 
@@ -143,8 +146,8 @@ class DaemonConfigTest {
                 insecure = true
                 """);
         DaemonConfig c = config("--config " + file);
-        assertThat(c.bootstrap()).hasSize(2);
-        assertThat(c.maxRequest()).isEqualTo(2048);
+        assertThat(c.seeds().bootstrap()).hasSize(2);
+        assertThat(c.limits().maxRequest()).isEqualTo(2048);
     }
 
     @Test

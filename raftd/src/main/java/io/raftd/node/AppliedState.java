@@ -36,7 +36,7 @@ final class AppliedState {
     }
 
     /** Of the state at {@link #digestIndex}. */
-    long digestThere() {
+    long recordedDigest() {
         return digest;
     }
 

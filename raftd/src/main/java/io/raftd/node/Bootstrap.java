@@ -1,7 +1,7 @@
 package io.raftd.node;
 
 import io.raftd.node.BootstrapMessage.Admitted;
-import io.raftd.node.BootstrapMessage.Born;
+import io.raftd.node.BootstrapMessage.Bootstrapped;
 import io.raftd.node.BootstrapMessage.Greeting;
 import io.raftd.node.NodeOptions.Listed;
 import io.raftd.raft.Configuration;
@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -59,7 +60,7 @@ final class Bootstrap {
     }
 
     void receive(BootstrapMessage m) {
-        if (m instanceof Born b) {
+        if (m instanceof Bootstrapped b) {
             if (lists(b.genesis(), self)) {
                 found = new Found(b.cluster(), b.genesis());
             }
@@ -144,11 +145,8 @@ final class Bootstrap {
     }
 
     private ReplicaId heardFrom(String node) {
-        Greeting g = heard.get(node);
-        if (g == null) {
-            throw new IllegalStateException("decided without having heard " + node);
-        }
-        return g.from();
+        return Objects.requireNonNull(heard.get(node), "no greeting from " + node)
+                .from();
     }
 
     long nextTurn() {

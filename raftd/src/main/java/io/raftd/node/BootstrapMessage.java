@@ -29,7 +29,7 @@ public sealed interface BootstrapMessage {
     /**
      * The cluster is born and lists the receiver: here is its id and the first entry of its log.
      */
-    record Born(ReplicaId from, String address, UUID cluster, Entry genesis)
+    record Bootstrapped(ReplicaId from, String address, UUID cluster, Entry genesis)
             implements BootstrapMessage {}
 
     /**

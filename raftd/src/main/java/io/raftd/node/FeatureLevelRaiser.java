@@ -4,6 +4,7 @@ import io.raftd.node.Refusal.Reason;
 import io.raftd.raft.ChangeOutcome;
 import io.raftd.raft.Configuration;
 import io.raftd.raft.Member;
+import io.raftd.raft.Raft;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -14,14 +15,14 @@ import java.util.function.Supplier;
  * a member, whether a learner or dead, has not said that it supports the level.
  */
 final class FeatureLevelRaiser {
-    private final Consensus core;
-    private final MemberCapabilities traits;
+    private final Raft raft;
+    private final MemberCapabilities capabilities;
     private List<Input.Propose> waiting = new ArrayList<>();
     private int committed = Configuration.FIRST_LEVEL;
 
-    FeatureLevelRaiser(Consensus core, MemberCapabilities traits) {
-        this.core = core;
-        this.traits = traits;
+    FeatureLevelRaiser(Raft raft, MemberCapabilities capabilities) {
+        this.raft = raft;
+        this.capabilities = capabilities;
     }
 
     /** Whether a command can't be proposed before the level is raised. */
@@ -31,8 +32,8 @@ final class FeatureLevelRaiser {
 
     /** It never falls, so a change of members that is not committed yet says nothing new. */
     private int committedLevel() {
-        if (core.configurationIndex() <= core.commit()) {
-            committed = core.configuration().featureLevel();
+        if (raft.configurationIndex() <= raft.commit()) {
+            committed = raft.configuration().featureLevel();
         }
         return committed;
     }
@@ -68,18 +69,19 @@ final class FeatureLevelRaiser {
     /** Lets the command wait on, or refuses it. */
     private void raise(Input.Propose request, Supplier<Refusal> notLeader) {
         int level = request.featureLevel();
-        if (!core.self().equals(core.leader())) {
+        if (!raft.self().equals(raft.leader())) {
             request.reply().refused(notLeader.get());
             return;
         }
-        if (core.configuration().featureLevel() < level) {
-            for (Member m : core.configuration().members()) {
-                if (!traits.supports(m.replica(), level)) {
+        if (raft.configuration().featureLevel() < level) {
+            for (Member m : raft.configuration().members()) {
+                if (!capabilities.supports(m.replica(), level)) {
                     request.reply().refused(heldBack(m, level));
                     return;
                 }
             }
-            ChangeOutcome change = core.raise(level);
+            Configuration c = raft.configuration();
+            ChangeOutcome change = raft.changeMembership(c.current(), c.lease(), level);
             if (change == ChangeOutcome.NOT_LEADER || change == ChangeOutcome.HANDING_OVER) {
                 request.reply().refused(notLeader.get());
                 return;
@@ -90,16 +92,15 @@ final class FeatureLevelRaiser {
 
     private Refusal heldBack(Member m, int level) {
         String node = m.replica().node();
-        PeerCapabilities said = traits.known().get(m.replica());
+        PeerCapabilities said = capabilities.known().get(m.replica());
         String why = said == null
-                ? node + " has not said since " + core.self().node()
+                ? node + " has not said since " + raft.self().node()
                         + " started whether it supports that; start " + node
                 : node + " supports only " + said.featureLevel()
                         + "; install the newer release of raftd there";
         return new Refusal(
                 Reason.UNSAFE,
                 "this needs feature level " + level + ", and " + why
-                        + ", or remove it: raftctl member remove " + node,
-                null);
+                        + ", or remove it: raftctl member remove " + node);
     }
 }

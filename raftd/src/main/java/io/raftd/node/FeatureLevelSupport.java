@@ -28,15 +28,16 @@ public record FeatureLevelSupport(int highest, List<Laggard> heldBackBy) {
     }
 
     /** {@code traits}: of the members that have spoken. */
-    public static FeatureLevelSupport of(Configuration c, Map<ReplicaId, PeerCapabilities> traits) {
+    public static FeatureLevelSupport of(
+            Configuration c, Map<ReplicaId, PeerCapabilities> capabilities) {
         int newest = c.featureLevel();
-        for (PeerCapabilities t : traits.values()) {
+        for (PeerCapabilities t : capabilities.values()) {
             newest = Math.max(newest, t.featureLevel());
         }
         int highest = newest;
         List<Laggard> laggards = new ArrayList<>();
         for (Member m : c.members()) {
-            PeerCapabilities t = traits.get(m.replica());
+            PeerCapabilities t = capabilities.get(m.replica());
             // A member that has not spoken can only hold back a further raise.
             int supported = t == null ? c.featureLevel() : t.featureLevel();
             if (supported < newest) {

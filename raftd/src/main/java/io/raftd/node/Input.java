@@ -14,6 +14,11 @@ import org.jspecify.annotations.Nullable;
 
 /** What can happen to a node. */
 public sealed interface Input {
+    /** An input from a client, which gets exactly one reply. */
+    sealed interface Request extends Input {
+        Reply<?> reply();
+    }
+
     /** A message of another replica, its entries verified. */
     record Received(Message message) implements Input {}
 
@@ -21,14 +26,14 @@ public sealed interface Input {
     record Receiving(ReplicaId from) implements Input {}
 
     /** A message about the cluster's birth. */
-    record ReceivedBirth(BootstrapMessage message) implements Input {}
+    record ReceivedBootstrap(BootstrapMessage message) implements Input {}
 
     /**
      * A command for the replicated state machine.
      *
      * @param featureLevel that all members must support to carry it out
      */
-    record Propose(byte[] command, int featureLevel, Reply<Result> reply) implements Input {
+    record Propose(byte[] command, int featureLevel, Reply<Result> reply) implements Request {
         /** A command that every release knows. */
         public Propose(byte[] command, Reply<Result> reply) {
             this(command, Configuration.FIRST_LEVEL, reply);
@@ -44,13 +49,13 @@ public sealed interface Input {
      * A question to the state machine: linearizable, or, when stale, of whatever state this node
      * has.
      */
-    record Read(Query query, boolean stale, Reply<Answer> reply) implements Input {}
+    record Read(Query query, boolean stale, Reply<Answer> reply) implements Request {}
 
     /**
      * Hand leadership to the named node, or, when null, to the best follower. Answers with the term
      * that it leads then; refused when in the end another leads.
      */
-    record Transfer(@Nullable String target, Reply<Long> reply) implements Input {}
+    record TransferLeadership(@Nullable String target, Reply<Long> reply) implements Request {}
 
     /**
      * Change who takes part; answers when that is committed.
@@ -65,14 +70,14 @@ public sealed interface Input {
             boolean dryRun,
             boolean force,
             Reply<MembershipOutcome> reply)
-            implements Input {}
+            implements Request {}
 
     /**
      * Take a snapshot of what is applied now, unless the newest one stands at {@code enough} or
      * later; answers with the newest there is then. So it may be asked again without taking
      * another.
      */
-    record TakeSnapshot(long enough, Reply<Snapshot> reply) implements Input {
+    record TakeSnapshot(long enough, Reply<Snapshot> reply) implements Request {
         /** Of what is applied now, whatever there is already. */
         public TakeSnapshot(Reply<Snapshot> reply) {
             this(Long.MAX_VALUE, reply);
@@ -85,7 +90,7 @@ public sealed interface Input {
      * are; NOT_FOUND when it is gone.
      */
     record ReadSnapshot(long index, long term, long offset, int maxBytes, Reply<SnapshotPart> reply)
-            implements Input {}
+            implements Request {}
 
     /**
      * The leader is to send its newest snapshot to the peer of that id, and disk unless null, which
@@ -93,7 +98,7 @@ public sealed interface Input {
      * is so now.
      */
     record SendSnapshot(String node, @Nullable UUID disk, Reply<SnapshotSendResult> reply)
-            implements Input {}
+            implements Request {}
 
     /**
      * A member says that the cluster, as it knows by a committed configuration, has removed this
@@ -102,13 +107,13 @@ public sealed interface Input {
     record Removed(String byWhom) implements Input {}
 
     /** A replica of this cluster has said this of itself in a handshake. */
-    record Met(ReplicaId replica, PeerCapabilities traits) implements Input {}
+    record Met(ReplicaId replica, PeerCapabilities capabilities) implements Input {}
 
     /** The connection to a replica was reset, and a new one refused. */
     record Gone(ReplicaId replica) implements Input {}
 
     /** Stored entries from an index on, at most so many bytes; see {@link Storage#read}. */
-    record ReadLog(long from, int maxBytes, Reply<List<Entry>> reply) implements Input {}
+    record ReadLog(long from, int maxBytes, Reply<List<Entry>> reply) implements Request {}
 
     /**
      * The disk executor finished something; the effect tells the node, or throws what made it fail.

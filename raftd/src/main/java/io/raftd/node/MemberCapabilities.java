@@ -39,9 +39,9 @@ final class MemberCapabilities {
         Map<ReplicaId, PeerCapabilities> members = new TreeMap<>();
         members.put(self, heard.get(self));
         for (Member m : next.members()) {
-            PeerCapabilities traits = heard.get(m.replica());
-            if (traits != null) {
-                members.put(m.replica(), traits);
+            PeerCapabilities capabilities = heard.get(m.replica());
+            if (capabilities != null) {
+                members.put(m.replica(), capabilities);
             }
         }
         known = Collections.unmodifiableMap(members);
@@ -53,9 +53,9 @@ final class MemberCapabilities {
     }
 
     /** Ignores strangers: once one is a member, this node connects to it and hears it again. */
-    void met(ReplicaId replica, PeerCapabilities traits) {
+    void met(ReplicaId replica, PeerCapabilities capabilities) {
         boolean member = configuration.member(replica) != null || heard.containsKey(replica);
-        if (member && !traits.equals(heard.put(replica, traits))) {
+        if (member && !capabilities.equals(heard.put(replica, capabilities))) {
             use(configuration);
         }
     }
@@ -67,8 +67,8 @@ final class MemberCapabilities {
 
     /** Whether a replica can read what a cluster of that feature level writes. */
     boolean supports(ReplicaId replica, int featureLevel) {
-        PeerCapabilities traits = heard.get(replica);
+        PeerCapabilities capabilities = heard.get(replica);
         return featureLevel == Configuration.FIRST_LEVEL
-                || traits != null && traits.featureLevel() >= featureLevel;
+                || capabilities != null && capabilities.featureLevel() >= featureLevel;
     }
 }

@@ -1,14 +1,20 @@
 package io.raftd.node;
 
+import io.raftd.client.view.Quorum;
 import io.raftd.node.MembershipPlan.Next;
 import io.raftd.node.MembershipPlan.Refused;
 import io.raftd.node.MembershipPlan.Unchanged;
-import io.raftd.node.MembershipPlanner.Sight;
+import io.raftd.node.MembershipPlanner.LeaderView;
 import io.raftd.node.Refusal.Reason;
 import io.raftd.raft.ChangeOutcome;
 import io.raftd.raft.Configuration;
+import io.raftd.raft.PeerView;
+import io.raftd.raft.Raft;
+import io.raftd.raft.ReplicaId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * ends before that.
  */
 final class MembershipChanges {
-    private final Consensus core;
+    private final Raft raft;
     private final Supplier<Refusal> notLeader;
     private final List<Input.ChangeMembers> confirmed = new ArrayList<>();
     private @Nullable Started started;
@@ -29,8 +35,8 @@ final class MembershipChanges {
     private record Started(Input.ChangeMembers request, Next plan, long term) {}
 
     /** {@code notLeader}: why, when this node takes no changes now, and who may. */
-    MembershipChanges(Consensus core, Supplier<Refusal> notLeader) {
-        this.core = core;
+    MembershipChanges(Raft raft, Supplier<Refusal> notLeader) {
+        this.raft = raft;
         this.notLeader = notLeader;
     }
 
@@ -51,19 +57,21 @@ final class MembershipChanges {
     }
 
     private void submit(Input.ChangeMembers request) {
-        Configuration c = core.configuration();
-        if (!core.self().equals(core.leader())) {
+        Configuration c = raft.configuration();
+        if (!raft.self().equals(raft.leader())) {
             request.reply().refused(notLeader.get());
-        } else if (c.isJoint() || core.configurationIndex() > core.commit()) {
+        } else if (c.isJoint() || raft.configurationIndex() > raft.commit()) {
             request.reply().refused(refusal(ChangeOutcome.IN_PROGRESS));
         } else {
-            Sight sight = new Sight(core.self(), c, core.lastIndex(), core.matches());
-            MembershipPlan plan = MembershipPlanner.plan(sight, request.change(), request.force());
+            LeaderView view = new LeaderView(raft.self(), c, raft.lastIndex(), matches());
+            MembershipPlan plan = MembershipPlanner.plan(view, request.change(), request.force());
             Long ifConfig = request.ifConfig();
             if (plan instanceof Unchanged) {
-                LiveQuorum now = MembershipPlanner.now(sight);
-                request.reply().done(outcome(true, c, now, now, List.of()));
-            } else if (ifConfig != null && ifConfig != core.configurationIndex()) {
+                Quorum now = MembershipPlanner.now(view);
+                request.reply()
+                        .done(new MembershipOutcome(
+                                true, raft.configurationIndex(), c, now, now, List.of()));
+            } else if (ifConfig != null && ifConfig != raft.configurationIndex()) {
                 request.reply().refused(changedSince(ifConfig));
             } else if (plan instanceof Refused r) {
                 request.reply().refused(r.refusal());
@@ -73,26 +81,39 @@ final class MembershipChanges {
         }
     }
 
+    /**
+     * Returns the match index of each peer that has answered within an election timeout.
+     * {@link PeerView#active} is not enough, because a new leader starts with all peers active.
+     * Peers that are rebuilding a lost log are left out, because they cannot vote.
+     */
+    private Map<ReplicaId, Long> matches() {
+        Map<ReplicaId, Long> matches = new HashMap<>();
+        for (PeerView peer : raft.peers()) {
+            if (peer.active() && peer.answered() && !peer.rebuilding()) {
+                matches.put(peer.replica(), peer.match());
+            }
+        }
+        return matches;
+    }
+
     private Refusal changedSince(long ifConfig) {
         return new Refusal(
                 Reason.UNSAFE,
-                "the configuration in force is that of index " + core.configurationIndex()
-                        + ", not " + ifConfig + "; look at it again: raftctl member list",
-                null);
+                "the configuration in force is that of index " + raft.configurationIndex()
+                        + ", not " + ifConfig + "; look at it again: raftctl member list");
     }
 
     private void carryOut(Input.ChangeMembers request, Next plan) {
+        Configuration c = raft.configuration();
         if (request.dryRun()) {
-            Configuration c = core.configuration();
             Configuration planned = new Configuration(
                     plan.half(), null, c.removed(), plan.lease(), c.featureLevel());
-            request.reply()
-                    .done(outcome(false, planned, plan.before(), plan.after(), plan.checks()));
+            request.reply().done(outcome(planned, plan));
             return;
         }
-        ChangeOutcome change = core.change(plan.half(), plan.lease());
+        ChangeOutcome change = raft.changeMembership(plan.half(), plan.lease(), c.featureLevel());
         if (change == ChangeOutcome.STARTED) {
-            started = new Started(request, plan, core.term());
+            started = new Started(request, plan, raft.term());
         } else {
             request.reply().refused(refusal(change));
         }
@@ -102,12 +123,11 @@ final class MembershipChanges {
         return switch (change) {
             case NOT_LEADER, HANDING_OVER -> notLeader.get();
             case NO_OWN_COMMIT ->
-                new Refusal(
-                        Reason.BUSY, "the leader has not committed an entry of its term yet", null);
+                new Refusal(Reason.BUSY, "the leader has not committed an entry of its term yet");
             case IN_PROGRESS ->
-                new Refusal(Reason.BUSY, "another change of members is in progress", null);
+                new Refusal(Reason.BUSY, "another change of members is in progress");
             case LISTED_IN_VAIN ->
-                new Refusal(Reason.BUSY, "the learner does not know yet that it is a member", null);
+                new Refusal(Reason.BUSY, "the learner does not know yet that it is a member");
             case STARTED -> throw new IllegalArgumentException("started, and yet refused");
         };
     }
@@ -121,40 +141,27 @@ final class MembershipChanges {
         Next plan = s.plan;
         if (isDone(plan)) {
             started = null;
-            s.request
-                    .reply()
-                    .done(outcome(
-                            false,
-                            core.configuration(),
-                            plan.before(),
-                            plan.after(),
-                            plan.checks()));
-        } else if (!core.self().equals(core.leader()) || core.term() != s.term) {
+            s.request.reply().done(outcome(raft.configuration(), plan));
+        } else if (!raft.self().equals(raft.leader()) || raft.term() != s.term) {
             started = null;
             s.request
                     .reply()
                     .refused(new Refusal(
                             Reason.UNKNOWN,
-                            "begun, and then leadership was lost: the members may change or not",
-                            null));
+                            "begun, and then leadership was lost: the members may change or not"));
         }
     }
 
     private boolean isDone(Next plan) {
-        Configuration c = core.configuration();
+        Configuration c = raft.configuration();
         return !c.isJoint()
-                && core.configurationIndex() <= core.commit()
+                && raft.configurationIndex() <= raft.commit()
                 && c.current().equals(plan.half())
                 && Objects.equals(c.lease(), plan.lease());
     }
 
-    private MembershipOutcome outcome(
-            boolean unchanged,
-            Configuration configuration,
-            LiveQuorum before,
-            LiveQuorum after,
-            List<String> checks) {
+    private MembershipOutcome outcome(Configuration c, Next plan) {
         return new MembershipOutcome(
-                unchanged, core.configurationIndex(), configuration, before, after, checks);
+                false, raft.configurationIndex(), c, plan.before(), plan.after(), plan.checks());
     }
 }

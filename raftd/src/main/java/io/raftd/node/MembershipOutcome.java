@@ -1,7 +1,7 @@
 package io.raftd.node;
 
+import io.raftd.client.view.Quorum;
 import io.raftd.raft.Configuration;
-
 import java.util.List;
 
 /**
@@ -18,8 +18,8 @@ public record MembershipOutcome(
         boolean unchanged,
         long index,
         Configuration configuration,
-        LiveQuorum before,
-        LiveQuorum after,
+        Quorum before,
+        Quorum after,
         List<String> checks) {
     public MembershipOutcome {
         checks = List.copyOf(checks);

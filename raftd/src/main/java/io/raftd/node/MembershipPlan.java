@@ -1,5 +1,6 @@
 package io.raftd.node;
 
+import io.raftd.client.view.Quorum;
 import io.raftd.raft.Configuration.Half;
 import io.raftd.raft.ReadLease;
 import java.util.List;
@@ -20,10 +21,6 @@ sealed interface MembershipPlan {
      * @param checks what was found to be in order, a sentence each
      */
     record Next(
-            Half half,
-            @Nullable ReadLease lease,
-            LiveQuorum before,
-            LiveQuorum after,
-            List<String> checks)
+            Half half, @Nullable ReadLease lease, Quorum before, Quorum after, List<String> checks)
             implements MembershipPlan {}
 }

@@ -1,5 +1,6 @@
 package io.raftd.node;
 
+import io.raftd.client.view.Quorum;
 import io.raftd.node.MembershipChange.AddLearner;
 import io.raftd.node.MembershipChange.Demote;
 import io.raftd.node.MembershipChange.Name;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +55,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
 
     private static final String FORCED = "--force overrides this check";
 
-    private final Sight sight;
+    private final LeaderView view;
     private final boolean force;
     private final Half current;
     private final List<String> checks = new ArrayList<>();
@@ -67,35 +69,35 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
      * @param matches up to where each replica has the log that has answered this leader within an
      *     election timeout
      */
-    record Sight(
+    record LeaderView(
             ReplicaId self,
             Configuration configuration,
             long lastIndex,
             Map<ReplicaId, Long> matches) {}
 
-    private MembershipPlanner(Sight sight, boolean force) {
-        this.sight = sight;
+    private MembershipPlanner(LeaderView view, boolean force) {
+        this.view = view;
         this.force = force;
-        this.current = sight.configuration().current();
+        this.current = view.configuration().current();
     }
 
     /** The plan; {@code force} leaves the check for a live quorum out, and nothing else. */
-    static MembershipPlan plan(Sight sight, MembershipChange change, boolean force) {
-        if (sight.configuration().isJoint()) {
+    static MembershipPlan plan(LeaderView view, MembershipChange change, boolean force) {
+        if (view.configuration().isJoint()) {
             throw new IllegalArgumentException("planned on a joint configuration");
         }
-        return change.accept(new MembershipPlanner(sight, force));
+        return change.accept(new MembershipPlanner(view, force));
     }
 
     /** The quorum as it is, before any change. */
-    static LiveQuorum now(Sight sight) {
-        return new MembershipPlanner(sight, false).before();
+    static Quorum now(LeaderView view) {
+        return new MembershipPlanner(view, false).before();
     }
 
     @Override
     public MembershipPlan addLearner(AddLearner change) {
         Member added = change.member();
-        Member present = sight.configuration().member(added.replica());
+        Member present = view.configuration().member(added.replica());
         if (present != null) {
             return present(present, added.address());
         }
@@ -127,7 +129,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
     private @Nullable Refusal stranger(AddLearner change) {
         ReplicaId replica = change.member().replica();
         String node = replica.node();
-        if (sight.configuration().removed().contains(replica)) {
+        if (view.configuration().removed().contains(replica)) {
             return unsafe(replica + " was removed, and a removed replica is never admitted again; "
                     + "stop the node, delete its directory, and start it with an empty one");
         }
@@ -137,7 +139,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
                         + ": its directory is a copy; start it with an empty one");
             }
         }
-        int level = sight.configuration().featureLevel();
+        int level = view.configuration().featureLevel();
         if (change.featureLevel() != 0 && change.featureLevel() < level) {
             return unsafe(node + " supports feature level " + change.featureLevel()
                     + " at most, and the cluster has level " + level
@@ -146,7 +148,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         List<Member> namesakes = called(new Name(node, null));
         if (change.inPlace() && namesakes.isEmpty()) {
             return new Refusal(
-                    Reason.NOT_FOUND, node + " is not a member, so nothing is in its place", null);
+                    Reason.NOT_FOUND, node + " is not a member, so nothing is in its place");
         }
         if (namesakes.isEmpty()) {
             return null;
@@ -196,12 +198,12 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
 
     /** Why the learner can't vote yet. */
     private @Nullable Refusal notReady(Member m) {
-        Long match = sight.matches().get(m.replica());
+        Long match = view.matches().get(m.replica());
         if (match == null) {
             return unsafe(show(m) + " has not answered the leader within an election timeout; "
                     + "see to it first");
         }
-        long lag = Math.max(0, sight.lastIndex() - match);
+        long lag = Math.max(0, view.lastIndex() - match);
         String behind = show(m) + " is " + lag + " entries behind the leader, and at most "
                 + MAX_LAG + " are allowed";
         checks.add(behind);
@@ -359,7 +361,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
 
     @Override
     public MembershipPlan setLease(SetLease change) {
-        return Objects.equals(change.lease(), sight.configuration().lease())
+        return Objects.equals(change.lease(), view.configuration().lease())
                 ? new Unchanged()
                 : next(current, change.lease(), "this");
     }
@@ -384,38 +386,49 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
                 : null;
     }
 
-    private LiveQuorum before() {
-        return LiveQuorum.of(current.voters(), this::answers);
+    private Quorum before() {
+        return quorum(current.voters(), this::answers);
+    }
+
+    private static Quorum quorum(List<Member> voters, Predicate<ReplicaId> isReachable) {
+        long count = voters.stream().map(Member::replica).filter(isReachable).count();
+        return new Quorum(voters.size(), (int) count);
+    }
+
+    private static String describe(Quorum q) {
+        return q.reachable() + " of " + q.voters() + (q.voters() == 1 ? " voter" : " voters")
+                + " reachable, where " + q.needed() + (q.needed() == 1 ? " is" : " are")
+                + " needed";
     }
 
     private boolean answers(ReplicaId replica) {
-        return replica.equals(sight.self()) || sight.matches().containsKey(replica);
+        return replica.equals(view.self()) || view.matches().containsKey(replica);
     }
 
     /** Reached now, and where it will be looked for. */
     private boolean willAnswer(ReplicaId replica) {
-        return replica.equals(sight.self()) || !moved.contains(replica) && answers(replica);
+        return replica.equals(view.self()) || !moved.contains(replica) && answers(replica);
     }
 
     private MembershipPlan next(List<Member> voters, List<Member> learners, String what) {
-        return next(new Half(voters, learners), sight.configuration().lease(), what);
+        return next(new Half(voters, learners), view.configuration().lease(), what);
     }
 
     /** The plan, if it leaves a live quorum. */
     private MembershipPlan next(Half half, @Nullable ReadLease lease, String what) {
         List<Member> voters = half.voters();
-        LiveQuorum before = before();
-        LiveQuorum after = LiveQuorum.of(voters, this::willAnswer);
+        Quorum before = before();
+        Quorum after = quorum(voters, this::willAnswer);
         boolean live = before.isThere() && after.isThere();
         if (!live && !force) {
             return refused(
                     before.isThere()
-                            ? what + " would leave " + after + silent(voters)
+                            ? what + " would leave " + describe(after) + silent(voters)
                                     + "; bring voters back or add one first; " + FORCED
-                            : "there are only " + before + silent(current.voters()) + "; "
+                            : "there are only " + describe(before) + silent(current.voters()) + "; "
                                     + FORCED);
         }
-        checks.add("it leaves " + after + (live ? "" : "; forced"));
+        checks.add("it leaves " + describe(after) + (live ? "" : "; forced"));
         return new Next(half, lease, before, after, checks);
     }
 
@@ -441,7 +454,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
     }
 
     private List<Member> members() {
-        return sight.configuration().members();
+        return view.configuration().members();
     }
 
     /** The members of that name, voters first. */
@@ -467,7 +480,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
     }
 
     private boolean wasRemoved(Name name) {
-        return sight.configuration().removed().stream()
+        return view.configuration().removed().stream()
                 .anyMatch(r -> r.node().equals(name.node())
                         && (name.disk() == null || name.disk().equals(r.disk())));
     }
@@ -477,7 +490,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
                 ? name + " was removed, and is not a member"
                 : name + " is not a member, nor one that was removed; raftctl member list names"
                         + " the members";
-        return new Refused(new Refusal(Reason.NOT_FOUND, message, null));
+        return new Refused(new Refusal(Reason.NOT_FOUND, message));
     }
 
     private MembershipPlan ambiguous(List<Member> found) {
@@ -499,11 +512,11 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
     }
 
     private static Refusal unsafe(String message) {
-        return new Refusal(Reason.UNSAFE, message, null);
+        return new Refusal(Reason.UNSAFE, message);
     }
 
     private static Refusal invalid(String message) {
-        return new Refusal(Reason.INVALID, message, null);
+        return new Refusal(Reason.INVALID, message);
     }
 
     private static List<Member> plus(List<Member> members, Member one) {

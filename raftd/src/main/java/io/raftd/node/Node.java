@@ -1,10 +1,10 @@
 package io.raftd.node;
 
 import io.raftd.node.BootstrapMessage.Admitted;
-import io.raftd.node.BootstrapMessage.Born;
+import io.raftd.node.BootstrapMessage.Bootstrapped;
 import io.raftd.node.BootstrapMessage.Greeting;
-import io.raftd.node.NodeStatus.InHand;
 import io.raftd.node.NodeStatus.LogPosition;
+import io.raftd.node.NodeStatus.PendingWork;
 import io.raftd.node.NodeStatus.State;
 import io.raftd.node.NodeStatus.StateSize;
 import io.raftd.node.Refusal.Reason;
@@ -55,7 +55,7 @@ public final class Node {
     private final LongUnaryOperator randomness;
     private final Ports ports;
     private final DiskQueue disk;
-    private final Bootstrap birth;
+    private final Bootstrap bootstrap;
     private final ArrayDeque<Input> inbox = new ArrayDeque<>();
     private long inboxBytes;
     private @Nullable Cluster cluster;
@@ -73,7 +73,7 @@ public final class Node {
         final StateLimit limit;
         final PendingRequests requests;
         final SnapshotCoordinator snapshots;
-        final MemberCapabilities traits;
+        final MemberCapabilities capabilities;
         /** When a leader calls again those that have never answered, in ns. */
         long admitAt;
 
@@ -90,9 +90,10 @@ public final class Node {
             this.raft = raft;
             Snapshot snapshot = raft.snapshot();
             machine = new AppliedState(ports.machine(), snapshot == null ? 0 : snapshot.index());
-            traits = new MemberCapabilities(raft.self(), options.traits(), raft.configuration());
-            limit = new StateLimit(raft, machine, options.state(), traits::maxStateBytes);
-            FeatureLevelRaiser levelRaise = new FeatureLevelRaiser(new RaftConsensus(raft), traits);
+            capabilities = new MemberCapabilities(
+                    raft.self(), options.capabilities(), raft.configuration());
+            limit = new StateLimit(raft, machine, options.state(), capabilities::maxStateBytes);
+            FeatureLevelRaiser levelRaise = new FeatureLevelRaiser(raft, capabilities);
             requests = new PendingRequests(raft, machine, options.inboxBytes(), limit, levelRaise);
             snapshots = new SnapshotCoordinator(ports, raft, machine, options.snapshots());
         }
@@ -110,7 +111,7 @@ public final class Node {
         this.ports = ports;
         this.now = now;
         this.disk = new DiskQueue(ports, this::persisted);
-        this.birth = new Bootstrap(self, options, ports.transport(), now);
+        this.bootstrap = new Bootstrap(self, options, ports.transport(), now);
         if (recovered.cluster() != null) {
             enter(
                     recovered.cluster(),
@@ -139,7 +140,7 @@ public final class Node {
         List<Member> others = configuration.members().stream()
                 .filter(m -> !m.replica().equals(self))
                 .toList();
-        c.traits.use(configuration);
+        c.capabilities.use(configuration);
         ports.transport().connect(others);
     }
 
@@ -181,7 +182,7 @@ public final class Node {
         if (cluster != null) {
             turn(cluster);
         } else if (!forming) {
-            Bootstrap.Found found = birth.turn(now, wallMillis, ports.ids());
+            Bootstrap.Found found = bootstrap.turn(now, wallMillis, ports.ids());
             if (found != null) {
                 form(found);
             }
@@ -235,7 +236,7 @@ public final class Node {
     private BootstrapMessage invitation(Cluster c, ReplicaId member) {
         Entry genesis = c.genesis;
         return genesis != null && Bootstrap.lists(genesis, member)
-                ? new Born(self, options.address(), c.id, genesis)
+                ? new Bootstrapped(self, options.address(), c.id, genesis)
                 : new Admitted(self, options.address(), c.id, member);
     }
 
@@ -251,7 +252,7 @@ public final class Node {
         if (cluster == null && forming) {
             return now + RESTING;
         }
-        long next = cluster == null ? birth.nextTurn() : cluster.raft.nextTick();
+        long next = cluster == null ? bootstrap.nextTurn() : cluster.raft.nextTick();
         long idle = diskBusyAt + IDLE_AFTER;
         return disk.wantsIdle() && idle - next < 0 ? idle : next;
     }
@@ -261,7 +262,7 @@ public final class Node {
             boolean busy = disk.isBusy();
             c.effect().run();
             diskBusyAt = busy && !disk.isBusy() ? now : diskBusyAt;
-        } else if (input instanceof Input.ReceivedBirth b) {
+        } else if (input instanceof Input.ReceivedBootstrap b) {
             receive(b.message());
         } else if (cluster == null) {
             turnAway(input);
@@ -273,7 +274,7 @@ public final class Node {
             cluster.requests.add(p);
         } else if (input instanceof Input.Read r) {
             cluster.requests.add(r);
-        } else if (input instanceof Input.Transfer t) {
+        } else if (input instanceof Input.TransferLeadership t) {
             cluster.requests.add(t);
         } else if (input instanceof Input.ChangeMembers c) {
             cluster.requests.add(c);
@@ -288,7 +289,7 @@ public final class Node {
         } else if (input instanceof Input.Gone g) {
             cluster.raft.gone(g.replica());
         } else if (input instanceof Input.Met m) {
-            cluster.traits.met(m.replica(), m.traits());
+            cluster.capabilities.met(m.replica(), m.capabilities());
         } else if (input instanceof Input.Removed) {
             cluster.mustRetire = true;
         }
@@ -308,35 +309,19 @@ public final class Node {
     }
 
     private void turnAway(Input input) {
-        Refusal refusal = new Refusal(
-                Reason.NO_LEADER, self.node() + " has no cluster: " + birth.hint(), null);
-        if (input instanceof Input.Propose p) {
-            p.reply().refused(refusal);
-        } else if (input instanceof Input.Read r) {
-            r.reply().refused(refusal);
-        } else if (input instanceof Input.Transfer t) {
-            t.reply().refused(refusal);
-        } else if (input instanceof Input.ChangeMembers c) {
-            c.reply().refused(refusal);
-        } else if (input instanceof Input.ReadLog r) {
-            r.reply().refused(refusal);
-        } else if (input instanceof Input.TakeSnapshot t) {
-            t.reply().refused(refusal);
-        } else if (input instanceof Input.ReadSnapshot r) {
-            r.reply().refused(refusal);
-        } else if (input instanceof Input.SendSnapshot s) {
-            s.reply().refused(refusal);
+        if (input instanceof Input.Request request) {
+            String message = self.node() + " has no cluster: " + bootstrap.hint();
+            request.reply().refused(new Refusal(Reason.NO_LEADER, message));
         }
     }
 
     private void receive(BootstrapMessage m) {
         if (cluster == null) {
-            birth.receive(m);
+            bootstrap.receive(m);
         } else if (m instanceof Greeting g && g.cluster() == null) {
             Entry genesis = cluster.genesis;
-            boolean listed = genesis != null && Bootstrap.lists(genesis, g.from());
-            BootstrapMessage answer = listed && genesis != null
-                    ? new Born(self, options.address(), cluster.id, genesis)
+            BootstrapMessage answer = genesis != null && Bootstrap.lists(genesis, g.from())
+                    ? new Bootstrapped(self, options.address(), cluster.id, genesis)
                     : new Greeting(self, options.address(), cluster.id, List.of(), List.of());
             ports.transport().send(g.address(), answer);
         }
@@ -365,7 +350,7 @@ public final class Node {
         if (request.from() < raft.firstIndex() || request.from() > raft.durableIndex()) {
             String message = "index " + request.from() + " is not within the log, "
                     + raft.firstIndex() + " to " + raft.durableIndex();
-            request.reply().refused(new Refusal(Reason.INVALID, message, null));
+            request.reply().refused(new Refusal(Reason.INVALID, message));
         } else {
             disk.read(request.from(), request.maxBytes(), request.reply()::done);
         }
@@ -373,7 +358,7 @@ public final class Node {
 
     private void carryOut(Cluster c, Ready ready) {
         for (Message m : ready.messages()) {
-            if (c.traits.supports(m.to(), levelOf(m, c.raft))) {
+            if (c.capabilities.supports(m.to(), levelOf(m, c.raft))) {
                 ports.transport().send(m);
             }
         }
@@ -410,34 +395,37 @@ public final class Node {
 
     /** The node as it is after the last turn. */
     public NodeStatus status() {
-        return cluster == null ? statusBeforeBirth() : status(cluster);
+        return cluster == null ? statusWithoutCluster() : status(cluster);
     }
 
-    private NodeStatus statusBeforeBirth() {
+    /** Returns the current term, or 0 without a cluster. This is cheaper than {@link #status}. */
+    public long term() {
+        return cluster == null ? 0 : cluster.raft.term();
+    }
+
+    /** Returns whether the cluster has removed this replica and the disk has recorded that. */
+    public boolean isRemoved() {
+        return removed;
+    }
+
+    private NodeStatus statusWithoutCluster() {
         return new NodeStatus(
                 self,
                 options.address(),
-                birth.state(),
+                bootstrap.state(),
                 null,
-                null,
-                0,
-                null,
-                null,
+                new NodeStatus.Leadership(null, 0, null, null),
                 new LogPosition(0, 0, 0, 0, 0, 0),
-                0,
-                null,
-                List.of(),
-                null,
-                null,
-                0,
-                0,
-                0,
-                ports.storage().isFull(),
-                false,
-                birth.hint(),
-                InHand.NONE,
-                Map.of(self, options.traits()),
-                new StateSize(0, options.state().maxBytes(), options.state().twiceBytes()));
+                new NodeStatus.Membership(0, null, List.of(), Map.of(self, options.capabilities())),
+                new NodeStatus.Snapshots(null, null),
+                new NodeStatus.MachineStatus(
+                        0,
+                        0,
+                        0,
+                        new StateSize(
+                                0, options.state().maxBytes(), options.state().twiceBytes())),
+                new NodeStatus.Alarms(ports.storage().isFull(), false, bootstrap.hint()),
+                PendingWork.NONE);
     }
 
     private NodeStatus status(Cluster c) {
@@ -449,10 +437,7 @@ public final class Node {
                 options.address(),
                 state(raft),
                 c.id,
-                raft.roleName(),
-                raft.term(),
-                raft.vote(),
-                raft.leader(),
+                new NodeStatus.Leadership(raft.roleName(), raft.term(), raft.vote(), raft.leader()),
                 new LogPosition(
                         raft.firstIndex(),
                         raft.lastIndex(),
@@ -460,20 +445,19 @@ public final class Node {
                         raft.durableIndex(),
                         raft.commit(),
                         c.machine.applied()),
-                raft.configurationIndex(),
-                raft.configuration(),
-                peers,
-                raft.snapshot(),
-                incoming(c),
-                c.machine.digestThere(),
-                c.machine.digestIndex(),
-                raft.clusterTimeMs(),
-                ports.storage().isFull(),
-                raft.hasDiverged(),
-                null,
-                new InHand(c.requests.bytes(), c.requests.reads(), raft.backlog()),
-                c.traits.known(),
-                c.limit.size());
+                new NodeStatus.Membership(
+                        raft.configurationIndex(),
+                        raft.configuration(),
+                        peers,
+                        c.capabilities.known()),
+                new NodeStatus.Snapshots(raft.snapshot(), incoming(c)),
+                new NodeStatus.MachineStatus(
+                        c.machine.recordedDigest(),
+                        c.machine.digestIndex(),
+                        raft.clusterTimeMs(),
+                        c.limit.size()),
+                new NodeStatus.Alarms(ports.storage().isFull(), raft.hasDiverged(), null),
+                new PendingWork(c.requests.bytes(), c.requests.reads(), raft.backlog()));
     }
 
     private State state(Raft raft) {
@@ -483,8 +467,8 @@ public final class Node {
         return raft.isRebuilding() ? State.REBUILDING : State.MEMBER;
     }
 
-    private static NodeStatus.@Nullable Transfer incoming(Cluster c) {
-        NodeStatus.Transfer incoming = c.snapshots.incoming();
+    private static NodeStatus.@Nullable SnapshotProgress incoming(Cluster c) {
+        NodeStatus.SnapshotProgress incoming = c.snapshots.incoming();
         return incoming == null || incoming.snapshot().index() <= c.raft.commit() ? null : incoming;
     }
 
@@ -497,6 +481,7 @@ public final class Node {
                 p.windowBytes(),
                 p.installing() == null
                         ? null
-                        : new NodeStatus.Transfer(p.installing(), p.installedBytes(), null));
+                        : new NodeStatus.SnapshotProgress(
+                                p.installing(), p.installedBytes(), null));
     }
 }

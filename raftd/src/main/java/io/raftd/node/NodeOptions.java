@@ -21,7 +21,7 @@ public record NodeOptions(
         Settings settings,
         long inboxBytes,
         SnapshotPolicy snapshots,
-        PeerCapabilities traits,
+        PeerCapabilities capabilities,
         StateBudget state) {
     /** A node of the bootstrap list. */
     public record Listed(String node, String address) {

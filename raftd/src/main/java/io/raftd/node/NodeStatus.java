@@ -11,46 +11,86 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node as it sees itself at the end of a turn. Indexes and terms are 0 and the cluster is null
- * while it has none.
+ * An immutable view of a node at the end of a turn (one iteration of its event loop). Indexes and
+ * terms are 0 while the node has no cluster.
  *
- * @param role null unless the node is a member
- * @param configuration null while none is known
- * @param peers as the leader sees them; empty elsewhere
- * @param snapshot the newest one that is stored; null for none
- * @param incoming what a leader is sending; null for nothing
- * @param digest of the state after the entry digestIndex, the newest multiple of
- *     {@value Node#DIGEST_EVERY} applied
- * @param full the disk has no room for new entries
- * @param diverged it holds another history than a leader that it hears
- * @param hint what an operator should do next, or null
- * @param traits of this node, and of each other member that has spoken since this one started
- * @param size of the replicated state
+ * @param address where other nodes reach this node
+ * @param cluster the cluster id, or null while the node has no cluster
  */
 public record NodeStatus(
         ReplicaId self,
         String address,
         State state,
         @Nullable UUID cluster,
-        @Nullable RoleName role,
-        long term,
-        @Nullable ReplicaId votedFor,
-        @Nullable ReplicaId leader,
+        Leadership leadership,
         LogPosition log,
-        long configurationIndex,
-        @Nullable Configuration configuration,
-        List<Peer> peers,
-        @Nullable Snapshot snapshot,
-        @Nullable Transfer incoming,
-        long digest,
-        long digestIndex,
-        long clusterTimeMs,
-        boolean full,
-        boolean diverged,
-        @Nullable String hint,
-        InHand inHand,
-        Map<ReplicaId, PeerCapabilities> traits,
-        StateSize size) {
+        Membership membership,
+        Snapshots snapshots,
+        MachineStatus machine,
+        Alarms alarms,
+        PendingWork pending) {
+
+    public @Nullable RoleName role() {
+        return leadership.role();
+    }
+
+    public long term() {
+        return leadership.term();
+    }
+
+    public @Nullable ReplicaId leader() {
+        return leadership.leader();
+    }
+
+    /**
+     * The node's role, vote and leader in the current term.
+     *
+     * @param role null while the node has no cluster
+     */
+    public record Leadership(
+            @Nullable RoleName role,
+            long term,
+            @Nullable ReplicaId votedFor,
+            @Nullable ReplicaId leader) {}
+
+    /**
+     * The members of the cluster, as this node knows them.
+     *
+     * @param index the log index of the current configuration
+     * @param configuration the current configuration, or null if none is known
+     * @param peers the replication progress of the other members; empty unless this node leads
+     * @param capabilities the capabilities of this node and of each member that has completed a
+     *     handshake since this node started
+     */
+    public record Membership(
+            long index,
+            @Nullable Configuration configuration,
+            List<Peer> peers,
+            Map<ReplicaId, PeerCapabilities> capabilities) {}
+
+    /** The newest stored snapshot, and the snapshot being received. Either may be null. */
+    public record Snapshots(
+            @Nullable Snapshot newest, @Nullable SnapshotProgress incoming) {}
+
+    /**
+     * The digest, cluster time and size of the replicated state.
+     *
+     * @param digest the hash of the state after the entry at {@code digestIndex}
+     * @param digestIndex the highest applied multiple of {@value Node#DIGEST_EVERY}
+     */
+    public record MachineStatus(
+            long digest, long digestIndex, long clusterTimeMs, StateSize size) {}
+
+    /**
+     * Problems that need an operator.
+     *
+     * @param full whether the disk has no space for new entries
+     * @param diverged whether this node and its leader hold different histories
+     * @param hint the next step for the operator, or null
+     */
+    public record Alarms(
+            boolean full, boolean diverged, @Nullable String hint) {}
+
     /** Where the node stands between birth and removal. */
     public enum State {
         /** Its bootstrap list has not met yet. */
@@ -88,7 +128,7 @@ public record NodeStatus(
             @Nullable Long lastContactMs,
             boolean recentlyActive,
             long windowBytes,
-            @Nullable Transfer installing) {}
+            @Nullable SnapshotProgress installing) {}
 
     /**
      * A snapshot on its way.
@@ -96,7 +136,7 @@ public record NodeStatus(
      * @param doneBytes so many have arrived
      * @param etaMs how long the others will take; null when that cannot be told
      */
-    public record Transfer(
+    public record SnapshotProgress(
             Snapshot snapshot, long doneBytes, @Nullable Long etaMs) {}
 
     /**
@@ -114,7 +154,7 @@ public record NodeStatus(
      * @param commandBytes of the entries that commands without an answer have become
      * @param reads without an answer
      */
-    public record InHand(long commandBytes, int reads, Backlog backlog) {
-        public static final InHand NONE = new InHand(0, 0, Backlog.NONE);
+    public record PendingWork(long commandBytes, int reads, Backlog backlog) {
+        public static final PendingWork NONE = new PendingWork(0, 0, Backlog.NONE);
     }
 }

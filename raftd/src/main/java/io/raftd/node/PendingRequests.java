@@ -2,7 +2,6 @@ package io.raftd.node;
 
 import io.raftd.node.Refusal.Reason;
 import io.raftd.node.StateMachine.Result;
-import io.raftd.raft.Configuration;
 import io.raftd.raft.Entry;
 import io.raftd.raft.Event.RoleName;
 import io.raftd.raft.Member;
@@ -17,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +64,7 @@ final class PendingRequests {
         this.maxUndurableBytes = maxUndurableBytes;
         this.limit = limit;
         this.levelRaise = levelRaise;
-        this.changes = new MembershipChanges(new RaftConsensus(raft), this::notLeader);
+        this.changes = new MembershipChanges(raft, this::notLeader);
     }
 
     /** Bytes of the entries of commands that were accepted and have no answer yet. */
@@ -82,11 +82,9 @@ final class PendingRequests {
         if (!raft.canPropose()) {
             request.reply().refused(notLeader());
         } else if (!full.isEmpty()) {
-            request.reply()
-                    .refused(new Refusal(
-                            Reason.NO_SPACE, "no disk space left on " + names(full), null));
+            refuse(request, Reason.NO_SPACE, "no disk space left on " + names(full));
         } else if (raft.undurableBytes() > maxUndurableBytes) {
-            request.reply().refused(new Refusal(Reason.BUSY, "the leader's disk is behind", null));
+            refuse(request, Reason.BUSY, "the leader's disk is behind");
         } else if (levelRaise.isNeeded(request)) {
             levelRaise.await(request);
         } else {
@@ -111,7 +109,7 @@ final class PendingRequests {
     private Refusal notLeader() {
         ReplicaId leader = raft.leader();
         if (leader == null) {
-            return new Refusal(Reason.NO_LEADER, "no leader is known", null);
+            return new Refusal(Reason.NO_LEADER, "no leader is known");
         }
         Member member = raft.configuration().member(leader);
         return raft.roleName() == RoleName.LEADER
@@ -134,12 +132,7 @@ final class PendingRequests {
     }
 
     void add(Input.SendSnapshot request) {
-        ReplicaId peer = raft.configuration().members().stream()
-                .map(Member::replica)
-                .filter(r -> r.node().equals(request.node()))
-                .filter(r -> request.disk() == null || r.disk().equals(request.disk()))
-                .findFirst()
-                .orElse(null);
+        ReplicaId peer = member(request.node(), request.disk());
         Snapshot newest = raft.snapshot();
         if (raft.roleName() != RoleName.LEADER) {
             request.reply().refused(notLeader());
@@ -163,8 +156,17 @@ final class PendingRequests {
         }
     }
 
-    private static void refuse(Input.SendSnapshot request, Reason reason, String message) {
-        request.reply().refused(new Refusal(reason, message, null));
+    /** Returns the first member with these ids, or null. A null {@code disk} matches any disk. */
+    private @Nullable ReplicaId member(String node, @Nullable UUID disk) {
+        return raft.configuration().members().stream()
+                .map(Member::replica)
+                .filter(r -> r.node().equals(node) && (disk == null || r.disk().equals(disk)))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static void refuse(Input.Request request, Reason reason, String message) {
+        request.reply().refused(new Refusal(reason, message));
     }
 
     void add(Input.ChangeMembers request) {
@@ -180,19 +182,12 @@ final class PendingRequests {
         return changes.hasConfirmed();
     }
 
-    void add(Input.Transfer request) {
-        Configuration configuration = raft.configuration();
+    void add(Input.TransferLeadership request) {
         ReplicaId target = null;
         if (request.target() != null) {
-            target = configuration.members().stream()
-                    .map(Member::replica)
-                    .filter(r -> r.node().equals(request.target()))
-                    .findFirst()
-                    .orElse(null);
+            target = member(request.target(), null);
             if (target == null) {
-                request.reply()
-                        .refused(new Refusal(
-                                Reason.NOT_FOUND, request.target() + " is not a member", null));
+                refuse(request, Reason.NOT_FOUND, request.target() + " is not a member");
                 return;
             }
         }
@@ -211,11 +206,9 @@ final class PendingRequests {
             case STARTED, ALREADY_LEADER -> null;
             case NOT_LEADER -> notLeader();
             case NOT_A_VOTER ->
-                new Refusal(Reason.UNSAFE, target + " is not a voter and cannot lead", null);
-            case NO_SUCCESSOR ->
-                new Refusal(Reason.UNSAFE, "no other voter has answered lately", null);
-            case IN_PROGRESS ->
-                new Refusal(Reason.BUSY, "leadership is already being handed over", null);
+                new Refusal(Reason.UNSAFE, target + " is not a voter and cannot lead");
+            case NO_SUCCESSOR -> new Refusal(Reason.UNSAFE, "no other voter has answered lately");
+            case IN_PROGRESS -> new Refusal(Reason.BUSY, "leadership is already being handed over");
         };
     }
 
@@ -267,8 +260,7 @@ final class PendingRequests {
     private static Refusal unknown() {
         return new Refusal(
                 Reason.UNKNOWN,
-                "accepted, and then leadership was lost: it may take effect or not",
-                null);
+                "accepted, and then leadership was lost: it may take effect or not");
     }
 
     void granted(ReadGrant grant) {
@@ -278,7 +270,7 @@ final class PendingRequests {
                     "read " + grant.read() + " was granted but never asked for");
         }
         if (grant.index() == null) {
-            Refusal refusal = new Refusal(Reason.NO_LEADER, "no leader confirmed the read", null);
+            Refusal refusal = new Refusal(Reason.NO_LEADER, "no leader confirmed the read");
             batch.forEach(r -> r.reply().refused(refusal));
             unanswered -= batch.size();
         } else {
@@ -315,7 +307,7 @@ final class PendingRequests {
         transferring = null;
         if (leads) {
             t.reply.refused(new Refusal(
-                    Reason.UNSAFE, "the successor did not take over; this node leads on", null));
+                    Reason.UNSAFE, "the successor did not take over; this node leads on"));
         } else if (t.target != null && !leader.equals(t.target)) {
             t.reply.refused(new Refusal(
                     Reason.UNSAFE,

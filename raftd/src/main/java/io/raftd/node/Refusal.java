@@ -1,7 +1,6 @@
 package io.raftd.node;
 
 import io.raftd.raft.Member;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +10,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record Refusal(
         Reason reason, String message, @Nullable Member leader) {
+    /** Creates a refusal that names no leader. */
+    public Refusal(Reason reason, String message) {
+        this(reason, message, null);
+    }
+
     /** All but {@link #UNKNOWN} mean that the request never took and never will take effect. */
     public enum Reason {
         /** Another node leads, or may. */

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,10 +63,10 @@ final class SnapshotCoordinator {
             return new Incoming(snapshot, since, before, more);
         }
 
-        NodeStatus.Transfer status(long now) {
+        NodeStatus.SnapshotProgress status(long now) {
             long left = snapshot.bytes() - bytes;
             double each = (now - since) / 1e6 / (bytes - before);
-            return new NodeStatus.Transfer(
+            return new NodeStatus.SnapshotProgress(
                     snapshot, bytes, bytes > before ? (Long) (long) (left * each) : null);
         }
     }
@@ -81,7 +82,7 @@ final class SnapshotCoordinator {
     }
 
     /** What is being sent to this node, null when nothing is. */
-    NodeStatus.@Nullable Transfer incoming() {
+    NodeStatus.@Nullable SnapshotProgress incoming() {
         return incoming == null ? null : incoming.status(turnAt);
     }
 
@@ -167,7 +168,7 @@ final class SnapshotCoordinator {
     }
 
     private static void refuse(Reply<?> reply, Reason reason, String message) {
-        reply.refused(new Refusal(reason, message, null));
+        reply.refused(new Refusal(reason, message));
     }
 
     void carryOut(Ready ready, long now) {
@@ -322,12 +323,8 @@ final class SnapshotCoordinator {
         T run() throws IOException;
     }
 
-    private interface Then<T> {
-        void accept(T value);
-    }
-
     /** Any other exception than an IOException is thrown on the loop, and ends the node. */
-    private <T> void run(Work<T> work, Then<T> done, Then<IOException> failed) {
+    private <T> void run(Work<T> work, Consumer<T> done, Consumer<IOException> failed) {
         ports.background().execute(() -> {
             Runnable effect;
             try {

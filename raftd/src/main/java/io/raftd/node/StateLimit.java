@@ -58,7 +58,7 @@ final class StateLimit {
         long state = machine.state().heapBytes();
         long writes = (commands + 1L) * WRITE_BYTES;
         if (isCatchingUp() && bytes > max / 64) {
-            return new Refusal(Reason.BUSY, "the new leader still applies its log", null);
+            return new Refusal(Reason.BUSY, "the new leader still applies its log");
         }
         long before = state + writes + bytes + inherited();
         long most = forGrowth(state, max);
@@ -69,7 +69,7 @@ final class StateLimit {
         boolean fits = growth > 0
                 ? before + growth <= most
                 : growth <= -WRITE_BYTES || state + writes <= forOthers(state, max);
-        return fits ? null : new Refusal(Reason.STATE_FULL, message(state, max), null);
+        return fits ? null : new Refusal(Reason.STATE_FULL, message(state, max));
     }
 
     private static boolean isPassed(long state, long max) {

@@ -26,6 +26,19 @@ record ClientResponse(Response.Builder header, byte[] body) {
     /** The last code of the first version. */
     private static final ErrorCode KNOWN_TO_ALL = ErrorCode.REMOVED;
 
+    private static final int DEFAULT_PAGE_BYTES = 256 << 10;
+    private static final int MAX_PAGE_BYTES = 1 << 20;
+
+    /**
+     * Returns the size limit for a page of log entries, events or snapshot bytes.
+     *
+     * @param asked the limit in the request, unsigned; 0 selects the default
+     */
+    static int pageBytes(int asked) {
+        int capped = asked < 0 ? MAX_PAGE_BYTES : Math.min(asked, MAX_PAGE_BYTES);
+        return asked == 0 ? DEFAULT_PAGE_BYTES : capped;
+    }
+
     static ClientResponse of(Response.Builder header) {
         return new ClientResponse(header, Frame.EMPTY);
     }

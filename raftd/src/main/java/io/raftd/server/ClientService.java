@@ -59,7 +59,7 @@ public final class ClientService implements AutoCloseable {
             Consumer<Throwable> fatal) {
         this.status = status;
         this.welcome = welcome;
-        this.toldConfiguration = status.get().configurationIndex();
+        this.toldConfiguration = status.get().membership().index();
         this.requests = requests;
         this.sweeping = loop.scheduleWithFixedDelay(
                         () -> sweep(System.nanoTime()), SWEEP_MS, SWEEP_MS, TimeUnit.MILLISECONDS)
@@ -97,8 +97,8 @@ public final class ClientService implements AutoCloseable {
         List<ClientConnection> all = new ArrayList<>(connections);
         NodeStatus current = status.get();
         all.forEach(c -> c.expire(now, current));
-        if (current.configurationIndex() != toldConfiguration) {
-            toldConfiguration = current.configurationIndex();
+        if (current.membership().index() != toldConfiguration) {
+            toldConfiguration = current.membership().index();
             byte[] news = welcome.get().toByteArray();
             all.forEach(c -> c.welcome(news));
             flush();

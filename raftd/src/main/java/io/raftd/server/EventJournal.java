@@ -124,7 +124,7 @@ public final class EventJournal implements Consumer<Event> {
         if (reads.incrementAndGet() > MAX_READS) {
             reads.decrementAndGet();
             reply.refused(new Refusal(
-                    Refusal.Reason.BUSY, "too many readers of the journal of events wait", null));
+                    Refusal.Reason.BUSY, "too many readers of the journal of events wait"));
             return;
         }
         writer.execute(() -> {
@@ -140,7 +140,7 @@ public final class EventJournal implements Consumer<Event> {
             return () -> reply.done(page);
         } catch (IOException e) {
             String message = "the journal of events can't be read: " + e;
-            return () -> reply.refused(new Refusal(Refusal.Reason.FAILED, message, null));
+            return () -> reply.refused(new Refusal(Refusal.Reason.FAILED, message));
         }
     }
 

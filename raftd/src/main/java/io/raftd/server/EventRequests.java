@@ -9,8 +9,6 @@ import io.raftd.protocol.wire.Response;
 
 /** Questions about this node's own journal of events. */
 final class EventRequests {
-    private static final int PAGE_BYTES = 256 << 10;
-    private static final int MAX_PAGE_BYTES = 1 << 20;
 
     private EventRequests() {}
 
@@ -21,11 +19,6 @@ final class EventRequests {
                 .mapToLong(EventsRead.After::getSeq)
                 .findFirst()
                 .orElse(0);
-    }
-
-    static int maxBytes(EventsRead wire) {
-        int asked = wire.getMaxBytes() == 0 ? PAGE_BYTES : wire.getMaxBytes();
-        return asked < 0 ? MAX_PAGE_BYTES : Math.min(asked, MAX_PAGE_BYTES);
     }
 
     static ClientResponse page(JournalPage page, String node) {

@@ -16,8 +16,6 @@ import java.util.function.BiConsumer;
 
 /** Questions about this node's own log. */
 final class LogRequests {
-    private static final int READ_BYTES = 256 << 10;
-    private static final int MAX_READ_BYTES = 1 << 20;
     private static final int VERIFY_BYTES = 4 << 20;
 
     private final StatusReport report;
@@ -27,8 +25,7 @@ final class LogRequests {
     }
 
     void read(Arrival arrival, LogRead wire, BiConsumer<ClientRequest<?>, Input> submit) {
-        int asked = wire.getMaxBytes() == 0 ? READ_BYTES : wire.getMaxBytes();
-        int maxBytes = asked < 0 ? MAX_READ_BYTES : Math.min(asked, MAX_READ_BYTES);
+        int maxBytes = ClientResponse.pageBytes(wire.getMaxBytes());
         ClientRequest<List<Entry>> pending =
                 new ClientRequest<>(arrival, Kind.LOCAL, this::records);
         submit.accept(pending, new Input.ReadLog(wire.getFrom(), maxBytes, pending));

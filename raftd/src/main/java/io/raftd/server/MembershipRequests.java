@@ -1,8 +1,8 @@
 package io.raftd.server;
 
 import com.google.protobuf.ByteString;
+import io.raftd.client.view.Quorum;
 import io.raftd.node.Input;
-import io.raftd.node.LiveQuorum;
 import io.raftd.node.MembershipChange;
 import io.raftd.node.MembershipChange.Name;
 import io.raftd.node.MembershipChange.Seat;
@@ -139,7 +139,7 @@ final class MembershipRequests {
         return ClientResponse.of(Response.newBuilder().setMembersChanged(changed));
     }
 
-    private static MembersChanged.Quorum quorum(LiveQuorum quorum) {
+    private static MembersChanged.Quorum quorum(Quorum quorum) {
         return MembersChanged.Quorum.newBuilder()
                 .setVoters(quorum.voters())
                 .setNeeded(quorum.needed())

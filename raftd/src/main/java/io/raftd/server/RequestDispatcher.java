@@ -38,8 +38,8 @@ public final class RequestDispatcher {
     /** A question whose answer nobody reads. */
     private static final Query ANYTHING = new Query.Get(new byte[1]);
 
-    private static final Refusal BUSY = new Refusal(
-            Refusal.Reason.BUSY, "the node has as many requests in hand as it takes", null);
+    private static final Refusal BUSY =
+            new Refusal(Refusal.Reason.BUSY, "the node has as many requests in hand as it takes");
 
     private final Inbox inbox;
     private final StatusReport report;
@@ -91,7 +91,7 @@ public final class RequestDispatcher {
     /** What of the request is over its limit, or null. */
     private @Nullable String excess(Request request, byte[] body) {
         if (request.hasRestore()) {
-            NodeStatus.StateSize now = report.node().size();
+            NodeStatus.StateSize now = report.node().machine().size();
             @Nullable String restore = RestoreRequests.excess(request.getRestore(), now);
             if (restore != null) {
                 return restore;
@@ -171,7 +171,7 @@ public final class RequestDispatcher {
             case SNAPSHOT_TAKE ->
                 SnapshotRequests.take(arrival, request.getSnapshotTake(), this::submit);
             case SNAPSHOT_LIST ->
-                arrival.answer(SnapshotRequests.list(report.node().snapshot()));
+                arrival.answer(SnapshotRequests.list(report.node().snapshots().newest()));
             case SNAPSHOT_READ ->
                 SnapshotRequests.read(arrival, request.getSnapshotRead(), this::submit);
             case SNAPSHOT_SEND ->
@@ -254,7 +254,7 @@ public final class RequestDispatcher {
 
     private void transfer(Arrival arrival, String target) {
         ClientRequest<Long> pending = new ClientRequest<>(arrival, Kind.WRITE, this::transferred);
-        submit(pending, new Input.Transfer(target.isEmpty() ? null : target, pending));
+        submit(pending, new Input.TransferLeadership(target.isEmpty() ? null : target, pending));
     }
 
     private ClientResponse transferred(long term) {
@@ -272,7 +272,8 @@ public final class RequestDispatcher {
         if (!pending.await()) {
             pending.reject(BUSY);
         } else {
-            journal.read(EventRequests.after(wire, self), EventRequests.maxBytes(wire), pending);
+            int maxPage = ClientResponse.pageBytes(wire.getMaxBytes());
+            journal.read(EventRequests.after(wire, self), maxPage, pending);
         }
     }
 

@@ -19,8 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** This node's own snapshots: taken, listed, and read piece by piece. */
 final class SnapshotRequests {
-    private static final int READ_BYTES = 256 << 10;
-    private static final int MAX_READ_BYTES = 1 << 20;
 
     private SnapshotRequests() {}
 
@@ -30,12 +28,8 @@ final class SnapshotRequests {
                 arrival,
                 Kind.SNAPSHOT,
                 taken -> ClientResponse.of(Response.newBuilder().setSnapshotTaken(info(taken))));
-        long enough = wire.getEnough();
-        submit.accept(
-                pending,
-                enough <= 0
-                        ? new Input.TakeSnapshot(pending)
-                        : new Input.TakeSnapshot(enough, pending));
+        long enough = wire.getEnough() <= 0 ? Long.MAX_VALUE : wire.getEnough();
+        submit.accept(pending, new Input.TakeSnapshot(enough, pending));
     }
 
     /** {@code newest}: all that a client may count on. */
@@ -49,8 +43,7 @@ final class SnapshotRequests {
 
     static void read(
             Arrival arrival, SnapshotRead wire, BiConsumer<ClientRequest<?>, Input> submit) {
-        int asked = wire.getMaxBytes() == 0 ? READ_BYTES : wire.getMaxBytes();
-        int maxBytes = asked < 0 ? MAX_READ_BYTES : Math.min(asked, MAX_READ_BYTES);
+        int maxBytes = ClientResponse.pageBytes(wire.getMaxBytes());
         ClientRequest<SnapshotPart> pending =
                 new ClientRequest<>(arrival, Kind.SNAPSHOT, SnapshotRequests::part);
         submit.accept(

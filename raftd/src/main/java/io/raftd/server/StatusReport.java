@@ -62,40 +62,43 @@ public final class StatusReport {
                 .setState(now.state().name().toLowerCase(Locale.ROOT))
                 .setRole(role(now))
                 .setTerm(now.term())
-                .setVotedFor(name(now.votedFor()))
+                .setVotedFor(name(now.leadership().votedFor()))
                 .setLeader(name(now.leader()))
                 .setCommitIndex(log.commitIndex())
                 .setAppliedIndex(log.appliedIndex())
                 .setFirstIndex(log.firstIndex())
                 .setLastIndex(log.lastIndex())
                 .setLastTerm(log.lastTerm())
-                .setConfigIndex(now.configurationIndex())
-                .setStateSize(now.size().bytes())
-                .setStateLimit(now.size().maxBytes())
-                .setStateTwice(now.size().twiceBytes())
-                .setStateDigest(now.digest())
-                .setDigestIndex(now.digestIndex());
+                .setConfigIndex(now.membership().index())
+                .setStateSize(now.machine().size().bytes())
+                .setStateLimit(now.machine().size().maxBytes())
+                .setStateTwice(now.machine().size().twiceBytes())
+                .setStateDigest(now.machine().digest())
+                .setDigestIndex(now.machine().digestIndex());
         if (now.cluster() != null) {
             status.setCluster(Uuids.bytes(now.cluster()));
         }
-        addMembers(status, now.configuration());
+        addMembers(status, now.membership().configuration());
         addLevel(status, now);
-        now.peers().forEach(p -> status.addPeers(peer(p, now.traits().get(p.replica()))));
-        if (now.snapshot() != null) {
-            status.setSnapshotIndex(now.snapshot().index())
-                    .setSnapshotTerm(now.snapshot().term());
+        now.membership()
+                .peers()
+                .forEach(p ->
+                        status.addPeers(peer(p, now.membership().capabilities().get(p.replica()))));
+        if (now.snapshots().newest() != null) {
+            status.setSnapshotIndex(now.snapshots().newest().index())
+                    .setSnapshotTerm(now.snapshots().newest().term());
         }
-        if (now.incoming() != null) {
-            status.setTransfer(transfer(now.incoming()));
+        if (now.snapshots().incoming() != null) {
+            status.setTransfer(transfer(now.snapshots().incoming()));
         }
         measure(status);
         if (faults != null) {
             status.setFaults(FaultRequests.wire(faults.active()));
         }
-        if (now.full()) {
+        if (now.alarms().full()) {
             status.addAlarms("NO_SPACE");
         }
-        if (now.diverged()) {
+        if (now.alarms().diverged()) {
             status.addAlarms("DIVERGED");
         }
         String hint = hint(now);
@@ -104,20 +107,22 @@ public final class StatusReport {
         }
         gauges.elsewhere()
                 .forEach(m -> status.addElsewhere(ClientResponse.member(m, isVoter(now, m))));
-        return ClientResponse.of(
-                Response.newBuilder().setStatus(status).setClusterTimeMs(now.clusterTimeMs()));
+        return ClientResponse.of(Response.newBuilder()
+                .setStatus(status)
+                .setClusterTimeMs(now.machine().clusterTimeMs()));
     }
 
     private static boolean isVoter(NodeStatus now, Member m) {
-        return now.configuration() != null && now.configuration().isVoter(m.replica());
+        return now.membership().configuration() != null
+                && now.membership().configuration().isVoter(m.replica());
     }
 
     /** What an operator should do next; null when there is nothing. */
     public static @Nullable String hint(NodeStatus now) {
-        Configuration c = now.configuration();
+        Configuration c = now.membership().configuration();
         Member entry = c == null ? null : c.member(now.self());
-        if (now.hint() != null || entry == null) {
-            return now.hint();
+        if (now.alarms().hint() != null || entry == null) {
+            return now.alarms().hint();
         }
         boolean apart = Endpoint.areApart(entry.address(), now.address());
         String node = now.self().node();
@@ -132,7 +137,7 @@ public final class StatusReport {
         if (role == null) {
             return "";
         }
-        Configuration c = now.configuration();
+        Configuration c = now.membership().configuration();
         boolean learner = role == RoleName.FOLLOWER && c != null && !c.isVoter(now.self());
         return learner ? "learner" : role.name().toLowerCase(Locale.ROOT);
     }
@@ -164,20 +169,20 @@ public final class StatusReport {
 
     /** A node without a cluster says what it supports itself. */
     private static void addLevel(Status.Builder status, NodeStatus now) {
-        Configuration c = now.configuration();
+        Configuration c = now.membership().configuration();
         if (c == null) {
-            PeerCapabilities own = now.traits().get(now.self());
+            PeerCapabilities own = now.membership().capabilities().get(now.self());
             status.setMaxFeatureLevel(own == null ? 0 : own.featureLevel());
             return;
         }
-        FeatureLevelSupport outlook = FeatureLevelSupport.of(c, now.traits());
+        FeatureLevelSupport outlook = FeatureLevelSupport.of(c, now.membership().capabilities());
         status.setFeatureLevel(c.featureLevel()).setMaxFeatureLevel(outlook.highest());
         for (FeatureLevelSupport.Laggard by : outlook.heldBackBy()) {
             status.addHeldBackByBuilder().setNode(by.node()).setFeatureLevel(by.featureLevel());
         }
     }
 
-    private static PeerStatus peer(NodeStatus.Peer p, @Nullable PeerCapabilities traits) {
+    private static PeerStatus peer(NodeStatus.Peer p, @Nullable PeerCapabilities capabilities) {
         PeerStatus.Builder peer = PeerStatus.newBuilder()
                 .setNode(p.replica().node())
                 .setDisk(Uuids.bytes(p.replica().disk()))
@@ -186,8 +191,8 @@ public final class StatusReport {
         if (p.lastContactMs() != null) {
             peer.setLastContactMs(p.lastContactMs());
         }
-        if (traits != null) {
-            peer.setFeatureLevel(traits.featureLevel());
+        if (capabilities != null) {
+            peer.setFeatureLevel(capabilities.featureLevel());
         }
         if (p.installing() != null) {
             peer.setTransfer(transfer(p.installing()));
@@ -195,7 +200,7 @@ public final class StatusReport {
         return peer.build();
     }
 
-    private static SnapshotTransfer transfer(NodeStatus.Transfer transfer) {
+    private static SnapshotTransfer transfer(NodeStatus.SnapshotProgress transfer) {
         SnapshotTransfer.Builder wire = SnapshotTransfer.newBuilder()
                 .setKind("snapshot")
                 .setDoneBytes(transfer.doneBytes())

@@ -68,7 +68,7 @@ public final class AddressClaim {
 
     /** The cluster for which the caller claims this node; null when it does not. */
     private @Nullable UUID claimant(Hello hello, NodeStatus self) {
-        Configuration configuration = self.configuration();
+        Configuration configuration = self.membership().configuration();
         if (hello.getPurpose() != Hello.Purpose.PEER
                 || self.cluster() == null
                 || configuration == null

@@ -26,7 +26,7 @@ final class BootstrapCodec {
     private BootstrapCodec() {}
 
     static Frame encode(BootstrapMessage message) {
-        if (message instanceof BootstrapMessage.Born born) {
+        if (message instanceof BootstrapMessage.Bootstrapped born) {
             Entry genesis = born.genesis();
             byte[] body = new byte[genesis.length()];
             System.arraycopy(genesis.buffer(), genesis.offset(), body, 0, body.length);
@@ -109,6 +109,6 @@ final class BootstrapCodec {
             throw new IllegalArgumentException(
                     "entry " + genesis.index() + " is not the first one of cluster " + cluster);
         }
-        return new BootstrapMessage.Born(from, address, cluster, genesis);
+        return new BootstrapMessage.Bootstrapped(from, address, cluster, genesis);
     }
 }

@@ -37,9 +37,9 @@ public record HandshakeInfo(
     /** By a committed configuration, the replica is no member any more. */
     boolean hasRemoved(ReplicaId replica) {
         NodeStatus now = status.get();
-        Configuration configuration = now.configuration();
+        Configuration configuration = now.membership().configuration();
         return configuration != null
-                && now.configurationIndex() <= now.log().commitIndex()
+                && now.membership().index() <= now.log().commitIndex()
                 && configuration.removed().contains(replica);
     }
 
@@ -56,10 +56,10 @@ public record HandshakeInfo(
     @Nullable
     FrameException outdated(String node, int featureLevel) {
         NodeStatus now = status.get();
-        Configuration c = now.configuration();
+        Configuration c = now.membership().configuration();
         return c == null
                         || featureLevel >= c.featureLevel()
-                        || now.configurationIndex() > now.log().commitIndex()
+                        || now.membership().index() > now.log().commitIndex()
                 ? null
                 : new FrameException(
                         ErrorCode.MISMATCH,
@@ -94,12 +94,12 @@ public record HandshakeInfo(
                 .setVersion(version)
                 .setFeatureLevel(traits.featureLevel())
                 .setMaxStateBytes(traits.maxStateBytes())
-                .setClusterTimeMs(now.clusterTimeMs())
+                .setClusterTimeMs(now.machine().clusterTimeMs())
                 .setMaxRequestBytes(maxRequestBytes);
         if (now.cluster() != null) {
             welcome.setCluster(Uuids.bytes(now.cluster()));
         }
-        Configuration configuration = now.configuration();
+        Configuration configuration = now.membership().configuration();
         if (configuration != null) {
             for (Member m : configuration.members()) {
                 MemberInfo info = info(m, configuration.isVoter(m.replica()));

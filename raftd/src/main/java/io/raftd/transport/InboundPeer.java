@@ -68,7 +68,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<Frame> {
     private Input input(Frame frame) throws FrameException {
         try {
             return kind == FrameKind.BIRTH
-                    ? new Input.ReceivedBirth(BootstrapCodec.decode(frame, from, address))
+                    ? new Input.ReceivedBootstrap(BootstrapCodec.decode(frame, from, address))
                     : new Input.Received(MessageCodec.decode(frame, from, listener.local.self()));
         } catch (IllegalArgumentException e) {
             throw new FrameException(

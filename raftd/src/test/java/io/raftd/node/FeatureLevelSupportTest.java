@@ -17,20 +17,20 @@ class FeatureLevelSupportTest {
     private static final Configuration CLUSTER =
             new Configuration(new Half(List.of(member(1), member(2)), List.of(member(3))), null);
 
-    private final Map<ReplicaId, PeerCapabilities> traits = new HashMap<>();
+    private final Map<ReplicaId, PeerCapabilities> capabilities = new HashMap<>();
 
     private static Member member(int i) {
         return new Member(new ReplicaId("n" + i, new UUID(i, i)), "host:" + i);
     }
 
     private FeatureLevelSupport outlook(Configuration c, int... levels) {
-        traits.clear();
+        capabilities.clear();
         for (int i = 0; i < levels.length; i++) {
             if (levels[i] > 0) {
-                traits.put(member(i + 1).replica(), new PeerCapabilities(levels[i], 0));
+                capabilities.put(member(i + 1).replica(), new PeerCapabilities(levels[i], 0));
             }
         }
-        return FeatureLevelSupport.of(c, traits);
+        return FeatureLevelSupport.of(c, capabilities);
     }
 
     @Test

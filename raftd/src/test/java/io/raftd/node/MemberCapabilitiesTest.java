@@ -17,7 +17,7 @@ class MemberCapabilitiesTest {
     private static final PeerCapabilities OWN = new PeerCapabilities(2, 10);
     private static final PeerCapabilities OTHER = new PeerCapabilities(1, 20);
 
-    private final MemberCapabilities traits =
+    private final MemberCapabilities capabilities =
             new MemberCapabilities(N1.replica(), OWN, Configuration.of(List.of(N1, N2)));
 
     private static Member member(int i) {
@@ -26,33 +26,33 @@ class MemberCapabilitiesTest {
 
     @Test
     void aMemberIsKnownAsItSpokeLast() {
-        assertThat(traits.known()).isEqualTo(Map.of(N1.replica(), OWN));
-        traits.met(N2.replica(), OTHER);
-        assertThat(traits.known()).isEqualTo(Map.of(N1.replica(), OWN, N2.replica(), OTHER));
-        traits.met(N2.replica(), OWN);
-        assertThat(traits.known()).containsEntry(N2.replica(), OWN);
+        assertThat(capabilities.known()).isEqualTo(Map.of(N1.replica(), OWN));
+        capabilities.met(N2.replica(), OTHER);
+        assertThat(capabilities.known()).isEqualTo(Map.of(N1.replica(), OWN, N2.replica(), OTHER));
+        capabilities.met(N2.replica(), OWN);
+        assertThat(capabilities.known()).containsEntry(N2.replica(), OWN);
     }
 
     @Test
     void onlyMembersAreKnown() {
-        traits.met(N3.replica(), OTHER);
-        assertThat(traits.known()).containsOnlyKeys(N1.replica());
-        traits.met(N2.replica(), OTHER);
-        traits.use(Configuration.of(List.of(N2, N3)));
-        traits.met(N3.replica(), OTHER);
-        assertThat(traits.known()).containsOnlyKeys(N1.replica(), N2.replica(), N3.replica());
-        traits.use(Configuration.of(List.of(N1, N3)));
-        assertThat(traits.known()).containsOnlyKeys(N1.replica(), N3.replica());
+        capabilities.met(N3.replica(), OTHER);
+        assertThat(capabilities.known()).containsOnlyKeys(N1.replica());
+        capabilities.met(N2.replica(), OTHER);
+        capabilities.use(Configuration.of(List.of(N2, N3)));
+        capabilities.met(N3.replica(), OTHER);
+        assertThat(capabilities.known()).containsOnlyKeys(N1.replica(), N2.replica(), N3.replica());
+        capabilities.use(Configuration.of(List.of(N1, N3)));
+        assertThat(capabilities.known()).containsOnlyKeys(N1.replica(), N3.replica());
     }
 
     @Test
     void theSmallestLimitOfTheStateIsThatOfAllWhoHaveSaidOne() {
-        assertThat(traits.maxStateBytes()).isEqualTo(10);
-        traits.met(N2.replica(), new PeerCapabilities(1, 0));
-        assertThat(traits.maxStateBytes()).isEqualTo(10);
-        traits.met(N2.replica(), new PeerCapabilities(1, 5));
-        assertThat(traits.maxStateBytes()).isEqualTo(5);
-        traits.use(Configuration.of(List.of(N1, N3)));
-        assertThat(traits.maxStateBytes()).isEqualTo(10);
+        assertThat(capabilities.maxStateBytes()).isEqualTo(10);
+        capabilities.met(N2.replica(), new PeerCapabilities(1, 0));
+        assertThat(capabilities.maxStateBytes()).isEqualTo(10);
+        capabilities.met(N2.replica(), new PeerCapabilities(1, 5));
+        assertThat(capabilities.maxStateBytes()).isEqualTo(5);
+        capabilities.use(Configuration.of(List.of(N1, N3)));
+        assertThat(capabilities.maxStateBytes()).isEqualTo(10);
     }
 }

@@ -2,113 +2,107 @@ package io.raftd.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.client.view.Quorum;
 import io.raftd.node.MembershipChange.AddLearner;
 import io.raftd.node.MembershipChange.Name;
 import io.raftd.node.MembershipChange.Promote;
 import io.raftd.node.MembershipChange.Remove;
 import io.raftd.node.Refusal.Reason;
-import io.raftd.raft.ChangeOutcome;
 import io.raftd.raft.Configuration;
-import io.raftd.raft.Configuration.Half;
+import io.raftd.raft.Entry;
+import io.raftd.raft.HardState;
+import io.raftd.raft.LogSummary;
 import io.raftd.raft.Member;
-import io.raftd.raft.ReadLease;
+import io.raftd.raft.Message;
+import io.raftd.raft.Raft;
 import io.raftd.raft.ReplicaId;
+import io.raftd.raft.Settings;
+import io.raftd.raft.StoredState;
+import io.raftd.raft.VoteReason;
+import io.raftd.raft.Write;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a request is told, before a core that does what the test says. */
+/**
+ * Tests how {@link MembershipChanges} answers requests. Node n1 runs a real Raft core. The tests
+ * play its disk and the other node, n2.
+ */
 class MembershipChangesTest {
+    private static final long ELECTION_TIMEOUT = 1_000_000_000;
     private static final ReplicaId N1 = new ReplicaId("n1", new UUID(1, 1));
     private static final ReplicaId N2 = new ReplicaId("n2", new UUID(2, 1));
     private static final Member FIRST = new Member(N1, "n1:1");
     private static final Member SECOND = new Member(N2, "n2:1");
     private static final MembershipChange ADD = new AddLearner(SECOND, false);
+    private static final MembershipChange DEMOTE =
+            new MembershipChange.Demote(new Name("n2", null));
+    private static final MembershipChange REMOVE_LEADER = new Remove(new Name("n1", null));
 
-    private final FakeCore core = new FakeCore();
     private final List<Object> answers = new ArrayList<>();
-    private final MembershipChanges changes =
-            new MembershipChanges(core, () -> new Refusal(Reason.NOT_LEADER, "n2 leads", SECOND));
+    private Raft raft;
+    private MembershipChanges changes;
 
-    /** A leader of itself, whose configuration changes at the next index at once. */
-    private static final class FakeCore implements Consensus {
-        ChangeOutcome answer = ChangeOutcome.STARTED;
-        Configuration configuration = Configuration.of(List.of(FIRST));
-        long index = 1;
-        long commit = 7;
-        long term = 3;
+    @BeforeEach
+    void leadAlone() {
+        lead(FIRST);
+    }
 
-        @Nullable
-        ReplicaId leader = N1;
+    /** Starts a cluster of these voters. Node n1 leads and has committed up to index 7. */
+    private void lead(Member... voters) {
+        start(voters);
+        elect();
+        raft.propose(Collections.nCopies(5, new byte[1]));
+        replicate();
+        assertThat(raft.commit()).isEqualTo(7);
+    }
 
-        final List<Half> proposed = new ArrayList<>();
+    private void start(Member... voters) {
+        Entry genesis = Entry.genesis(new UUID(7, 7), Configuration.of(List.of(voters)), 0);
+        StoredState stored = new StoredState(HardState.NONE, null, LogSummary.of(genesis));
+        Settings settings = Settings.of(ELECTION_TIMEOUT, ELECTION_TIMEOUT / 10);
+        raft = new Raft(N1, settings, bound -> 0, stored, 0);
+        changes = new MembershipChanges(
+                raft, () -> new Refusal(Reason.NOT_LEADER, "n2 leads", SECOND));
+    }
 
-        @Override
-        public ChangeOutcome change(Half next, @Nullable ReadLease lease) {
-            proposed.add(next);
-            if (answer == ChangeOutcome.STARTED) {
-                configuration = new Configuration(next, configuration.current(), List.of(), lease);
-                index = commit + 1;
-            }
-            return answer;
+    private void elect() {
+        raft.step(new Message.TimeoutNow(N2, N1, raft.term()));
+        persist();
+        raft.step(new Message.VoteReply(N2, N1, raft.term(), VoteReason.GRANTED));
+        assertThat(raft.leader()).isEqualTo(N1);
+    }
+
+    /** Delivers a heartbeat from n2 as the leader of the next term. */
+    private void depose() {
+        raft.step(new Message.AppendEntries(N2, N1, raft.term() + 1, 1, 0, 1, 0, 0, List.of()));
+        assertThat(raft.leader()).isEqualTo(N2);
+    }
+
+    private void persist() {
+        Write write = raft.ready().write();
+        if (write != null) {
+            raft.persisted(write.id());
         }
+    }
 
-        @Override
-        public ChangeOutcome raise(int featureLevel) {
-            throw new UnsupportedOperationException("no test here raises the level");
-        }
+    /** Stores the whole log on both nodes, which commits it. */
+    private void replicate() {
+        persist();
+        acknowledge(raft.lastIndex());
+    }
 
-        /** Leaves the joint configuration. */
-        void leave() {
-            configuration = new Configuration(
-                    configuration.current(), null, List.of(), configuration.lease());
-            index++;
-        }
+    private void acknowledge(long index) {
+        raft.step(new Message.AppendReply(N2, N1, raft.term(), index, 0));
+    }
 
-        @Override
-        public ReplicaId self() {
-            return N1;
-        }
-
-        @Override
-        public @Nullable ReplicaId leader() {
-            return leader;
-        }
-
-        @Override
-        public long term() {
-            return term;
-        }
-
-        @Override
-        public long commit() {
-            return commit;
-        }
-
-        @Override
-        public long lastIndex() {
-            return index;
-        }
-
-        @Override
-        public Configuration configuration() {
-            return configuration;
-        }
-
-        @Override
-        public long configurationIndex() {
-            return index;
-        }
-
-        @Override
-        public Map<ReplicaId, Long> matches() {
-            return Map.of(N2, index);
-        }
+    private void assertNothingProposed() {
+        assertThat(raft.lastIndex()).isEqualTo(7);
     }
 
     private final class Answered implements Reply<MembershipOutcome> {
@@ -147,20 +141,24 @@ class MembershipChangesTest {
 
     @Test
     void aChangeIsDoneWhenItIsCommittedAndNotJoint() {
-        ask(ADD, null, false);
-        core.commit = 8;
+        lead(FIRST, SECOND);
+        ask(DEMOTE, null, false);
+        replicate();
+        assertThat(raft.commit()).isEqualTo(8);
+        assertThat(raft.configuration().isJoint()).isTrue();
         changes.settle();
         assertThat(answers).as("joint").isEmpty();
-        core.leave();
+        Write leaveJoint = Objects.requireNonNull(raft.ready().write());
+        assertThat(raft.configuration().isJoint()).isFalse();
         changes.settle();
         assertThat(answers).as("not committed").isEmpty();
-        core.commit = 9;
+        raft.persisted(leaveJoint.id());
         changes.settle();
         MembershipOutcome outcome = outcome();
         assertThat(outcome.unchanged()).isFalse();
         assertThat(outcome.index()).isEqualTo(9);
         assertThat(outcome.configuration().current().learners()).containsExactly(SECOND);
-        assertThat(outcome.before()).isEqualTo(new LiveQuorum(1, 1));
+        assertThat(outcome.before()).isEqualTo(new Quorum(2, 2));
         assertThat(outcome.checks()).isNotEmpty();
         changes.settle();
         assertThat(answers).as("answered once").hasSize(1);
@@ -168,13 +166,13 @@ class MembershipChangesTest {
 
     @Test
     void whatIsSoAlreadyIsNotProposed() {
-        core.configuration = Configuration.of(List.of(FIRST, SECOND));
+        lead(FIRST, SECOND);
         ask(new Promote(new Name("n2", null)), 99L, false);
         MembershipOutcome outcome = outcome();
         assertThat(outcome.unchanged()).isTrue();
         assertThat(outcome.index()).isEqualTo(1);
-        assertThat(outcome.after()).isEqualTo(outcome.before()).isEqualTo(new LiveQuorum(2, 2));
-        assertThat(core.proposed).isEmpty();
+        assertThat(outcome.after()).isEqualTo(outcome.before()).isEqualTo(new Quorum(2, 2));
+        assertNothingProposed();
     }
 
     @Test
@@ -182,7 +180,7 @@ class MembershipChangesTest {
         ask(ADD, 1L, true);
         assertThat(outcome().configuration().current().learners()).containsExactly(SECOND);
         assertThat(outcome().index()).isEqualTo(1);
-        assertThat(core.proposed).isEmpty();
+        assertNothingProposed();
     }
 
     @Test
@@ -190,52 +188,64 @@ class MembershipChangesTest {
         ask(ADD, 4L, false);
         refused(Reason.UNSAFE, "that of index 1, not 4", "member list");
         answers.clear();
-        ask(new Remove(new Name("n1", null)), 4L, false);
+        ask(REMOVE_LEADER, 4L, false);
         refused(Reason.UNSAFE, "not 4");
-        assertThat(core.proposed).isEmpty();
+        assertNothingProposed();
         answers.clear();
         ask(ADD, 1L, false);
-        assertThat(core.proposed).hasSize(1);
+        assertThat(raft.configurationIndex()).isEqualTo(8);
     }
 
     @Test
     void whatThePlannerRefusesIsNotProposed() {
-        ask(new Remove(new Name("n1", null)), null, false);
+        ask(REMOVE_LEADER, null, false);
         refused(Reason.UNSAFE, "last voter");
-        assertThat(core.proposed).isEmpty();
+        assertNothingProposed();
     }
 
     @Test
     void oneAtATime() {
-        ask(ADD, null, false);
-        ask(new Remove(new Name("n1", null)), null, true);
+        lead(FIRST, SECOND);
+        ask(DEMOTE, null, false);
+        ask(REMOVE_LEADER, null, true);
         refused(Reason.BUSY, "in progress");
+
         answers.clear();
-        core.leave();
-        ask(ADD, null, false);
+        replicate();
+        raft.ready();
+        assertThat(raft.configuration().isJoint()).isFalse();
+        ask(DEMOTE, null, false);
         refused(Reason.BUSY, "in progress");
-        assertThat(core.proposed).hasSize(1);
+        assertThat(raft.lastIndex()).as("the two entries of the first change").isEqualTo(9);
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "NOT_LEADER,NOT_LEADER",
-        "HANDING_OVER,NOT_LEADER",
-        "NO_OWN_COMMIT,BUSY",
-        "IN_PROGRESS,BUSY"
-    })
-    void whatTheCoreDoesNotTakeIsRefused(ChangeOutcome answer, Reason reason) {
-        core.answer = answer;
-        ask(ADD, null, false);
-        refused(reason);
-        core.answer = ChangeOutcome.STARTED;
+    @Test
+    void refusesChangeDuringLeadershipTransfer() {
+        lead(FIRST, SECOND);
+        raft.transferLeadership(N2);
+        ask(DEMOTE, null, false);
+        refused(Reason.NOT_LEADER);
+        changes.settle();
+        assertThat(answers).hasSize(1);
+        assertNothingProposed();
+    }
+
+    @Test
+    void refusesChangeUntilLeaderHasCommittedInItsTerm() {
+        lead(FIRST, SECOND);
+        depose();
+        elect();
+        acknowledge(7);
+        ask(DEMOTE, null, false);
+        refused(Reason.BUSY, "not committed an entry of its term");
+        replicate();
         changes.settle();
         assertThat(answers).hasSize(1);
     }
 
     @Test
     void whoLeadsNoMorePlansNothing() {
-        core.leader = null;
+        depose();
         ask(ADD, null, false);
         refused(Reason.NOT_LEADER, "n2 leads");
     }
@@ -243,28 +253,31 @@ class MembershipChangesTest {
     @Test
     void aChangeThatOutlivesItsLeaderIsOfUnknownFate() {
         ask(ADD, null, false);
-        core.leader = N2;
+        depose();
         changes.settle();
         refused(Reason.UNKNOWN);
     }
 
     @Test
     void soIsOneOfALeaderThatWasDeposedAndElectedAgain() {
-        ask(ADD, null, false);
-        core.term++;
+        lead(FIRST, SECOND);
+        ask(DEMOTE, null, false);
+        depose();
+        elect();
         changes.settle();
         refused(Reason.UNKNOWN);
     }
 
     @Test
     void aLeaderThatRemovesItselfIsDoneWhenItGoes() {
-        core.configuration = Configuration.of(List.of(FIRST, SECOND));
-        changes.confirmed(new Input.ChangeMembers(
-                new Remove(new Name("n1", null)), null, false, true, new Answered()));
+        lead(FIRST, SECOND);
+        changes.confirmed(
+                new Input.ChangeMembers(REMOVE_LEADER, null, false, true, new Answered()));
         changes.submit();
-        core.leave();
-        core.commit = core.index;
-        core.leader = null;
+        replicate();
+        replicate();
+        persist();
+        assertThat(raft.leader()).isNull();
         changes.settle();
         assertThat(outcome().configuration().current().voters()).containsExactly(SECOND);
     }

@@ -13,7 +13,7 @@ import io.raftd.node.MembershipChange.Seat;
 import io.raftd.node.MembershipChange.Update;
 import io.raftd.node.MembershipPlan.Next;
 import io.raftd.node.MembershipPlan.Unchanged;
-import io.raftd.node.MembershipPlanner.Sight;
+import io.raftd.node.MembershipPlanner.LeaderView;
 import io.raftd.raft.Configuration;
 import io.raftd.raft.Configuration.Half;
 import io.raftd.raft.ConfigurationCodec;
@@ -69,39 +69,39 @@ class MembershipPlannerRandomTest {
     }
 
     private void change() {
-        Sight sight = sight();
+        LeaderView view = view();
         MembershipChange change = anyChange();
         boolean force = random.nextInt(10) == 0;
-        MembershipPlan plan = MembershipPlanner.plan(sight, change, force);
+        MembershipPlan plan = MembershipPlanner.plan(view, change, force);
         unchanged += plan instanceof Unchanged ? 1 : 0;
         if (plan instanceof Next next) {
             planned++;
-            judge(sight, next, force);
+            judge(view, next, force);
             enter(next.half());
-            assertThat(MembershipPlanner.plan(sight(), change, force))
+            assertThat(MembershipPlanner.plan(view(), change, force))
                     .as("asked again: %s", change)
                     .isInstanceOf(Unchanged.class);
         }
     }
 
     /** Some members answer, the leader always, and some of these lag. */
-    private Sight sight() {
+    private LeaderView view() {
         Map<ReplicaId, Long> matches = new HashMap<>();
         for (Member m : configuration.members()) {
             if (random.nextInt(5) > 0) {
                 matches.put(m.replica(), LAST - (random.nextInt(4) == 0 ? 50_000 : 10));
             }
         }
-        return new Sight(self, configuration, LAST, matches);
+        return new LeaderView(self, configuration, LAST, matches);
     }
 
-    private void judge(Sight sight, Next next, boolean force) {
+    private void judge(LeaderView view, Next next, boolean force) {
         Half before = configuration.current();
         Half after = next.half();
         assertThat(after.voters()).isNotEmpty();
         if (!force) {
-            assertThat(reachable(sight, before)).isGreaterThan(before.voters().size() / 2);
-            assertThat(reachable(sight, after)).isGreaterThan(after.voters().size() / 2);
+            assertThat(reachable(view, before)).isGreaterThan(before.voters().size() / 2);
+            assertThat(reachable(view, after)).isGreaterThan(after.voters().size() / 2);
             assertThat(next.after().reachable())
                     .isGreaterThanOrEqualTo(next.after().needed());
         }
@@ -109,7 +109,7 @@ class MembershipPlannerRandomTest {
         Set<ReplicaId> old = replicas(before.voters());
         for (Member voter : after.voters()) {
             assertThat(removed).doesNotContain(voter.replica());
-            Long match = sight.matches().get(voter.replica());
+            Long match = view.matches().get(voter.replica());
             assertThat(old.contains(voter.replica())
                             || match != null && match >= LAST - MembershipPlanner.MAX_LAG)
                     .as("%s votes", voter)
@@ -122,11 +122,11 @@ class MembershipPlannerRandomTest {
         assertThat(read.current()).isEqualTo(after);
     }
 
-    private static int reachable(Sight sight, Half half) {
+    private static int reachable(LeaderView view, Half half) {
         int count = 0;
         for (Member m : half.voters()) {
-            boolean self = m.replica().equals(sight.self());
-            count += self || sight.matches().containsKey(m.replica()) ? 1 : 0;
+            boolean self = m.replica().equals(view.self());
+            count += self || view.matches().containsKey(m.replica()) ? 1 : 0;
         }
         return count;
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.raftd.acceptance.Case;
+import io.raftd.client.view.Quorum;
 import io.raftd.node.MembershipChange.AddLearner;
 import io.raftd.node.MembershipChange.Demote;
 import io.raftd.node.MembershipChange.Name;
@@ -16,7 +17,7 @@ import io.raftd.node.MembershipChange.Update;
 import io.raftd.node.MembershipPlan.Next;
 import io.raftd.node.MembershipPlan.Refused;
 import io.raftd.node.MembershipPlan.Unchanged;
-import io.raftd.node.MembershipPlanner.Sight;
+import io.raftd.node.MembershipPlanner.LeaderView;
 import io.raftd.node.Refusal.Reason;
 import io.raftd.raft.Configuration;
 import io.raftd.raft.Configuration.Half;
@@ -109,7 +110,8 @@ class MembershipPlannerTest {
     private MembershipPlan plan(MembershipChange change, boolean force) {
         Configuration c =
                 new Configuration(new Half(voters, learners), null, removed, null, featureLevel);
-        return MembershipPlanner.plan(new Sight(replica("n1"), c, LAST, matches), change, force);
+        return MembershipPlanner.plan(
+                new LeaderView(replica("n1"), c, LAST, matches), change, force);
     }
 
     private Next planned(MembershipChange change) {
@@ -177,8 +179,8 @@ class MembershipPlannerTest {
     @Test
     void aStrangerBecomesALearner() {
         voters("n1", "n2", "n3").expect(add("n4"), "n1 n2 n3", "n4");
-        assertThat(planned(add("n4")).before()).isEqualTo(new LiveQuorum(3, 3));
-        assertThat(planned(add("n4")).after()).isEqualTo(new LiveQuorum(3, 3));
+        assertThat(planned(add("n4")).before()).isEqualTo(new Quorum(3, 3));
+        assertThat(planned(add("n4")).after()).isEqualTo(new Quorum(3, 3));
     }
 
     @Test
@@ -260,8 +262,8 @@ class MembershipPlannerTest {
         voters("n1", "n2", "n3").learners("n4", "n5");
         expect(new Promote(name("n4")), "n1 n2 n3 n4", "n5");
         Next next = planned(new Promote(name("n4")));
-        assertThat(next.before()).isEqualTo(new LiveQuorum(3, 3));
-        assertThat(next.after()).isEqualTo(new LiveQuorum(4, 4));
+        assertThat(next.before()).isEqualTo(new Quorum(3, 3));
+        assertThat(next.after()).isEqualTo(new Quorum(4, 4));
         assertThat(next.checks())
                 .containsExactly(
                         "n4 is 0 entries behind the leader, and at most 1000 are allowed",
@@ -323,8 +325,8 @@ class MembershipPlannerTest {
     void aMemberLeaves() {
         voters("n1", "n2", "n3").learners("n4").silent("n3");
         expect(new Remove(name("n3")), "n1 n2", "n4");
-        assertThat(planned(new Remove(name("n3"))).after()).isEqualTo(new LiveQuorum(2, 2));
-        assertThat(planned(new Remove(name("n3"))).before()).isEqualTo(new LiveQuorum(3, 2));
+        assertThat(planned(new Remove(name("n3"))).after()).isEqualTo(new Quorum(2, 2));
+        assertThat(planned(new Remove(name("n3"))).before()).isEqualTo(new Quorum(3, 2));
         expect(new Remove(name("n4")), "n1 n2 n3", "");
         expect(new Remove(exactly("n4")), "n1 n2 n3", "");
     }
@@ -379,8 +381,8 @@ class MembershipPlannerTest {
         expect(new Replace(name("n2"), name("n4")), "n1 n4 n3", "n5");
         expect(new Replace(name("n1"), name("n4")), "n4 n2 n3", "n5");
         Next next = planned(new Replace(name("n3"), name("n4")));
-        assertThat(next.before()).isEqualTo(new LiveQuorum(3, 2));
-        assertThat(next.after()).isEqualTo(new LiveQuorum(3, 3));
+        assertThat(next.before()).isEqualTo(new Quorum(3, 2));
+        assertThat(next.after()).isEqualTo(new Quorum(3, 3));
         matches.put(replica("n4"), 1L);
         refused(Reason.UNSAFE, new Replace(name("n2"), name("n4")), "n4 is 4999 entries behind");
     }
@@ -495,8 +497,9 @@ class MembershipPlannerTest {
     @Test
     void nothingIsPlannedOnAJointConfiguration() {
         Half half = new Half(List.of(member("n1")), List.of());
-        Sight sight = new Sight(replica("n1"), new Configuration(half, half), LAST, Map.of());
+        LeaderView view =
+                new LeaderView(replica("n1"), new Configuration(half, half), LAST, Map.of());
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> MembershipPlanner.plan(sight, add("n4"), false));
+                .isThrownBy(() -> MembershipPlanner.plan(view, add("n4"), false));
     }
 }

@@ -206,13 +206,13 @@ class NodeTest {
     @Test
     void aFullDiskTurnsCommandsAwayUntilItHasRoomAgain() {
         files.limit(files.used());
-        for (int i = 0; i < 100 && !node.status().full(); i++) {
+        for (int i = 0; i < 100 && !node.status().alarms().full(); i++) {
             assertThat(propose(900)).isTrue();
             turn();
             work();
             turn();
         }
-        assertThat(node.status().full()).isTrue();
+        assertThat(node.status().alarms().full()).isTrue();
         assertThat(answers).doesNotContain(Reason.NO_SPACE);
         increment();
         turn();
@@ -221,7 +221,7 @@ class NodeTest {
         now += SECOND / 5;
         turn();
         work();
-        assertThat(node.status().full()).isFalse();
+        assertThat(node.status().alarms().full()).isFalse();
     }
 
     /** To add n2 as a learner, without doing it. */
@@ -246,7 +246,7 @@ class NodeTest {
         assertThat(outcome.index()).isEqualTo(1);
         assertThat(outcome.configuration().current().learners())
                 .containsExactly(new Member(STRANGER, "there:1"));
-        assertThat(node.status().configurationIndex()).isEqualTo(1);
+        assertThat(node.status().membership().index()).isEqualTo(1);
     }
 
     @Test

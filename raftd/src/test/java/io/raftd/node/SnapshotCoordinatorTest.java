@@ -220,12 +220,12 @@ class SnapshotCoordinatorTest {
         snapshots.here = 2L;
         receive(coming);
         bench.tell();
-        assertThat(work.incoming()).isEqualTo(new NodeStatus.Transfer(coming, 2, null));
+        assertThat(work.incoming()).isEqualTo(new NodeStatus.SnapshotProgress(coming, 2, null));
         time = SECOND;
         snapshots.here = 6L;
         receive(coming);
         bench.tell();
-        assertThat(work.incoming()).isEqualTo(new NodeStatus.Transfer(coming, 6, 1000L));
+        assertThat(work.incoming()).isEqualTo(new NodeStatus.SnapshotProgress(coming, 6, 1000L));
         snapshots.here = null;
         receive(coming);
         bench.tell();

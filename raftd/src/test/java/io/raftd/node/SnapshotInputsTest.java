@@ -227,7 +227,7 @@ class SnapshotInputsTest {
     void itIsReadPieceByPiece() throws IOException {
         write(100_000);
         Snapshot taken = taken();
-        assertThat(node.status().snapshot()).isEqualTo(taken);
+        assertThat(node.status().snapshots().newest()).isEqualTo(taken);
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         while (file.size() < taken.bytes()) {
             Answers<SnapshotPart> part = read(taken, file.size(), 30_000);

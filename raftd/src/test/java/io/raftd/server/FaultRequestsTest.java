@@ -60,7 +60,7 @@ class FaultRequestsTest {
         put(server, cutOff("n2"), ErrorCode.OK);
         assertThat(server.injected)
                 .isEqualTo(new FaultInjection.Faults(Map.of("n2", new Link(true, true, 0)), 50))
-                .hasToString("n2: cut off; fsyncs take 50ms longer");
+                .hasToString("n2: cut off; forces take 50ms longer");
         assertThat(status(server).getStatus().getFaults())
                 .isEqualTo(cutOff("n2").build());
         put(server, Faults.newBuilder(), ErrorCode.OK);
@@ -80,7 +80,7 @@ class FaultRequestsTest {
                 .isEqualTo("two faults of the link to n2");
         assertThat(put(server, cutOff("n2").setForceDelayMs(-1), ErrorCode.INVALID)
                         .getMessage())
-                .isEqualTo("a delay of fsyncs of 4294967295ms > 60000ms");
+                .isEqualTo("a delay of forces of 4294967295ms > 60000ms");
         assertThat(server.injected).isNull();
     }
 

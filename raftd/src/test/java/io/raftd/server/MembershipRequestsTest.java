@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.raftd.client.view.Quorum;
 import io.raftd.node.Input;
-import io.raftd.node.LiveQuorum;
 import io.raftd.node.MembershipChange;
 import io.raftd.node.MembershipChange.Name;
 import io.raftd.node.MembershipChange.Seat;
@@ -160,8 +160,8 @@ class MembershipRequestsTest {
                         true,
                         12,
                         new Configuration(new Half(List.of(voter), List.of(N3)), null),
-                        new LiveQuorum(3, 2),
-                        new LiveQuorum(4, 4),
+                        new Quorum(3, 2),
+                        new Quorum(4, 4),
                         List.of("all is well")));
         server.service.flush();
         MembersChanged changed = expect(client, 1, ErrorCode.OK).getMembersChanged();

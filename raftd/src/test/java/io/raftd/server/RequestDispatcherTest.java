@@ -219,7 +219,7 @@ class RequestDispatcherTest {
     @Test
     void transfer() {
         ask(Request.newBuilder().setTransfer(Transfer.newBuilder().setTarget("n2")), Frame.EMPTY);
-        Input.Transfer transfer = (Input.Transfer) server.inputs.remove();
+        Input.TransferLeadership transfer = (Input.TransferLeadership) server.inputs.remove();
         assertThat(transfer.target()).isEqualTo("n2");
         server.leader = ServerFixture.N2;
         transfer.reply().done(8L);
@@ -228,7 +228,7 @@ class RequestDispatcherTest {
         assertThat(response.getTransferred().getTerm()).isEqualTo(8);
         assertThat(response.getTransferred().getLeader()).isEqualTo("n2");
         ask(Request.newBuilder().setTransfer(Transfer.getDefaultInstance()), Frame.EMPTY);
-        assertThat(((Input.Transfer) server.inputs.remove()).target()).isNull();
+        assertThat(((Input.TransferLeadership) server.inputs.remove()).target()).isNull();
     }
 
     @Test

@@ -154,26 +154,28 @@ final class ServerFixture {
                 "127.0.0.1:7001",
                 State.MEMBER,
                 new UUID(1, 2),
-                RoleName.LEADER,
-                3,
-                N1,
-                leader,
+                new NodeStatus.Leadership(RoleName.LEADER, 3, N1, leader),
                 new LogPosition(1, 20, 3, 19, 18, 17),
-                configurationIndex,
-                configuration,
-                List.of(new NodeStatus.Peer(
-                        N2, 15, 40L, true, 0, new NodeStatus.Transfer(snapshot, 300, null))),
-                snapshot,
-                new NodeStatus.Transfer(snapshot, 200, 50L),
-                0xfeedL,
-                16,
-                1234,
-                diskFull,
-                false,
-                "a hint",
-                NodeStatus.InHand.NONE,
-                Map.of(),
-                new NodeStatus.StateSize(100 << 20, 200 << 20, 200 << 20));
+                new NodeStatus.Membership(
+                        configurationIndex,
+                        configuration,
+                        List.of(new NodeStatus.Peer(
+                                N2,
+                                15,
+                                40L,
+                                true,
+                                0,
+                                new NodeStatus.SnapshotProgress(snapshot, 300, null))),
+                        Map.of()),
+                new NodeStatus.Snapshots(
+                        snapshot, new NodeStatus.SnapshotProgress(snapshot, 200, 50L)),
+                new NodeStatus.MachineStatus(
+                        0xfeedL,
+                        16,
+                        1234,
+                        new NodeStatus.StateSize(100 << 20, 200 << 20, 200 << 20)),
+                new NodeStatus.Alarms(diskFull, false, "a hint"),
+                NodeStatus.PendingWork.NONE);
     }
 
     private @Nullable String moved(ReplicaId replica, String address) {

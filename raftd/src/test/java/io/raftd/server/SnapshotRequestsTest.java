@@ -53,7 +53,7 @@ class SnapshotRequestsTest {
     }
 
     private static Snapshot newest(NodeStatus status) {
-        return Objects.requireNonNull(status.snapshot());
+        return Objects.requireNonNull(status.snapshots().newest());
     }
 
     private Input.TakeSnapshot taken(long enough) {

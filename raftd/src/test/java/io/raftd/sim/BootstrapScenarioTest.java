@@ -18,7 +18,7 @@ class BootstrapScenarioTest {
         world.nodes().get(1).start();
         world.run(20 * SECOND);
         assertThat(status(world.nodes().get(0)).state()).isEqualTo(NodeStatus.State.FORMING);
-        assertThat(status(world.nodes().get(0)).hint())
+        assertThat(status(world.nodes().get(0)).alarms().hint())
                 .startsWith("waits to hear from n3=")
                 .contains("; they look for n1 at ");
         world.nodes().get(2).start();
@@ -31,7 +31,7 @@ class BootstrapScenarioTest {
         world.start();
         world.nodes().get(0).stallDisk(5 * SECOND, () -> {});
         world.run(3 * SECOND);
-        assertThat(status(world.nodes().get(1)).hint())
+        assertThat(status(world.nodes().get(1)).alarms().hint())
                 .startsWith("waits for n1=")
                 .endsWith(" to form the cluster");
         world.settle();
@@ -47,7 +47,7 @@ class BootstrapScenarioTest {
         wiped.start();
         cluster.run(20 * SECOND);
         assertThat(status(wiped).state()).isEqualTo(NodeStatus.State.WAITING);
-        assertThat(status(wiped).hint()).contains("raftctl member replace " + wiped.id());
+        assertThat(status(wiped).alarms().hint()).contains("raftctl member replace " + wiped.id());
         assertThat(replica(wiped).disk()).isNotEqualTo(lost);
         cluster.write();
     }

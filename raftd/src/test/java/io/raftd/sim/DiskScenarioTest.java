@@ -134,7 +134,7 @@ class DiskScenarioTest {
         assertThat(read.value()).isNotNull();
 
         node.files().setFree(SimFiles.ROOM);
-        cluster.await("there is room", SECOND, () -> !status(node).full());
+        cluster.await("there is room", SECOND, () -> !status(node).alarms().full());
         cluster.write();
         assertThat(node.isUp()).isTrue();
     }
@@ -149,7 +149,7 @@ class DiskScenarioTest {
         full.files().setFree(0);
         cluster.await("the disk is full", 100 * SECOND, () -> {
             cluster.write();
-            return status(full).full();
+            return status(full).alarms().full();
         });
         cluster.isolate(full);
         for (int i = 0; i < 100; i++) {
@@ -162,7 +162,7 @@ class DiskScenarioTest {
             cluster.run(ELECTION_TIMEOUT / 10);
             assertThat(full.isUp()).isTrue();
         }
-        assertThat(status(full).full()).isTrue();
+        assertThat(status(full).alarms().full()).isTrue();
 
         other.startIfDown();
         full.files().setFree(SimFiles.ROOM);
@@ -179,7 +179,7 @@ class DiskScenarioTest {
             if (writes.isEmpty() || writes.get(writes.size() - 1).isAnswered()) {
                 writes.add(cluster.put(leader, "k" + writes.size()));
             }
-            return status(leader).full();
+            return status(leader).alarms().full();
         });
     }
 
@@ -200,7 +200,7 @@ class DiskScenarioTest {
             cluster.await("a write", SECOND, () -> write.value() != null);
         }
         assertThat(full.isUp()).isTrue();
-        assertThat(status(full).full()).isTrue();
+        assertThat(status(full).alarms().full()).isTrue();
 
         full.files().setFree(SimFiles.ROOM);
         cluster.world().settle();
@@ -220,13 +220,13 @@ class DiskScenarioTest {
         cluster.leader().kill();
         cluster.await(
                 "another leads", 4 * LONGEST_TIMEOUT, () -> cluster.world().leader() == other);
-        assertThat(status(full).votedFor()).isEqualTo(replica(other));
+        assertThat(status(full).leadership().votedFor()).isEqualTo(replica(other));
         cluster.write();
 
         full.losePower();
         full.start();
         cluster.run(ELECTION_TIMEOUT / 2);
-        assertThat(status(full).votedFor()).isEqualTo(replica(other));
+        assertThat(status(full).leadership().votedFor()).isEqualTo(replica(other));
         cluster.write();
         cluster.nodes().forEach(SimNode::startIfDown);
         cluster.world().agree();

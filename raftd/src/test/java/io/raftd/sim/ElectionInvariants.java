@@ -113,8 +113,8 @@ final class ElectionInvariants {
 
     /** A member has ended a turn. A term begins with a campaign, and is nobody's before. */
     void turned(NodeStatus s) {
-        of(s.self()).now = s.configuration();
-        if (s.self().equals(s.votedFor())) {
+        of(s.self()).now = s.membership().configuration();
+        if (s.self().equals(s.leadership().votedFor())) {
             campaigned(s.term());
         }
         unless(

@@ -145,7 +145,7 @@ final class Incarnation {
             return;
         }
         stopping = true;
-        offer(new Input.Transfer(null, new CapturedReply<>()));
+        offer(new Input.TransferLeadership(null, new CapturedReply<>()));
         world.agenda().after(chance.below(HAND_OVER), () -> {
             if (!dead) {
                 dead = true;
@@ -197,7 +197,7 @@ final class Incarnation {
 
     /** A leader raises the feature level only if every member has told it that it supports that. */
     private void checkLevel(Configuration next) {
-        Configuration before = status == null ? null : status.configuration();
+        Configuration before = status == null ? null : status.membership().configuration();
         int level = next.featureLevel();
         if (before == null
                 || before.featureLevel() >= level
@@ -278,7 +278,7 @@ final class Incarnation {
         }
         NodeStatus before = status;
         status = node.status();
-        if (status.configurationIndex() > 0) {
+        if (status.membership().index() > 0) {
             machine.joined();
         }
         if (status.state() == NodeStatus.State.MEMBER) {

@@ -282,7 +282,7 @@ final class Invariants {
                 status.cluster(),
                 cluster);
         unless(
-                foreignHistory || !status.diverged(),
+                foreignHistory || !status.alarms().diverged(),
                 "One history: %s contradicts a leader",
                 status.self());
         campaigns.turned(status);
@@ -336,7 +336,7 @@ final class Invariants {
                 s.self(),
                 s.term(),
                 log);
-        Snapshot snapshot = s.snapshot();
+        Snapshot snapshot = s.snapshots().newest();
         if (snapshot != null && snapshot.index() == log.appliedIndex()) {
             w.applied = snapshot.index();
         }
@@ -367,7 +367,8 @@ final class Invariants {
                 before.term() <= after.term()
                         && was.commitIndex() <= is.commitIndex()
                         && was.appliedIndex() <= is.appliedIndex()
-                        && indexOf(before.snapshot()) <= indexOf(after.snapshot()),
+                        && indexOf(before.snapshots().newest())
+                                <= indexOf(after.snapshots().newest()),
                 "Order: %s went from term %d, %s to term %d, %s",
                 after.self(),
                 before.term(),
@@ -376,12 +377,14 @@ final class Invariants {
                 is);
         unless(
                 before.term() != after.term()
-                        || before.votedFor() == null
-                        || before.votedFor().equals(after.votedFor()),
+                        || before.leadership().votedFor() == null
+                        || before.leadership()
+                                .votedFor()
+                                .equals(after.leadership().votedFor()),
                 "One vote a term: %s voted for %s, then for %s in term %d",
                 after.self(),
-                before.votedFor(),
-                after.votedFor(),
+                before.leadership().votedFor(),
+                after.leadership().votedFor(),
                 after.term());
         if (before.role() == RoleName.LEADER && before.term() == after.term()) {
             appendOnly(before, after);
@@ -396,12 +399,12 @@ final class Invariants {
         Known commit = leads ? ledger.find(s.log().commitIndex(), s.term()) : null;
         unless(
                 !leads
-                        || before.configurationIndex() == s.configurationIndex()
-                        || before.configurationIndex() <= s.log().commitIndex() && commit != null,
+                        || before.membership().index() == s.membership().index()
+                        || before.membership().index() <= s.log().commitIndex() && commit != null,
                 "%s goes from configuration %d to %d with commit index %d",
                 s.self(),
-                before.configurationIndex(),
-                s.configurationIndex(),
+                before.membership().index(),
+                s.membership().index(),
                 s.log().commitIndex());
     }
 
@@ -435,7 +438,7 @@ final class Invariants {
             return;
         }
         Known tip = ledger.find(commit, commit == 1 ? 0 : termLed(before, s));
-        if (tip == null || !isQuorum(tip, s.configuration())) {
+        if (tip == null || !isQuorum(tip, s.membership().configuration())) {
             throw new Violation(
                     "Durability: %s in term %d has commit index %d; no quorum has %s on its disks"
                             .formatted(
@@ -499,15 +502,15 @@ final class Invariants {
                 s.self(),
                 durable);
         unless(
-                tip.configurationIndex() == s.configurationIndex()
-                        && w.isSame(tip.configuration(), s.configuration()),
+                tip.configurationIndex() == s.membership().index()
+                        && w.isSame(tip.configuration(), s.membership().configuration()),
                 "%s uses configuration %d: %s; its log has %d: %s",
                 s.self(),
-                s.configurationIndex(),
-                s.configuration(),
+                s.membership().index(),
+                s.membership().configuration(),
                 tip.configurationIndex(),
                 tip.configuration());
-        for (NodeStatus.Peer peer : s.peers()) {
+        for (NodeStatus.Peer peer : s.membership().peers()) {
             Known match = peer.matchIndex() == 0 ? null : ledger.on(tip, peer.matchIndex());
             DurableState disk = watch(peer.replica()).shadow;
             unless(

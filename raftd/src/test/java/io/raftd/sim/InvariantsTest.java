@@ -13,9 +13,9 @@ import io.raftd.kv.Proposal;
 import io.raftd.kv.SessionStamp;
 import io.raftd.node.Input;
 import io.raftd.node.NodeStatus;
-import io.raftd.node.NodeStatus.InHand;
 import io.raftd.node.NodeStatus.LogPosition;
 import io.raftd.node.NodeStatus.Peer;
+import io.raftd.node.NodeStatus.PendingWork;
 import io.raftd.node.RecoveredState;
 import io.raftd.node.StateMachine.Result;
 import io.raftd.node.Storage;
@@ -61,35 +61,31 @@ class InvariantsTest {
     }
 
     private static NodeStatus with(NodeStatus s, long term, LogPosition log) {
-        return with(s, term, log, List.of(), s.inHand());
+        return with(s, term, log, List.of(), s.pending());
     }
 
     private static NodeStatus with(
-            NodeStatus s, long term, LogPosition log, List<Peer> peers, InHand inHand) {
+            NodeStatus s, long term, LogPosition log, List<Peer> peers, PendingWork inHand) {
         return new NodeStatus(
                 s.self(),
                 s.address(),
                 s.state(),
                 s.cluster(),
-                s.role(),
-                term,
-                term == s.term() ? s.votedFor() : null,
-                s.leader(),
+                new NodeStatus.Leadership(
+                        s.role(),
+                        term,
+                        term == s.term() ? s.leadership().votedFor() : null,
+                        s.leader()),
                 log,
-                s.configurationIndex(),
-                s.configuration(),
-                peers,
-                s.snapshot(),
-                s.incoming(),
-                s.digest(),
-                s.digestIndex(),
-                s.clusterTimeMs(),
-                s.full(),
-                s.diverged(),
-                s.hint(),
-                inHand,
-                s.traits(),
-                s.size());
+                new NodeStatus.Membership(
+                        s.membership().index(),
+                        s.membership().configuration(),
+                        peers,
+                        s.membership().capabilities()),
+                s.snapshots(),
+                s.machine(),
+                s.alarms(),
+                inHand);
     }
 
     /** A disk on which all succeeds. */
@@ -150,7 +146,8 @@ class InvariantsTest {
             int fetches,
             long underWay) {
         NodeStatus s = leader();
-        InHand inHand = new InHand(commands, 0, new Backlog(undurable, tail, held, fetches));
+        PendingWork inHand =
+                new PendingWork(commands, 0, new Backlog(undurable, tail, held, fetches));
         List<Peer> peers = List.of(new Peer(follower().self(), 1, 0L, true, underWay, null));
         assertThatThrownBy(() -> invariants.turned(with(s, s.term(), s.log(), peers, inHand)))
                 .hasMessageContaining("Bounds: ")

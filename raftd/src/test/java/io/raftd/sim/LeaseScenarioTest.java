@@ -130,7 +130,7 @@ class LeaseScenarioTest {
             return leader != null && leader != old;
         });
         assertThat(cluster.world().agenda().now() - killedAt).isGreaterThan(PROMISED - SECOND / 5);
-        assertThat(status(cluster.leader()).configuration())
+        assertThat(status(cluster.leader()).membership().configuration())
                 .extracting(c -> c.lease())
                 .isNotNull();
     }

@@ -60,7 +60,7 @@ class MembershipScenarioTest {
         assertThat(nodes(demoted.configuration().current().learners())).containsExactly(other.id());
         assertThat(demoted.before().voters()).isEqualTo(3);
         assertThat(demoted.after().voters()).isEqualTo(2);
-        assertThat(demoted.index()).isEqualTo(status(leader).configurationIndex());
+        assertThat(demoted.index()).isEqualTo(status(leader).membership().index());
         assertThat(done(leader, new Demote(name(other))).unchanged()).isTrue();
         MembershipOutcome promoted = done(leader, new Promote(name(other)));
         assertThat(promoted.configuration().current().learners()).isEmpty();
@@ -121,7 +121,7 @@ class MembershipScenarioTest {
                 .drop(m -> m instanceof Message.AppendEntries a
                         && a.entries().stream().anyMatch(e -> e.index() > joint));
         CapturedReply<MembershipOutcome> told = ask(leader, new Remove(name(leader)));
-        cluster.await("it is left", SECOND, () -> status(leader).configurationIndex() > joint);
+        cluster.await("it is left", SECOND, () -> status(leader).membership().index() > joint);
         cluster.run(3 * HEARTBEAT);
         assertThat(status(leader).log().commitIndex()).isEqualTo(joint);
         assertThat(told.isAnswered()).isFalse();
@@ -160,7 +160,7 @@ class MembershipScenarioTest {
     void whoNeverAnswersStaysALearnerOfTwo() {
         SimNode leader = cluster.leader();
         SimNode gone = cluster.followers().get(0);
-        Configuration members = requireNonNull(status(leader).configuration());
+        Configuration members = requireNonNull(status(leader).membership().configuration());
         Member before = requireNonNull(members.member(Scenario.replica(gone)));
         done(leader, new Remove(name(gone)));
         cluster.await("it ends", LONGEST_TIMEOUT, () -> !gone.isUp());
@@ -183,7 +183,7 @@ class MembershipScenarioTest {
         CapturedReply<MembershipOutcome> told = ask(leader, new Demote(name(other)));
         cluster.await("the answer", 2 * LONGEST_TIMEOUT, told::isAnswered);
         assertThat(told.refusal()).isEqualTo(Reason.NO_LEADER);
-        assertThat(status(leader).configurationIndex()).isEqualTo(1);
+        assertThat(status(leader).membership().index()).isEqualTo(1);
     }
 
     @Test
@@ -193,7 +193,8 @@ class MembershipScenarioTest {
         cluster.network()
                 .drop(m -> m instanceof Message.AppendEntries a && !a.entries().isEmpty());
         CapturedReply<MembershipOutcome> told = ask(leader, new Demote(name(other)));
-        cluster.await("it is proposed", SECOND, () -> status(leader).configurationIndex() > 1);
+        cluster.await(
+                "it is proposed", SECOND, () -> status(leader).membership().index() > 1);
         CapturedReply<MembershipOutcome> second = ask(leader, new Demote(name(other)));
         cluster.run(HEARTBEAT);
         assertThat(second.refusal()).isEqualTo(Reason.BUSY);
@@ -218,7 +219,7 @@ class MembershipScenarioTest {
         SimNode leader = cluster.leader();
         assertThat(operator.demote(deposed)).isTrue();
         cluster.await("it is demoted", 4 * LONGEST_TIMEOUT, () -> {
-            Configuration c = status(leader).configuration();
+            Configuration c = status(leader).membership().configuration();
             return c != null
                     && !c.isJoint()
                     && nodes(c.current().learners()).contains(deposed.id());
@@ -233,7 +234,8 @@ class MembershipScenarioTest {
         leader.start();
         deposed.goOn();
         cluster.await("it is a voter again", 8 * LONGEST_TIMEOUT, operator::isIdle);
-        Configuration last = requireNonNull(status(cluster.leader()).configuration());
+        Configuration last =
+                requireNonNull(status(cluster.leader()).membership().configuration());
         assertThat(nodes(last.current().voters())).contains(deposed.id());
     }
 }

@@ -3,7 +3,7 @@ package io.raftd.sim;
 import static io.raftd.sim.Violation.unless;
 
 import io.raftd.node.NodeStatus;
-import io.raftd.node.NodeStatus.InHand;
+import io.raftd.node.NodeStatus.PendingWork;
 import io.raftd.node.StateBudget;
 import io.raftd.raft.Backlog;
 import io.raftd.raft.Configuration;
@@ -29,20 +29,20 @@ record MemoryBounds(Settings settings, long inboxBytes, Supplier<StateBudget> st
      * @param unreleased bytes of the entries that are not durable, or not applied
      */
     void check(NodeStatus s, int known, LongSupplier unreleased) {
-        InHand hand = s.inHand();
+        PendingWork hand = s.pending();
         Backlog log = hand.backlog();
         atMost(s, "bytes of commands", hand.commandBytes(), inboxBytes);
         atMost(s, "bytes before the disk", log.undurableBytes(), mostUndurable());
         atMost(s, "messages held", log.held(), (long) KINDS * known);
         if (log.fetches() > 0) {
-            atMost(s, "fetches", log.fetches(), members(s.configuration()));
+            atMost(s, "fetches", log.fetches(), members(s.membership().configuration()));
         }
         if (log.tailBytes() > settings.tailBytes()) {
             atMost(s, "bytes of the tail", log.tailBytes(), unreleased.getAsLong());
         }
         long maxState = state.get().maxBytes();
-        atMost(s, "bytes of state", s.size().bytes(), maxState + maxState / 16);
-        for (NodeStatus.Peer peer : s.peers()) {
+        atMost(s, "bytes of state", s.machine().size().bytes(), maxState + maxState / 16);
+        for (NodeStatus.Peer peer : s.membership().peers()) {
             atMost(s, "bytes under way to a peer", peer.windowBytes(), mostUnderWay());
         }
     }

@@ -37,7 +37,7 @@ final class NonMemberMessages {
                 return;
             }
             if (status.cluster() == null || harm.chance().once(0.1)) {
-                harm.feltIf(node.offer(new Input.ReceivedBirth(greeting(harm, stranger))));
+                harm.feltIf(node.offer(new Input.ReceivedBootstrap(greeting(harm, stranger))));
             } else {
                 Message message = message(harm.chance(), stranger, status);
                 harm.world().invariants().sentByStranger(message);

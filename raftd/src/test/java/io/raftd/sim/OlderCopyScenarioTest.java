@@ -103,8 +103,10 @@ class OlderCopyScenarioTest {
         cluster.world().invariants().foreignHistory();
         heartbeats.forEach(cluster::deliver);
         cluster.run(HEARTBEAT);
-        assertThat(status(node).diverged()).as("the leader knows").isTrue();
-        assertThat(status(voter).diverged()).as("who follows nobody knows").isTrue();
+        assertThat(status(node).alarms().diverged()).as("the leader knows").isTrue();
+        assertThat(status(voter).alarms().diverged())
+                .as("who follows nobody knows")
+                .isTrue();
         cluster.network().heal();
         cluster.write();
         assertThat(cluster.leader()).isSameAs(node);

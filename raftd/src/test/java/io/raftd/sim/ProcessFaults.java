@@ -304,7 +304,7 @@ final class ProcessFaults {
     static void transfer(FaultInstance harm) {
         String target = harm.chance().once(0.5) ? null : harm.victim().id();
         for (SimNode node : harm.world().nodes()) {
-            harm.feltIf(node.offer(new Input.Transfer(target, new CapturedReply<>())));
+            harm.feltIf(node.offer(new Input.TransferLeadership(target, new CapturedReply<>())));
         }
     }
 }

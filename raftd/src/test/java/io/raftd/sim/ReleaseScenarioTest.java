@@ -48,7 +48,8 @@ class ReleaseScenarioTest {
 
     private List<Integer> levels() {
         return cluster.nodes().stream()
-                .map(node -> requireNonNull(status(node).configuration()).featureLevel())
+                .map(node -> requireNonNull(status(node).membership().configuration())
+                        .featureLevel())
                 .toList();
     }
 

@@ -118,7 +118,7 @@ final class RestoreClient {
                 return;
             }
             if (command == null) {
-                command = command(status.clusterTimeMs());
+                command = command(status.machine().clusterTimeMs());
                 invoked = world.agenda().now();
             }
             CapturedReply<StateMachine.Result> told = new CapturedReply<>();

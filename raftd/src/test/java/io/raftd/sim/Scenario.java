@@ -139,7 +139,7 @@ final class Scenario {
 
     /** The stamp of the first write of a new session that knows the node's cluster time. */
     SessionStamp stamp(SimNode node) {
-        return new SessionStamp(ids.uuid(), 1, 1, status(node).clusterTimeMs());
+        return new SessionStamp(ids.uuid(), 1, 1, status(node).machine().clusterTimeMs());
     }
 
     CapturedReply<Result> propose(SimNode node, SessionStamp stamp, Command command) {
@@ -165,7 +165,7 @@ final class Scenario {
 
     CapturedReply<Long> transfer(SimNode node, @Nullable String target) {
         CapturedReply<Long> told = new CapturedReply<>();
-        node.offer(new Input.Transfer(target, told));
+        node.offer(new Input.TransferLeadership(target, told));
         return told;
     }
 

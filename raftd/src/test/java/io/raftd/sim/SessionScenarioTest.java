@@ -147,9 +147,9 @@ class SessionScenarioTest {
         shiftClock(off, hoursAhead);
         lead(first);
         assertThat(done(increment(first))).isEqualTo(ONCE);
-        long time = status(first).clusterTimeMs();
+        long time = status(first).machine().clusterTimeMs();
         lead(off);
-        assertThat(status(off).clusterTimeMs() - time).isBetween(0L, 1000L);
+        assertThat(status(off).machine().clusterTimeMs() - time).isBetween(0L, 1000L);
 
         cluster.run(LIFETIME - 10 * SECOND);
         assertThat(done(increment(off))).isEqualTo(ONCE);

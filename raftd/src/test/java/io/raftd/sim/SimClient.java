@@ -74,7 +74,7 @@ final class SimClient {
     private void openSession() {
         NodeStatus status = target.status();
         session = chance.uuid();
-        sessionTimeMs = status == null ? 0 : status.clusterTimeMs();
+        sessionTimeMs = status == null ? 0 : status.machine().clusterTimeMs();
         sequence = 0;
     }
 

@@ -482,9 +482,9 @@ final class SimNode {
     boolean hasRemoved(ReplicaId replica) {
         NodeStatus s = status();
         return s != null
-                && s.configuration() != null
-                && s.configurationIndex() <= s.log().commitIndex()
-                && s.configuration().removed().contains(replica);
+                && s.membership().configuration() != null
+                && s.membership().index() <= s.log().commitIndex()
+                && s.membership().configuration().removed().contains(replica);
     }
 
     /** {@code by} says so to what may be another replica by now. */

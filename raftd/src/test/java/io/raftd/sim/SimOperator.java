@@ -101,7 +101,7 @@ final class SimOperator {
             }
             SimNode leader = world.leader();
             NodeStatus status = leader == null ? null : leader.status();
-            Configuration c = status == null ? null : status.configuration();
+            Configuration c = status == null ? null : status.membership().configuration();
             boolean done = false;
             if (leader != null && c != null) {
                 MembershipOutcome outcome = asked == null ? null : asked.value();

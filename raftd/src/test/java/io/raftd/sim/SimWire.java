@@ -126,7 +126,7 @@ final class SimWire implements Transport {
         unflushed.add(() -> world.network().send(from.place(), to.place(), () -> {
             BootstrapMessage received = packet.open();
             world.timeline().add(to.id(), received, packet.checksum());
-            to.offer(new Input.ReceivedBirth(received));
+            to.offer(new Input.ReceivedBootstrap(received));
         }));
     }
 

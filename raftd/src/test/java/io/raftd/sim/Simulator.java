@@ -2,7 +2,7 @@ package io.raftd.sim;
 
 import io.raftd.node.NodeOptions.Listed;
 import io.raftd.node.NodeStatus;
-import io.raftd.node.NodeStatus.InHand;
+import io.raftd.node.NodeStatus.PendingWork;
 import io.raftd.node.StateBudget;
 import io.raftd.raft.Backlog;
 import io.raftd.raft.Event.RoleName;
@@ -236,7 +236,7 @@ public final class Simulator {
                 && nodes.stream()
                         .map(SimNode::status)
                         .filter(Objects::nonNull)
-                        .map(NodeStatus::configuration)
+                        .map(each -> each.membership().configuration())
                         .filter(Objects::nonNull)
                         .allMatch(c -> ElectionInvariants.isMajority(c, r -> hasLog(r, status)));
     }
@@ -339,10 +339,10 @@ public final class Simulator {
                                             .formatted(
                                                     s.role(),
                                                     s.term(),
-                                                    s.votedFor(),
+                                                    s.leadership().votedFor(),
                                                     s.leader(),
                                                     s.log(),
-                                                    s.full() ? ", full" : ""));
+                                                    s.alarms().full() ? ", full" : ""));
         }
         return text.toString();
     }
@@ -485,7 +485,7 @@ public final class Simulator {
         long bytes = 0;
         for (SimNode node : nodes) {
             NodeStatus s = node.status();
-            Snapshot snapshot = s == null ? null : s.snapshot();
+            Snapshot snapshot = s == null ? null : s.snapshots().newest();
             bytes = Math.max(bytes, snapshot == null ? 0 : snapshot.bytes());
         }
         return bytes / settings().chunkBytes() + 1;
@@ -535,16 +535,16 @@ public final class Simulator {
         if (status == null) {
             return;
         }
-        Backlog nothing = new Backlog(0, status.inHand().backlog().tailBytes(), 0, 0);
+        Backlog nothing = new Backlog(0, status.pending().backlog().tailBytes(), 0, 0);
         Violation.unless(
-                status.inHand().equals(new InHand(0, 0, nothing))
-                        && status.peers().stream()
+                status.pending().equals(new PendingWork(0, 0, nothing))
+                        && status.membership().peers().stream()
                                 .allMatch(p -> p.windowBytes() == 0
                                         || node(p.replica().node()).isLost()),
                 "Bounds: at rest %s has %s in hand, and of its peers knows %s",
                 node.id(),
-                status.inHand(),
-                status.peers());
+                status.pending(),
+                status.membership().peers());
     }
 
     /**

@@ -62,7 +62,7 @@ class SnapshotScenarioTest {
                 "it has the others' state",
                 3 * LONGEST_TIMEOUT,
                 () -> appliedIndex(first) >= appliedIndex(cluster.leader()));
-        assertThat(status(first).snapshot()).isNotNull();
+        assertThat(status(first).snapshots().newest()).isNotNull();
         assertThat(waiting).extracting(CapturedReply::refusal).containsOnly(Reason.UNKNOWN);
         cluster.write();
         cluster.run(SECOND);
@@ -89,14 +89,14 @@ class SnapshotScenarioTest {
         cluster.await("a snapshot at the end of the log", 10 * SECOND, () -> {
             cluster.write();
             cluster.run(SECOND / 100);
-            Snapshot snapshot = status(first).snapshot();
+            Snapshot snapshot = status(first).snapshots().newest();
             return snapshot != null && snapshot.index() == lastIndex(first);
         });
         assertThat(status(first).log().firstIndex()).isGreaterThan(missing);
         cluster.network().heal();
         cluster.await("an answer", LONGEST_TIMEOUT, read::isAnswered);
         assertThat(read.value()).isNotNull();
-        assertThat(status(behind).snapshot()).isNotNull();
+        assertThat(status(behind).snapshots().newest()).isNotNull();
     }
 
     /** It began to be sent a snapshot, which is in use until the leader knows better. */

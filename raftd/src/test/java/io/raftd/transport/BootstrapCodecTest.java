@@ -36,9 +36,9 @@ class BootstrapCodecTest {
     @Test
     void theFirstEntryComesBackToTheByte() {
         Entry genesis = SampleMessages.genesis();
-        Frame frame = BootstrapCodec.encode(new BootstrapMessage.Born(
+        Frame frame = BootstrapCodec.encode(new BootstrapMessage.Bootstrapped(
                 SampleMessages.N1, ADDRESS, SampleMessages.CLUSTER, genesis));
-        BootstrapMessage.Born born = (BootstrapMessage.Born) decoded(frame);
+        BootstrapMessage.Bootstrapped born = (BootstrapMessage.Bootstrapped) decoded(frame);
         assertThat(born.cluster()).isEqualTo(SampleMessages.CLUSTER);
         assertThat(Arrays.copyOfRange(
                         born.genesis().buffer(), born.genesis().offset(), genesis.length()))
@@ -48,11 +48,11 @@ class BootstrapCodecTest {
     @Test
     void aFirstEntryOfAnotherClusterIsRefused() {
         assertBad(
-                BootstrapCodec.encode(new BootstrapMessage.Born(
+                BootstrapCodec.encode(new BootstrapMessage.Bootstrapped(
                         SampleMessages.N1, ADDRESS, new UUID(9, 9), SampleMessages.genesis())),
                 "not the first one of cluster");
         assertBad(
-                BootstrapCodec.encode(new BootstrapMessage.Born(
+                BootstrapCodec.encode(new BootstrapMessage.Bootstrapped(
                         SampleMessages.N1,
                         ADDRESS,
                         SampleMessages.CLUSTER,

@@ -378,7 +378,7 @@ class PeerLinksTest {
             });
             return !n2.received.isEmpty();
         });
-        assertThat(n2.received.get(0)).isEqualTo(new Input.ReceivedBirth(greeting));
+        assertThat(n2.received.get(0)).isEqualTo(new Input.ReceivedBootstrap(greeting));
     }
 
     private void awaitProblem(String text) {
