@@ -5,22 +5,28 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * Up to where the log is committed, as far as this node knew: the file {@code commit}. With it a
- * start applies what is stored without waiting for a leader to say how far that may go.
+ * The file {@code commit}, which names the last entry that this node knew to be committed. It lets
+ * a restarted node apply its stored entries without waiting for a leader's commit index.
  *
- * <p>It is only a hint. It is never fsynced, and lags behind; after a crash it may be old, torn or
- * gone. What it says of the commit index counts only when the log holds the very entry that it
- * names: in a cluster index and term name one entry, and all before it (3.5); the checksum, which
- * chains to the cluster's id, says of which cluster; and what was committed once stays so.
+ * <p>The file is only a hint. It lags and is never fsynced, so after a crash it may be stale, torn
+ * or missing. The node trusts it only if the log contains exactly the entry that it names. This is
+ * safe because:
  *
- * <p>The entry that it names was durable here before it was written. So a log that lacks that
- * entry, with no snapshot in its place, has lost what this node had acknowledged.
+ * <ul>
+ *   <li>Within a cluster, an index and a term identify one entry and all entries before it (Raft
+ *       dissertation, 3.5).
+ *   <li>The checksum identifies the cluster, because the checksum chain starts from the cluster id.
+ *   <li>A committed entry stays committed.
+ * </ul>
+ *
+ * <p>The named entry was durable on this node before the hint was written. If neither the log nor a
+ * snapshot covers that entry, the node has lost data that it had acknowledged.
  *
  * <pre>
  *   offset  bytes  field (big-endian)
- *        0      4  CRC32C of all that follows
+ *        0      4  CRC32C of the remaining bytes
  *        4      4  magic, "rdcm"
- *        8      8  index of an entry that is committed
+ *        8      8  index of a committed entry
  *       16      8  its term
  *       24      4  CRC of its record
  * </pre>
@@ -29,75 +35,75 @@ final class CommitHint {
     static final String FILE = "commit";
     static final int BYTES = 28;
 
-    /** So many entries are committed before it is written anew, unless the node is idle before. */
+    /** The hint is rewritten after this many committed entries, or earlier if the node is idle. */
     static final long EVERY = 4096;
 
     private static final int MAGIC = 0x7264636D;
 
     private final FailStopFiles disk;
-    private boolean there;
+    private boolean exists;
 
-    /** What it said at the start. */
-    private Place found = Place.NONE;
+    /** The entry that the file named at startup. */
+    private EntryId found = EntryId.NONE;
 
-    private Place written = Place.NONE;
-    private Place noted = Place.NONE;
+    private EntryId written = EntryId.NONE;
+    private EntryId noted = EntryId.NONE;
 
-    /** An entry, by what tells it from any other. */
-    private record Place(long index, long term, int crc) {
-        static final Place NONE = new Place(0, 0, 0);
+    /** The fields that uniquely identify an entry. */
+    private record EntryId(long index, long term, int crc) {
+        static final EntryId NONE = new EntryId(0, 0, 0);
 
-        static Place of(Entry entry) {
-            return new Place(entry.index(), entry.term(), entry.crc());
+        static EntryId of(Entry entry) {
+            return new EntryId(entry.index(), entry.term(), entry.crc());
         }
     }
 
     private CommitHint(FailStopFiles disk) {
         this.disk = disk;
-        this.there = disk.list("").contains(FILE);
+        this.exists = disk.list("").contains(FILE);
     }
 
-    /** As it was left; one that says nothing when it is not there, or unsound. */
+    /** Reads the stored hint. A missing or invalid file gives an empty hint. */
     static CommitHint open(FailStopFiles disk) {
         CommitHint hint = new CommitHint(disk);
-        if (hint.there) {
+        if (hint.exists) {
             byte[] bytes = disk.readAll(FILE, BYTES);
             ByteBuffer b = ByteBuffer.wrap(bytes);
             if (bytes.length == BYTES && b.getInt(0) == sum(bytes) && b.getInt(4) == MAGIC) {
-                hint.found = new Place(b.getLong(8), b.getLong(16), b.getInt(24));
+                hint.found = new EntryId(b.getLong(8), b.getLong(16), b.getInt(24));
             }
         }
         return hint;
     }
 
-    /** At the start it named this entry: that is committed, and so is all before it. */
+    /** Returns whether the file named this entry at startup, which proves it committed. */
     boolean isOf(Entry entry) {
-        return entry.index() == found.index && Place.of(entry).equals(found);
+        return entry.index() == found.index && EntryId.of(entry).equals(found);
     }
 
-    /** The index of the entry that it named at the start; 0 when it said nothing. */
+    /** Returns the index that the file named at startup, or 0 if the hint was empty. */
     long index() {
         return found.index;
     }
 
-    /** The term of that entry; 0 when it said nothing. */
+    /** Returns the term that the file named at startup, or 0 if the hint was empty. */
     long term() {
         return found.term;
     }
 
-    /** Removes what the node had of an earlier cluster; the name is not durably gone yet. */
+    /** Deletes a hint left from an earlier cluster. Does not fsync the directory. */
     void forget() {
-        if (there) {
+        if (exists) {
             disk.delete(FILE);
-            there = false;
+            exists = false;
         }
-        found = Place.NONE;
+        found = EntryId.NONE;
     }
 
-    /** An entry that is committed; older ones than the last add nothing. */
+    /** Records that an entry is committed. Ignores it if a later entry is already recorded. */
     void note(Entry entry) {
         if (entry.index() > noted.index) {
-            noted = Place.of(entry);
+            noted = EntryId.of(entry);
             if (noted.index - written.index >= EVERY) {
                 write();
             }
@@ -105,19 +111,19 @@ final class CommitHint {
     }
 
     /**
-     * Writes what was noted last, unless that is written; an index tells, for they only grow. A
-     * full disk goes without.
+     * Writes the last recorded entry to the file. Does nothing if the file is up to date or the
+     * disk is full. Comparing indexes is enough, because they only grow.
      */
     void write() {
         if (noted.index == written.index) {
             return;
         }
-        there = there || disk.tryCreate(FILE);
+        exists = exists || disk.tryCreate(FILE);
         byte[] bytes = new byte[BYTES];
         ByteBuffer b = ByteBuffer.wrap(bytes);
         b.putInt(4, MAGIC).putLong(8, noted.index).putLong(16, noted.term).putInt(24, noted.crc);
         b.putInt(0, sum(bytes));
-        if (there && disk.tryWrite(FILE, 0, b)) {
+        if (exists && disk.tryWrite(FILE, 0, b)) {
             written = noted;
         }
     }

@@ -3,7 +3,7 @@ package io.raftd.storage;
 import java.io.IOException;
 import java.io.Serial;
 
-/** A snapshot is not as it was written. */
+/** Thrown when a snapshot fails verification. Carries the file offset and the reason. */
 public final class DamagedSnapshotException extends IOException {
     @Serial
     private static final long serialVersionUID = 1L;
@@ -17,7 +17,7 @@ public final class DamagedSnapshotException extends IOException {
         this.reason = reason;
     }
 
-    /** Bytes into the file. */
+    /** Returns the byte offset of the damage in the file. */
     public long offset() {
         return offset;
     }

@@ -24,14 +24,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The storage of a node in its data directory; the package's description tells what is in there and
- * why.
+ * Implements a node's {@link Storage} on its data directory, which holds the identity, the term and
+ * vote, the log and the snapshots. Opening the directory recovers from a crash and rejects damage.
+ * The package documentation describes the disk format.
  */
 public final class DataDirectory implements Storage {
     private static final String ROOT = "";
     private static final String NO_CLUSTER = "names no cluster, though a snapshot is there";
     private static final long MARKS = 32 * FsyncMark.BYTES;
-    private static final String IDENTITY_ASIDE = Identity.FILE + SegmentedLog.ASIDE;
+    private static final String IDENTITY_TEMP = Identity.FILE + SegmentedLog.TEMP_SUFFIX;
 
     private final FailStopFiles disk;
     private final SnapshotDirectory snapshots;
@@ -40,13 +41,17 @@ public final class DataDirectory implements Storage {
     private final CommitHint hint;
     private final IdentityFile identity;
 
-    /** Null while the node belongs to no cluster, like the log. */
+    /** Both this field and {@link #log} are null while the node belongs to no cluster. */
     private @Nullable HardStateFile hardState;
 
     private @Nullable SegmentedLog log;
     private volatile @Nullable LogUsage stats;
 
-    /** {@code segmentSize}: bytes at which the log goes on in a new file, 64 KiB to 1 GiB. */
+    /**
+     * Storage settings.
+     *
+     * @param segmentSize the size in bytes at which the log starts a new file, 64 KiB to 1 GiB
+     */
     public record Options(long segmentSize) {
         public static final Options DEFAULT = new Options(64 << 20);
 
@@ -59,14 +64,16 @@ public final class DataDirectory implements Storage {
     }
 
     /**
-     * An open directory, what was in it, and what its opening had to mend, in words for the
-     * operator.
+     * The result of opening a directory.
+     *
+     * @param notes messages for the operator about the repairs made while opening
      */
     public record Opened(DataDirectory storage, RecoveredState recovered, List<String> notes) {
         /**
-         * The state of the snapshot that was found, or {@code empty} when there is none; to be
-         * called before anything else is asked of the storage. Throws StorageFailure when it cannot
-         * be read.
+         * Loads the state of the newest snapshot, or returns {@code empty} if there is no snapshot.
+         * Call this before any other use of the storage.
+         *
+         * @throws StorageFailure if the snapshot cannot be read
          */
         public StateMachine restore(StateMachine empty) {
             Snapshot snapshot = recovered.snapshot();
@@ -77,9 +84,9 @@ public final class DataDirectory implements Storage {
     }
 
     /**
-     * What a directory says of its node; null where it has none, or none that is sound.
+     * The result of inspecting a directory. A component is null if its file is missing or invalid.
      *
-     * @param snapshots the oldest first
+     * @param snapshots all snapshots, oldest first
      */
     public record Inspected(
             @Nullable Identity identity,
@@ -101,11 +108,12 @@ public final class DataDirectory implements Storage {
     }
 
     /**
-     * Opens the directory of a node, a new or empty one as that of a new disk. From then on the
-     * storage owns {@code files}. What it returns is durable. Throws StorageFailure when the
-     * directory is damaged, another node's, or that of a replica that was removed.
+     * Opens a node's directory and takes ownership of {@code files}. An empty directory gets a new
+     * disk id. The returned state is durable.
      *
-     * @param uuids random ones, for the disk and for segments
+     * @param uuids supplies random values for the disk id and for segment nonces
+     * @throws StorageFailure if the directory is damaged, or belongs to another node or to a
+     *     removed replica
      */
     public static Opened open(Files files, String node, Options options, Supplier<UUID> uuids) {
         FailStopFiles disk = new FailStopFiles(files);
@@ -118,14 +126,14 @@ public final class DataDirectory implements Storage {
         directory.removeUnfinishedSnapshots(notes);
         @Nullable
         Snapshot snapshot = identity.rebuilding() && cluster != null
-                ? LogRebuild.newestSound(disk, cluster, notes)
+                ? LogRebuild.newestIntact(disk, cluster, notes)
                 : new SnapshotScan(disk, cluster).newest();
         LogSummary summary;
         if (cluster == null) {
             directory.clear(snapshot, notes);
             summary = LogSummary.empty(0);
         } else {
-            directory.snapshots.belong(cluster, snapshot);
+            directory.snapshots.setCluster(cluster, snapshot);
             summary = directory.recover(cluster, snapshot, notes);
         }
         HardState hardState =
@@ -141,7 +149,7 @@ public final class DataDirectory implements Storage {
         return new Opened(directory, recovered, List.copyOf(notes));
     }
 
-    /** Whether the directory holds nothing of a node, so that a new one can begin in it. */
+    /** Returns whether the directory holds no node data, so that a new node can use it. */
     public static boolean isEmpty(Files files) {
         return isEmpty(new FailStopFiles(files));
     }
@@ -199,19 +207,16 @@ public final class DataDirectory implements Storage {
                         + " with --join, and run `raftctl member add`");
     }
 
-    /**
-     * Written aside, fsynced, renamed, and the name fsynced: a crash leaves the old identity or the
-     * new one.
-     */
+    /** Replaces the identity atomically, so a crash leaves either the old or the new identity. */
     static void replaceIdentity(FailStopFiles disk, Identity next) {
-        disk.create(IDENTITY_ASIDE);
-        disk.write(IDENTITY_ASIDE, 0, ByteBuffer.wrap(next.encode()));
-        disk.fsync(IDENTITY_ASIDE);
-        disk.rename(IDENTITY_ASIDE, Identity.FILE);
+        disk.create(IDENTITY_TEMP);
+        disk.write(IDENTITY_TEMP, 0, ByteBuffer.wrap(next.encode()));
+        disk.fsync(IDENTITY_TEMP);
+        disk.rename(IDENTITY_TEMP, Identity.FILE);
         disk.fsyncDirectory(ROOT);
     }
 
-    /** Of a snapshot that a crash cut short; nobody relies on it. */
+    /** Deletes the temporary files of snapshots that a crash interrupted. */
     private void removeUnfinishedSnapshots(List<String> notes) {
         List<String> files = SnapshotScan.leftovers(disk.list(SnapshotDirectory.DIRECTORY));
         for (String file : files) {
@@ -261,7 +266,7 @@ public final class DataDirectory implements Storage {
         @Nullable String obsolete = recovery.obsolete();
         if (point != null && obsolete != null) {
             notes.add(SegmentedLog.DIRECTORY + ": " + obsolete + "; begun anew behind it");
-            summary = beginAnew(file, recovered, point);
+            summary = finishReset(file, recovered, point);
         }
         recovered.idle();
         hardState = file;
@@ -271,19 +276,21 @@ public final class DataDirectory implements Storage {
     }
 
     /**
-     * Notes durably that the log lacks what this replica has acknowledged, so that it does not vote
-     * until it has caught up. Throws StorageFailure where the others cannot elect a leader without
-     * it, and so nothing can be caught up with.
+     * Records durably that the log has lost acknowledged entries, so that this replica does not
+     * vote until it has caught up.
+     *
+     * @throws StorageFailure if the other voters cannot elect a leader without this replica, which
+     *     therefore could never catch up
      */
     private void rebuildAfter(String loss, LogRecovery recovery, List<String> notes) {
         ReplicaId self = new ReplicaId(identity.get().node(), identity.get().disk());
         if (LogRebuild.alone(recovery.configuration(), self) != null) {
-            String wayOut = "; put the newest copy of the log back; or, to go on without what is"
+            String advice = "; put the newest copy of the log back; or, to go on without what is"
                     + " lost, delete the file " + CommitHint.FILE + " and start the node again";
             throw new StorageFailure(
                     StorageFailure.Kind.CORRUPT,
                     SegmentedLog.DIRECTORY + ": " + loss + "; the others cannot elect a leader"
-                            + " without this node" + wayOut);
+                            + " without this node" + advice);
         }
         identity.change(disk, Identity::withoutLog);
         notes.add(SegmentedLog.DIRECTORY + ": " + loss
@@ -291,10 +298,11 @@ public final class DataDirectory implements Storage {
     }
 
     /**
-     * What a crash kept from being done once a snapshot was durable. The term of its last entry may
-     * not have been stored either; then no vote was given in that term.
+     * Completes a log reset that a crash interrupted after the snapshot became durable. The crash
+     * may also have come before the snapshot's term was stored. In that case the node has not voted
+     * in that term.
      */
-    private static LogSummary beginAnew(
+    private static LogSummary finishReset(
             HardStateFile hardState, SegmentedLog log, SnapshotPoint point) {
         if (hardState.state().term() < point.term()) {
             hardState.write(new HardState(point.term(), null));
@@ -311,9 +319,9 @@ public final class DataDirectory implements Storage {
     }
 
     /**
-     * Removes what the birth of a cluster left that was cut short before the identity named it. Not
-     * fsynced: what comes back after a power loss is removed again, and the next birth fsyncs the
-     * directories.
+     * Deletes the files of a bootstrap that was interrupted before the identity named the cluster.
+     * No fsync is needed. Files that reappear after a power loss are deleted again, and the next
+     * bootstrap fsyncs the directories.
      */
     private void clear(@Nullable Snapshot snapshot, List<String> notes) {
         if (snapshot != null) {
@@ -333,8 +341,9 @@ public final class DataDirectory implements Storage {
     }
 
     /**
-     * Shows a visitor all of the log of a directory, and what is amiss in it, and changes nothing.
-     * Throws StorageFailure only when the disk cannot be read.
+     * Reports the whole log and every defect to the visitor, without changing the directory.
+     *
+     * @throws StorageFailure if the disk cannot be read; damage is only reported
      */
     public static Inspected inspect(Files files, LogVisitor visitor) {
         FailStopFiles disk = new FailStopFiles(files);
@@ -356,7 +365,7 @@ public final class DataDirectory implements Storage {
                     : new byte[0];
             hardState = HardStateFile.decode(identity, bytes);
             if (hardState == null) {
-                visitor.defect(Defect.damage(HardStateFile.NAME, 0, HardStateFile.UNSOUND));
+                visitor.defect(Defect.damage(HardStateFile.NAME, 0, HardStateFile.NO_VALID_COPY));
             }
         }
         UUID cluster = identity == null ? null : identity.cluster();
@@ -364,11 +373,11 @@ public final class DataDirectory implements Storage {
         if (identity != null && cluster == null && !snapshots.isEmpty()) {
             visitor.defect(Defect.damage(Identity.FILE, 0, NO_CLUSTER));
         }
-        LogScan.run(disk, origin(cluster, snapshots), visitor);
+        LogScan.run(disk, logStart(cluster, snapshots), visitor);
         return new Inspected(identity, hardState, snapshots);
     }
 
-    private static LogStart origin(@Nullable UUID cluster, List<StoredSnapshot> snapshots) {
+    private static LogStart logStart(@Nullable UUID cluster, List<StoredSnapshot> snapshots) {
         if (cluster == null) {
             return LogStart.unknown(null);
         }
@@ -392,7 +401,7 @@ public final class DataDirectory implements Storage {
                 HardStateFile.create(disk, identity.get().withCluster(cluster));
         disk.fsyncDirectory(ROOT);
         identity.change(disk, old -> old.withCluster(cluster));
-        snapshots.belong(cluster, null);
+        snapshots.setCluster(cluster, null);
         hardState = newHardState;
         log = newLog;
         stats = newLog.stats();
@@ -443,7 +452,7 @@ public final class DataDirectory implements Storage {
         }
     }
 
-    /** The highest that a configuration among the entries brings. */
+    /** Returns the highest feature level of any configuration among the entries. */
     private static int featureLevel(List<Entry> entries) {
         int level = Configuration.FIRST_LEVEL;
         for (Entry e : entries) {
@@ -469,7 +478,7 @@ public final class DataDirectory implements Storage {
         }
     }
 
-    /** What the log does not hold any more, a snapshot must. */
+    /** Checks that a stored snapshot covers the entries that the log is about to drop. */
     private void checkStored(long index, Object what) {
         if (index > snapshots.newestIndex()) {
             throw new IllegalStateException(what
@@ -477,7 +486,7 @@ public final class DataDirectory implements Storage {
         }
     }
 
-    /** What a later write replaces is not written at all. */
+    /** Adds {@code later} to the batch and drops the entries it replaces, saving their write. */
     private static void overwrite(List<Entry> entries, List<Entry> later) {
         if (!later.isEmpty()) {
             long from = later.get(0).index();
@@ -529,24 +538,27 @@ public final class DataDirectory implements Storage {
         identity.change(disk, Identity::retired);
     }
 
-    /** The cluster whose state this one was founded with, null of one that was born. */
+    /** Returns the cluster that this cluster was restored from, or null if it was bootstrapped. */
     public Identity.@Nullable Parent parent() {
         return identity.get().parent();
     }
 
-    /** For the background executor, while the other methods run on the disk's. */
+    /**
+     * Returns the snapshot store. It runs on the background executor, whereas this class runs on
+     * the disk executor.
+     */
     public SnapshotStore snapshots() {
         return snapshots;
     }
 
-    /** For any thread. */
+    /** May be called from any thread. */
     @Override
     public boolean isFull() {
         LogUsage last = stats;
         return last != null && last.full();
     }
 
-    /** For any thread. Of the reserved room, the marks of the next batches take a little. */
+    /** May be called from any thread. Leaves some reserved space for upcoming fsync marks. */
     @Override
     public long room() {
         LogUsage last = stats;
@@ -554,15 +566,14 @@ public final class DataDirectory implements Storage {
     }
 
     /**
-     * As of the last write or idle time; null while the node belongs to no cluster. For any thread.
+     * Returns the log's disk usage as of the last write or idle call, or null while the node
+     * belongs to no cluster. May be called from any thread.
      */
     public @Nullable LogUsage stats() {
         return stats;
     }
 
-    /**
-     * Also leaves the hint of what is committed, and cuts short what is being done with a snapshot.
-     */
+    /** Writes the commit hint, aborts any snapshot operation in progress and closes the files. */
     @Override
     public void close() {
         try (disk;

@@ -29,15 +29,16 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A directory of the file system, locked against any other use while this is open. Its thread must
- * never be interrupted: that would close the files. Nothing is mapped.
+ * Implements {@link Files} on a real directory, which stays locked until this object is closed.
+ * Files are not memory-mapped. Never interrupt a thread that uses this class, because an interrupt
+ * closes the file channel.
  */
 public final class DiskFiles implements Files {
     static final String LOCK = DirectoryLock.FILE;
 
     /**
-     * The most files that stay open. A log has any number of them, and the connections of clients
-     * need the process's descriptors too.
+     * The maximum number of files kept open. A log can have any number of files, and client
+     * connections need file descriptors too.
      */
     private static final int MAX_OPEN = 16;
 
@@ -45,8 +46,9 @@ public final class DiskFiles implements Files {
             Set.of("btrfs", "zfs", "bcachefs", "cifs", "smb3", "ceph", "9p");
 
     /**
-     * Directories open in this process. The lock is the process's, so it cannot tell two users in
-     * here apart, and closing any channel to its file would release it.
+     * The directories open in this process. A file lock belongs to the whole process, so it cannot
+     * keep out a second user in the same process. Closing that user's channel would even release
+     * the lock.
      */
     private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
@@ -54,17 +56,17 @@ public final class DiskFiles implements Files {
     private final FileStore store;
     private final boolean readOnly;
 
-    /** This is not the one that holds the directory. */
-    private final boolean guest;
+    /** True if this instance uses the directory without holding its lock. */
+    private final boolean unlocked;
 
     private final @Nullable DirectoryLock lock;
     private final LongConsumer fsynced;
 
-    /** By name, the least recently used one first. */
+    /** The open files by name, least recently used first. */
     private final Map<String, OpenFile> open = new LinkedHashMap<>(16, 0.75f, true);
 
     /**
-     * A file with writes that are not fsynced stays open, so that no error of their write-back is
+     * An open file. It stays open until its writes are fsynced, so that no write-back error is
      * missed.
      */
     private static final class OpenFile {
@@ -81,39 +83,37 @@ public final class DiskFiles implements Files {
             Path root,
             FileStore store,
             boolean readOnly,
-            boolean guest,
+            boolean unlocked,
             @Nullable DirectoryLock lock,
             LongConsumer fsynced) {
         this.root = root;
         this.store = store;
         this.readOnly = readOnly;
-        this.guest = guest;
+        this.unlocked = unlocked;
         this.lock = lock;
         this.fsynced = fsynced;
     }
 
     /**
-     * Opens a directory, which is created durably when it is missing. Throws StorageFailure when it
-     * is in use, IOException when it cannot be created or written.
+     * Opens and locks a directory, creating it durably if it is missing.
      *
-     * @param fsynced is told the ns that each fsync of a file took
+     * @param fsynced receives the duration of each file fsync in nanoseconds
+     * @throws io.raftd.node.StorageFailure if the directory is in use
+     * @throws IOException if the directory cannot be created or written
      */
     public static DiskFiles open(Path directory, LongConsumer fsynced) throws IOException {
         createDirectories(directory.toAbsolutePath(), OwnerOnly.DIRECTORY);
         return open(directory, false, fsynced);
     }
 
-    /**
-     * Opens an existing directory of a node that does not run, to read; nothing in it is created or
-     * changed.
-     */
+    /** Opens the existing directory of a stopped node read-only. Creates and changes nothing. */
     public static DiskFiles openToRead(Path directory) throws IOException {
         return open(directory, true, nanos -> {});
     }
 
     /**
-     * Opens an existing directory to read what a running node may be changing meanwhile; nothing in
-     * it is created or changed.
+     * Opens an existing directory read-only and without a lock, so a running node may change it
+     * meanwhile. Creates and changes nothing.
      */
     public static DiskFiles openUnlocked(Path directory) throws IOException {
         Path root = directory.toRealPath();
@@ -138,7 +138,7 @@ public final class DiskFiles implements Files {
         }
     }
 
-    /** Creates a directory and those above it, durably. */
+    /** Creates a directory and its missing parents durably. */
     private static void createDirectories(Path directory, FileAttribute<?>... permissions)
             throws IOException {
         Path parent = directory.getParent();
@@ -206,8 +206,9 @@ public final class DiskFiles implements Files {
     }
 
     /**
-     * Does what may take so many bytes of the disk. Some file systems look for room only at the
-     * fsync, and all of them may need some for a name.
+     * Runs an action that may allocate {@code bytes} on disk, and reports a full disk as a
+     * NoSpaceException. Writes are not the only such actions. Some file systems allocate only at
+     * fsync, and a new directory entry can need space too.
      */
     private void taking(int bytes, String file, Action action) throws IOException {
         try {
@@ -278,14 +279,14 @@ public final class DiskFiles implements Files {
         return store.getUsableSpace();
     }
 
-    /** {@inheritDoc} Copy-on-write and network file systems look for room at every write. */
+    /** {@inheritDoc} Copy-on-write and network file systems allocate space on every write. */
     @Override
     public boolean reservesRoom() {
         String type = store.type();
         return !UNRESERVED.contains(type) && !type.startsWith("nfs") && !type.startsWith("fuse");
     }
 
-    /** Its fsyncs are told to nobody. */
+    /** The returned instance does not report the duration of its fsyncs. */
     @Override
     public Files forAnotherThread() {
         return new DiskFiles(root, store, readOnly, true, null, nanos -> {});
@@ -299,7 +300,7 @@ public final class DiskFiles implements Files {
         if (lock != null) {
             lock.close();
         }
-        if (!guest) {
+        if (!unlocked) {
             HELD.remove(root);
         }
     }
@@ -332,8 +333,8 @@ public final class DiskFiles implements Files {
     }
 
     /**
-     * Does what needs a descriptor. When the system refuses, perhaps because the process has none
-     * left, the files that are open here are closed one by one until it works.
+     * Runs an operation that needs a file descriptor. A failure may mean that the process has no
+     * descriptors left, so this method closes its open files one by one and retries.
      */
     private <T> T opening(Opening<T> opening) throws IOException {
         while (true) {
@@ -349,7 +350,10 @@ public final class DiskFiles implements Files {
         }
     }
 
-    /** Closes the least recently used file without writes that are not fsynced; false: none. */
+    /**
+     * Closes the least recently used file whose writes are all fsynced. Returns false if there is
+     * no such file.
+     */
     private boolean closeOne() throws IOException {
         for (Iterator<OpenFile> i = open.values().iterator(); i.hasNext(); ) {
             OpenFile f = i.next();

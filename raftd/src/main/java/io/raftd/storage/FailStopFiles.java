@@ -11,9 +11,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@link Files} whose first failure is the last: it is thrown again by every later call, for after
- * a failed write or fsync nobody knows what the disk holds (a JVM's next fsync succeeds although
- * the pages were dropped). Only a full disk, where the caller can do without, is an answer instead.
+ * Wraps {@link Files} so that the first I/O failure is permanent: every later call throws it again.
+ * After a failed write or fsync the contents of the disk are unknown, and the next fsync can
+ * succeed even though the pages were dropped.
+ *
+ * <p>The {@code try} methods are for optional writes. They return false on a full disk instead of
+ * failing.
  */
 final class FailStopFiles implements AutoCloseable {
     private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(1 << 18).asReadOnlyBuffer();
@@ -37,7 +40,7 @@ final class FailStopFiles implements AutoCloseable {
         return failure != null;
     }
 
-    /** Throws the failure that there was. */
+    /** Rethrows the earlier failure, if there was one. */
     void check() {
         if (failure != null) {
             throw failure;
@@ -56,7 +59,7 @@ final class FailStopFiles implements AutoCloseable {
         return call("read", file, () -> files.read(file, position, into));
     }
 
-    /** The whole of a small file. Of one that is longer than {@code limit} only so many bytes. */
+    /** Reads a whole file, or only its first {@code limit} bytes if it is longer. */
     byte[] readAll(String file, int limit) {
         ByteBuffer b = ByteBuffer.allocate((int) Math.min(size(file), limit));
         read(file, 0, b);
@@ -67,7 +70,7 @@ final class FailStopFiles implements AutoCloseable {
         act("create", file, () -> files.create(file));
     }
 
-    /** {@link #create}; false when the disk is full. */
+    /** Works like {@link #create}, but returns false if the disk is full. */
     boolean tryCreate(String file) {
         return attempt("create", file, () -> files.create(file));
     }
@@ -76,12 +79,12 @@ final class FailStopFiles implements AutoCloseable {
         act("write", file, () -> files.write(file, position, from));
     }
 
-    /** {@link #write}; false when the disk is full. */
+    /** Works like {@link #write}, but returns false if the disk is full. */
     boolean tryWrite(String file, long position, ByteBuffer from) {
         return attempt("write", file, () -> files.write(file, position, from));
     }
 
-    /** Writes zeros from one position to another; false when the disk is full. */
+    /** Fills a range of the file with zeros. Returns false if the disk is full. */
     boolean tryZero(String file, long from, long to) {
         for (long at = from; at < to; at += ZEROS.capacity()) {
             if (!tryWrite(
@@ -124,7 +127,7 @@ final class FailStopFiles implements AutoCloseable {
         return files.reservesRoom();
     }
 
-    /** Lets go of the files, after a failure too. */
+    /** Closes the files, even after a failure. */
     @Override
     public void close() {
         try {
@@ -167,11 +170,11 @@ final class FailStopFiles implements AutoCloseable {
         return new StorageFailure(
                 Kind.FAILED,
                 "cannot %s %s: %s; %s, then start again"
-                        .formatted(what, name, FileProblem.reason(e), wayOut(e)),
+                        .formatted(what, name, FileProblem.reason(e), advice(e)),
                 e);
     }
 
-    private static String wayOut(IOException e) {
+    private static String advice(IOException e) {
         if (e instanceof NoSpaceException) {
             return "free some space";
         }

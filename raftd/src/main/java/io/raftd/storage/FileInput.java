@@ -5,12 +5,12 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 
-/** The bytes of a file, from the first to the last, where only reads by position are to be had. */
+/** An input stream that reads a file from start to end through positional reads. */
 final class FileInput extends InputStream {
     private final Source source;
     private long position;
 
-    /** Reads until {@code into} is full or the file ends; returns how many bytes that were. */
+    /** Reads until {@code into} is full or the file ends, and returns the number of bytes read. */
     interface Source {
         int read(long position, ByteBuffer into) throws IOException;
     }

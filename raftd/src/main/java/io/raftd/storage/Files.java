@@ -7,27 +7,30 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * The files of one data directory: all that the storage asks of a disk. Names are relative to the
- * directory, parts joined by {@code /}: {@code hardstate}, {@code log/00000000000000000001.log};
- * the empty name is the directory itself. One thread at a time.
+ * The file operations that the storage needs on one data directory. Only one thread at a time may
+ * use an instance.
  *
- * <p>Every call is visible to later calls at once. What a power loss leaves is another matter:
+ * <p>Names are relative to the directory and use {@code /} as the separator, as in
+ * {@code log/00000000000000000001.log}. The empty name means the directory itself. A method that
+ * needs an existing file throws NoSuchFileException if the file is missing.
+ *
+ * <p>Every change is immediately visible to later calls, and survives if the process is killed. A
+ * power loss gives weaker guarantees:
  *
  * <ul>
- *   <li>Of a file: all that was written and truncated before its last {@link #fsync}. Of later
- *       writes any sectors (512 bytes) may be there, in any order, one of them torn; what is
- *       missing shows the old bytes, or zeros where there were none; of later changes of size any
- *       may have happened.
- *   <li>Of a directory: all names as they were at its last {@link #fsyncDirectory}. Of later
- *       creations, renames and deletions in it any may have happened, each wholly or not at all. A
- *       name is as durable as its directory, whatever was fsynced in the file.
+ *   <li>A file keeps all writes and truncations made before its last {@link #fsync}. Later writes
+ *       reach the disk in 512-byte sectors and in any order, and one sector may be torn. A lost
+ *       sector shows its old bytes, or zeros if it had none. Each later size change may or may not
+ *       survive.
+ *   <li>A directory keeps the names that it had at its last {@link #fsyncDirectory}. Each later
+ *       creation, rename or deletion survives completely or not at all. An fsync of a file does not
+ *       make the file's name durable.
  * </ul>
  *
- * <p>A process that is killed loses nothing of either. A failed fsync is never repeated: the next
- * one may succeed although the data is gone.
+ * <p>Never retry a failed fsync. The retry may succeed even though the data is lost.
  */
 public interface Files extends Closeable {
-    /** A write found no room. Some of it may have been written. */
+    /** Thrown when the disk is full. Part of the data may have been written. */
     final class NoSpaceException extends IOException {
         @Serial
         private static final long serialVersionUID = 1L;
@@ -37,61 +40,56 @@ public interface Files extends Closeable {
         }
     }
 
-    /** The last parts of the names in a directory, sorted; none when there is no such directory. */
+    /** Returns the sorted simple names in a directory, or an empty list if it does not exist. */
     List<String> list(String directory) throws IOException;
 
-    /**
-     * Bytes of a file. It exists, here and in all that follows, unless it says otherwise; else
-     * NoSuchFileException.
-     */
+    /** Returns the size of a file in bytes. */
     long size(String file) throws IOException;
 
     /**
-     * Reads until {@code into} or the file is exhausted; returns the number of bytes, 0 at and
-     * behind the end.
+     * Reads until {@code into} is full or the file ends. Returns the number of bytes read, which is
+     * 0 at or after the end of the file.
      */
     int read(String file, long position, ByteBuffer into) throws IOException;
 
-    /** Creates an empty file; an existing one is emptied. */
+    /** Creates an empty file, or empties the file if it exists. */
     void create(String file) throws IOException;
 
     /**
-     * Writes all of {@code from}; a gap between the old end and {@code position} is filled with
-     * zeros. Direct buffers are best.
+     * Writes all of {@code from}. A gap between the old end of the file and {@code position} is
+     * filled with zeros. Direct buffers are fastest.
      */
     void write(String file, long position, ByteBuffer from) throws IOException;
 
     /** Makes the content and the size of a file durable. */
     void fsync(String file) throws IOException;
 
-    /** Cuts a file to {@code size} bytes, at most its present size. */
+    /** Truncates a file to {@code size} bytes, which must not exceed its current size. */
     void truncate(String file, long size) throws IOException;
 
-    /**
-     * Gives a file another name in the same directory, atomically in the place of a file that has
-     * it.
-     */
+    /** Renames a file within its directory, atomically replacing any file named {@code to}. */
     void rename(String from, String to) throws IOException;
 
     void delete(String file) throws IOException;
 
-    /** Creates a directory whose parent exists; nothing happens when it is there. */
+    /** Creates a directory unless it exists. Its parent must exist. */
     void createDirectory(String directory) throws IOException;
 
     /** Makes the names in a directory durable. */
     void fsyncDirectory(String directory) throws IOException;
 
-    /** Bytes that may still be written to this disk. */
+    /** Returns the usable free space of the disk in bytes. */
     long freeBytes() throws IOException;
 
-    /** Whether bytes that were written once can be overwritten when the disk is full. */
+    /** Returns whether existing bytes of a file can still be overwritten when the disk is full. */
     default boolean reservesRoom() {
         return true;
     }
 
     /**
-     * The same directory for one more thread, which uses none of the files that this one's thread
-     * does; it is closed before this. Where all is done by one thread it may be the same object.
+     * Returns an instance that gives another thread access to the same directory. The two threads
+     * must use different files. Close the returned instance first. A single-threaded implementation
+     * may return itself.
      */
     default Files forAnotherThread() {
         return this;

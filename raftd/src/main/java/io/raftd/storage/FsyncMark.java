@@ -6,21 +6,21 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands in a segment between records and vouches that all before it was durable when it was
- * written: a break in front of it is damage, not a torn write. It is of this node alone and outside
- * the records' chain.
+ * A marker between the records of a log segment. It proves that all earlier bytes had been fsynced
+ * when the mark was written. An invalid record before a mark is therefore damage, not a torn write.
+ * Marks are local to a node and are not part of the records' checksum chain.
  *
  * <pre>
  *   offset  bytes  field (big-endian)
- *        0      4  magic, "MARK": as a record's length it would be above {@link Entry#MAX_BYTES}
- *        4      4  CRC32C of the mark's offset in the file (8 bytes) and all that follows
- *        8      8  the segment's nonce, which nobody who writes an entry knows
+ *        0      4  magic, "MARK"; exceeds {@link Entry#MAX_BYTES}, so it is never a record length
+ *        4      4  CRC32C of the mark's file offset (8 bytes) and the remaining fields
+ *        8      8  the segment's nonce; clients do not know it, so they cannot forge a mark
  *       16      8  highest index fsynced before this write
  *       24      4  CRC of that index's record
  * </pre>
  *
- * @param fsynced the highest index fsynced before
- * @param chain the CRC of its record
+ * @param fsynced the highest index fsynced before the mark was written
+ * @param chain the CRC of the record at that index
  */
 public record FsyncMark(long nonce, long fsynced, int chain) {
     static final int BYTES = 28;
@@ -33,8 +33,9 @@ public record FsyncMark(long nonce, long fsynced, int chain) {
     }
 
     /**
-     * The mark at {@code offset} of {@code b}, which is {@code position} of the file; null when no
-     * sound one is there.
+     * Decodes the mark at {@code offset} in {@code b}. Returns null if no valid mark is there.
+     *
+     * @param position the file offset that the bytes were read from
      */
     static @Nullable FsyncMark decode(byte[] b, int offset, long position) {
         ByteBuffer in = ByteBuffer.wrap(b, offset, BYTES).slice();

@@ -12,26 +12,28 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Term and vote: the file {@code hardstate}, two copies, each written and fsynced before the other
- * is touched, and both before anyone relies on them. So one of them is sound at any time, and when
- * one rots, the other does not remember an older vote.
+ * The file {@code hardstate}, which stores the node's term and vote in two copies.
+ *
+ * <p>Each copy is written and fsynced before the other is touched, so one copy is always intact.
+ * Both copies are durable before the node acts on a change. If one copy is corrupted later, the
+ * other therefore cannot bring back an older vote.
  *
  * <pre>
- *   offset  bytes  field (big-endian), of each copy of {@value #COPY} bytes
- *        0      4  CRC32C of cluster id, disk id, node id, and the copy without these four
+ *   offset  bytes  field (big-endian); each copy takes {@value #COPY} bytes
+ *        0      4  CRC32C of the cluster id, the disk id, the node id and the rest of the copy
  *        4      4  magic, "rdhs"
- *        8      8  sequence, one more with every write
+ *        8      8  sequence number, incremented on every write
  *       16      8  term
- *       24     16  disk id of the vote
- *       40      1  length of the vote's node id, 0 for no vote
- *       41         node id of the vote, ASCII
+ *       24     16  disk id of the replica voted for
+ *       40      1  length of its node id, or 0 if there is no vote
+ *       41         its node id, ASCII
  * </pre>
  */
 final class HardStateFile {
     static final String NAME = "hardstate";
     static final int COPY = 4096;
 
-    static final String UNSOUND = "neither copy of term and vote is sound";
+    static final String NO_VALID_COPY = "neither copy of term and vote is sound";
 
     private static final int MAGIC = 0x72646873;
 
@@ -47,7 +49,7 @@ final class HardStateFile {
 
     private record Copy(long sequence, HardState state) {}
 
-    /** Writes the file of a new member of a cluster. Its name is not durable yet. */
+    /** Creates the file for a new cluster member. The caller must fsync the directory. */
     static HardStateFile create(FailStopFiles disk, Identity identity) {
         HardStateFile file = new HardStateFile(disk, identity, new Copy(0, HardState.NONE));
         disk.create(NAME);
@@ -56,9 +58,9 @@ final class HardStateFile {
     }
 
     /**
-     * Takes the newer sound copy and writes both anew, the other one first: what a crash left in
-     * the page cache alone is durable then. Adds to {@code notes} when a copy was bad. Throws
-     * StorageFailure when both are.
+     * Reads the newer valid copy and rewrites both copies, because a crash may have left them only
+     * in the page cache. The chosen copy is rewritten last. Adds a message to {@code notes} if one
+     * copy was invalid, and throws StorageFailure if both were.
      */
     static HardStateFile open(FailStopFiles disk, Identity identity, List<String> notes) {
         byte[] bytes = disk.readAll(NAME, 2 * COPY);
@@ -66,7 +68,7 @@ final class HardStateFile {
         @Nullable Copy second = decode(identity, bytes, 1);
         @Nullable Copy best = newer(first, second);
         if (best == null) {
-            throw Defect.damage(NAME, 0, UNSOUND).failure();
+            throw Defect.damage(NAME, 0, NO_VALID_COPY).failure();
         }
         int other = best.equals(first) ? 1 : 0;
         if (first == null || second == null) {
@@ -79,7 +81,7 @@ final class HardStateFile {
         return file;
     }
 
-    /** What the bytes of the file say, null when neither copy is sound. */
+    /** Returns the state in the newer valid copy, or null if neither copy is valid. */
     static @Nullable HardState decode(Identity identity, byte[] bytes) {
         @Nullable Copy best = newer(decode(identity, bytes, 0), decode(identity, bytes, 1));
         return best == null ? null : best.state;
@@ -96,7 +98,7 @@ final class HardStateFile {
         return current.state;
     }
 
-    /** Durable on return. The term never falls, and a vote is given once a term. */
+    /** Stores the state durably. The term must not decrease, nor the vote change within a term. */
     void write(HardState next) {
         HardState last = current.state;
         if (next.term() < last.term()) {

@@ -13,26 +13,27 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose directory this is; the text file {@code identity}. It is written aside and renamed, so it
- * is there in full or not at all. Its format is the feature level that raftd must support to read
- * the directory, so that an older release refuses it at its start.
+ * The text file {@code identity}, which says which node, disk and cluster a data directory belongs
+ * to. It is written to a temporary file and then renamed, so it is never incomplete.
+ *
+ * <p>The format number is the feature level that raftd must support to read the directory. An older
+ * release checks it and refuses to start.
  *
  * <pre>
- *   raftd data directory, format 1                or the feature level, once that is higher
+ *   raftd data directory, format 1      or a higher feature level
  *   node n1
  *   disk 7c9e6679-7425-40de-944b-e07fc1f90ae7
- *   cluster none                                  or the cluster's id, or that and a word
- *   parent 9b2d0c51-8c5b-4b7e-9e53-0f6f2f0f3c11 index 120 term 4        only of one that has one
- *   crc32c 0a1b2c3d                               of all bytes before this line
+ *   cluster none                        or the id, then optionally "removed" or "rebuilding"
+ *   parent 9b2d0c51-8c5b-4b7e-9e53-0f6f2f0f3c11 index 120 term 4        only in a restored cluster
+ *   crc32c 0a1b2c3d                     covers all bytes before this line
  * </pre>
  *
- * @param format never less than the feature level of anything in the directory
- * @param cluster null while the node belongs to none
- * @param removed the cluster has removed this replica: the directory is of no use any more; the
- *     word is "removed"
- * @param rebuilding the log was given up, and what is there of it may lack what this replica
- *     acknowledged: it does not vote; the word is "rebuilding"
- * @param parent null unless the directory was founded, see {@link RestoredCluster}
+ * @param format at least the feature level of everything stored in the directory
+ * @param cluster the cluster id, or null while the node belongs to no cluster
+ * @param removed whether the cluster has removed this replica, which makes the directory unusable
+ * @param rebuilding whether the log may lack entries that this replica acknowledged. Such a replica
+ *     does not vote.
+ * @param parent null unless {@link RestoredCluster} created the directory
  */
 public record Identity(
         int format,
@@ -54,7 +55,7 @@ public record Identity(
                     + "(?:parent ([0-9a-f-]{36}) index ([0-9]{1,18}) term ([0-9]{1,18})\n)?"
                     + "crc32c [0-9a-f]{8}\n");
 
-    /** The cluster whose state a directory was founded with, and the entry behind which it is. */
+    /** The cluster that a state was restored from, and the last entry included in that state. */
     public record Parent(UUID cluster, long index, long term) {
         @Override
         public String toString() {
@@ -74,14 +75,15 @@ public record Identity(
         }
     }
 
-    /** Of a replica that was not removed and has its log, in a cluster without a parent. */
+    /** Creates the identity of a replica that is not removed, rebuilding or restored. */
     Identity(String node, UUID disk, @Nullable UUID cluster) {
         this(FIRST_FORMAT, node, disk, cluster, false, false, null);
     }
 
     /**
-     * The one in a directory, or null when there is none. Throws StorageFailure when it is not
-     * sound.
+     * Reads the identity of a directory, or returns null if the file is missing.
+     *
+     * @throws StorageFailure if the file is invalid
      */
     public static @Nullable Identity read(Files files) {
         FailStopFiles disk = new FailStopFiles(files);
@@ -97,22 +99,22 @@ public record Identity(
 
     byte[] encode() {
         String text = TITLE + format + "\nnode " + node + "\ndisk " + disk + "\ncluster "
-                + (cluster == null ? "none" : cluster) + word() + "\n"
-                + lineage();
+                + (cluster == null ? "none" : cluster) + stateSuffix() + "\n"
+                + parentLine();
         CRC32C crc = new CRC32C();
         crc.update(text.getBytes(US_ASCII));
         return (text + String.format(Locale.ROOT, "crc32c %08x\n", crc.getValue()))
                 .getBytes(US_ASCII);
     }
 
-    private String word() {
+    private String stateSuffix() {
         if (removed) {
             return " removed";
         }
         return rebuilding ? " rebuilding" : "";
     }
 
-    private String lineage() {
+    private String parentLine() {
         return parent == null
                 ? ""
                 : "parent " + parent.cluster + " index " + parent.index + " term " + parent.term
@@ -120,8 +122,10 @@ public record Identity(
     }
 
     /**
-     * Throws IllegalArgumentException, saying why, unless the bytes are exactly what
-     * {@link #encode} gives. Throws StorageFailure when a newer release must read them.
+     * Parses the contents of the file.
+     *
+     * @throws IllegalArgumentException unless the bytes are exactly as {@link #encode} writes them
+     * @throws StorageFailure if the format requires a newer release
      */
     static Identity decode(byte[] bytes) {
         String text = new String(bytes, US_ASCII);
@@ -174,17 +178,17 @@ public record Identity(
         return new Identity(format, node, disk, cluster, true, false, parent);
     }
 
-    /** Of the same replica, that has given its log up. */
+    /** Returns a copy with the rebuilding flag set. */
     Identity withoutLog() {
         return new Identity(format, node, disk, cluster, removed, true, parent);
     }
 
-    /** Of the same replica, that has its log again. */
+    /** Returns a copy with the rebuilding flag cleared. */
     Identity rebuilt() {
         return new Identity(format, node, disk, cluster, removed, false, parent);
     }
 
-    /** Of a directory that is about to hold something of that feature level. */
+    /** Returns a copy whose format is the given feature level. */
     Identity ofFormat(int level) {
         return new Identity(level, node, disk, cluster, removed, rebuilding, parent);
     }

@@ -3,13 +3,12 @@ package io.raftd.storage;
 import java.util.function.UnaryOperator;
 
 /**
- * The identity of an open directory. Two threads change it, that of the log and that of snapshots,
- * each through files of its own.
+ * Holds the {@link Identity} of an open data directory and serializes updates to its file. Both the
+ * log thread and the snapshot thread update it, each through its own {@link FailStopFiles}.
  */
 final class IdentityFile {
     private Identity identity;
 
-    /** {@code stored}: what the file says. */
     IdentityFile(Identity stored) {
         identity = stored;
     }
@@ -18,7 +17,7 @@ final class IdentityFile {
         return identity;
     }
 
-    /** Durable on return. */
+    /** Applies a change to the identity and stores the result durably. */
     synchronized void change(FailStopFiles disk, UnaryOperator<Identity> change) {
         Identity next = change.apply(identity);
         if (!next.equals(identity)) {
@@ -28,9 +27,9 @@ final class IdentityFile {
     }
 
     /**
-     * Called before anything of a feature level is written, so that no release that can't read it
-     * ever opens the directory. A crash after this leaves a directory that only says more than it
-     * has to.
+     * Raises the directory's format to at least {@code level}. Call this before writing data of
+     * that feature level, so that a release that cannot read the data never opens the directory. A
+     * crash in between only leaves the format higher than necessary.
      */
     synchronized void admit(FailStopFiles disk, int level) {
         change(disk, old -> old.format() < level ? old.ofFormat(level) : old);

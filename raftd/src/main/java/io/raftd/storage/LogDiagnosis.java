@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a log that is to be mended still says of its node, and what is amiss. */
+/**
+ * Collects the facts that an offline repair or rebuild needs from a log scan: the defects, the
+ * newest configuration and the highest term.
+ */
 final class LogDiagnosis implements LogVisitor {
     private final List<Defect> defects = new ArrayList<>();
     private long configurationIndex;
@@ -33,7 +36,7 @@ final class LogDiagnosis implements LogVisitor {
         }
     }
 
-    /** A configuration of this index is known from elsewhere. */
+    /** Records a configuration from the log or a snapshot, unless a newer one is known. */
     void configuration(long index, Configuration found) {
         if (index >= configurationIndex) {
             configurationIndex = index;
@@ -56,31 +59,31 @@ final class LogDiagnosis implements LogVisitor {
         }
     }
 
-    /** For which the node refuses to start. */
+    /** Returns the defects that prevent the node from starting. */
     List<Defect> refusals() {
         return defects.stream()
                 .filter(d -> d.kind() == Kind.DAMAGE || d.kind() == Kind.FOREIGN)
                 .toList();
     }
 
-    /** The newest configuration that can be read; null when none can. */
+    /** Returns the newest readable configuration, or null if there is none. */
     @Nullable
     Configuration configuration() {
         return configuration;
     }
 
-    /** Of all entries that can be read. */
+    /** Returns the highest term of any readable entry. */
     long highestTerm() {
         return highestTerm;
     }
 
-    /** The torn end of the newest segment; null when it is whole. */
+    /** Returns the torn write at the end of the newest segment, or null if there is none. */
     @Nullable
     Defect torn() {
         return torn;
     }
 
-    /** The index of the first entry that the torn end has lost. */
+    /** Returns the index of the first entry lost in the torn write. */
     long firstTorn() {
         return firstTorn;
     }

@@ -15,14 +15,15 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What it takes to drop the damaged log of a stopped node, so that it gets it back from the other
- * nodes of its cluster. It keeps who it is and for whom it voted, and the snapshots that are sound.
+ * A plan to delete the damaged log of a stopped node, so that the node fetches the log again from
+ * its cluster. The node keeps its identity, its term and vote, and its intact snapshots.
  *
- * @param reason in words, for any verdict but READY
- * @param node null where no sound identity says who it is
- * @param damage for which the node refuses to start
- * @param dropped files, in the order in which they are deleted
- * @param basis the newest sound snapshot, behind which the log begins again; null: at its beginning
+ * @param reason explains every verdict other than READY
+ * @param node the node id, or null if the identity is missing or invalid
+ * @param damage the defects that prevent the node from starting
+ * @param dropped the files to delete, in order
+ * @param basis the newest intact snapshot, after which the log restarts. If it is null, the log
+ *     restarts at index 1.
  */
 public record LogRebuild(
         Verdict verdict,
@@ -31,53 +32,53 @@ public record LogRebuild(
         List<Defect> damage,
         List<String> dropped,
         @Nullable Snapshot basis) {
-    /** Where nobody else can give back what is lost. */
+    /** The advice given when no other node can supply the lost data. */
     private static final String RECOVER = "take over what is sound, beginning with `raftctl recover"
             + " survey --data-dir`, or restore a saved snapshot with `raftctl snapshot restore`";
 
     private static final String REPLACE = "; while the other voters are a quorum, " + Defect.REPLACE
             + "; if they are none, " + RECOVER;
 
-    /** Whether it may be done. */
+    /** Says whether the rebuild may run. */
     public enum Verdict {
         READY,
-        /** It was begun before, and the node goes on with it. */
+        /** A rebuild is already in progress, and continues when the node starts. */
         UNCHANGED,
-        /** There is no need, or nobody to get the log back from. */
+        /** The rebuild is unnecessary, or no other node could supply the log. */
         REFUSED,
         /** More than the log is damaged. */
         TOO_MUCH_LOST
     }
 
-    /** Looks, and changes nothing. Throws StorageFailure when the disk cannot be read. */
+    /** Plans a rebuild and changes nothing. Throws StorageFailure if the disk is unreadable. */
     public static LogRebuild find(Files files) {
-        LogDiagnosis findings = new LogDiagnosis();
-        Inspected found = DataDirectory.inspect(files, findings);
-        List<Defect> damage = findings.refusals();
+        LogDiagnosis diagnosis = new LogDiagnosis();
+        Inspected found = DataDirectory.inspect(files, diagnosis);
+        List<Defect> damage = diagnosis.refusals();
         Snapshot basis = null;
-        List<String> unsound = new ArrayList<>();
+        List<String> damagedSnapshots = new ArrayList<>();
         for (StoredSnapshot stored : found.snapshots()) {
             if (stored.snapshot() == null) {
-                unsound.add(stored.file());
+                damagedSnapshots.add(stored.file());
             } else {
                 basis = stored.snapshot();
-                findings.configuration(
+                diagnosis.configuration(
                         basis.point().configurationIndex(), basis.point().configuration());
             }
         }
         Identity identity = found.identity();
         FailStopFiles disk = new FailStopFiles(files);
         List<String> dropped = new ArrayList<>(segments(disk));
-        dropped.addAll(unsound);
+        dropped.addAll(damagedSnapshots);
         Verdict verdict = Verdict.READY;
-        String reason = lost(identity, found.hardState(), findings);
+        String reason = lost(identity, found.hardState(), diagnosis);
         if (reason != null) {
             verdict = Verdict.TOO_MUCH_LOST;
         } else if (identity != null && identity.rebuilding()) {
             verdict = Verdict.UNCHANGED;
             reason = "is being rebuilt already: start the node";
         } else {
-            reason = identity == null ? null : refusal(identity, damage, findings);
+            reason = identity == null ? null : refusal(identity, damage, diagnosis);
             verdict = reason == null ? Verdict.READY : Verdict.REFUSED;
         }
         return new LogRebuild(
@@ -89,10 +90,10 @@ public record LogRebuild(
                 basis);
     }
 
-    /** What besides the log is lost; null when nothing is. */
+    /** Describes damage that a rebuild cannot repair, or returns null if there is none. */
     private static @Nullable String lost(
-            @Nullable Identity identity, @Nullable HardState hardState, LogDiagnosis findings) {
-        for (Defect d : findings.refusals()) {
+            @Nullable Identity identity, @Nullable HardState hardState, LogDiagnosis diagnosis) {
+        for (Defect d : diagnosis.refusals()) {
             if (!d.canBeRebuilt()) {
                 return d + REPLACE;
             }
@@ -100,15 +101,15 @@ public record LogRebuild(
         if (identity == null || identity.cluster() == null || identity.removed()) {
             return null;
         }
-        if (hardState != null && hardState.term() < findings.highestTerm()) {
+        if (hardState != null && hardState.term() < diagnosis.highestTerm()) {
             return HardStateFile.NAME + ": term " + hardState.term() + " < "
-                    + findings.highestTerm() + ", the term of an entry of the log" + REPLACE;
+                    + diagnosis.highestTerm() + ", the term of an entry of the log" + REPLACE;
         }
         return null;
     }
 
     private static @Nullable String refusal(
-            Identity identity, List<Defect> damage, LogDiagnosis findings) {
+            Identity identity, List<Defect> damage, LogDiagnosis diagnosis) {
         ReplicaId self = new ReplicaId(identity.node(), identity.disk());
         if (identity.cluster() == null) {
             return "the node belongs to no cluster, and has no log to rebuild";
@@ -125,11 +126,12 @@ public record LogRebuild(
                 return d + "; move what is not this node's away";
             }
         }
-        return alone(findings.configuration(), self);
+        return alone(diagnosis.configuration(), self);
     }
 
     /**
-     * Without a quorum of others there never is a leader again: this replica would have to vote.
+     * Returns an explanation if the other voters do not form a quorum, and null if they do. A
+     * rebuilding replica does not vote, so without that quorum no leader could ever be elected.
      */
     static @Nullable String alone(@Nullable Configuration c, ReplicaId self) {
         if (c == null) {
@@ -156,7 +158,7 @@ public record LogRebuild(
                         + " it rebuilds, this one does not vote; " + RECOVER;
     }
 
-    /** The files of the log, the newest first. */
+    /** Returns the files of the log, newest first. */
     private static List<String> segments(FailStopFiles disk) {
         List<String> files = new ArrayList<>();
         for (String name : disk.list(SegmentedLog.DIRECTORY)) {
@@ -166,9 +168,10 @@ public record LogRebuild(
     }
 
     /**
-     * Notes durably that the log is given up, and only then deletes it; {@code files} are those
-     * that it was found in. Wherever a crash comes in between, the next start of the node does the
-     * rest.
+     * Marks the replica durably as rebuilding and then deletes the log. If a crash interrupts the
+     * deletion, the next start of the node finishes it.
+     *
+     * @param files the directory that was passed to {@link #find}
      */
     public void run(Files files) {
         if (verdict != Verdict.READY) {
@@ -188,10 +191,10 @@ public record LogRebuild(
     }
 
     /**
-     * The newest snapshot that is sound, null when none is. Those that are not are deleted: this is
-     * for the directory of a replica that is being rebuilt.
+     * Returns the newest intact snapshot, or null if there is none. Deletes any newer, damaged
+     * snapshots, so call this only for a rebuilding replica.
      */
-    static @Nullable Snapshot newestSound(FailStopFiles disk, UUID cluster, List<String> notes) {
+    static @Nullable Snapshot newestIntact(FailStopFiles disk, UUID cluster, List<String> notes) {
         SnapshotScan scan = new SnapshotScan(disk, cluster);
         List<String> files = SnapshotScan.files(disk.list(SnapshotDirectory.DIRECTORY));
         for (int i = files.size() - 1; i >= 0; i--) {
@@ -210,8 +213,8 @@ public record LogRebuild(
     }
 
     /**
-     * The log, or null when it has no beginning or is damaged; then it is deleted first. This is
-     * for the directory of a replica that is being rebuilt, which may lack anything.
+     * Reads the log of a rebuilding replica. If the log is damaged or its start is missing, deletes
+     * it and returns null. This is safe because such a replica is allowed to lack any entry.
      */
     static @Nullable LogRecovery usable(
             FailStopFiles disk,

@@ -15,8 +15,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds again the log that a directory holds, refuses it when it is damaged, and removes what a
- * crash left half done.
+ * Recovers the log when a node starts. It reads every segment, rejects a damaged log, and removes
+ * the torn writes and leftover files of a crash.
  */
 final class LogRecovery implements LogVisitor {
     private static final int COPY_BYTES = 256 << 10;
@@ -30,16 +30,16 @@ final class LogRecovery implements LogVisitor {
     private final List<Defect> unfinished = new ArrayList<>();
     private long clusterTimeMs;
 
-    /** Of the entry where the snapshot stands; -1 when the log does not hold it. */
+    /** The term of the log's entry at the snapshot index, or -1 if the log has no such entry. */
     private long termAtSnapshot = -1;
 
     /**
-     * In the newest segment, where the last mark begins. All before it is durable; the mark itself
-     * may have been written by an fsync that failed.
+     * The offset of the last fsync mark in the newest segment. All earlier bytes are durable. The
+     * mark itself may not be, because its own fsync may have failed.
      */
-    private long vouchedTo;
+    private long lastMarkOffset;
 
-    /** All up to here is committed, as far as the hint is right about an entry that is here. */
+    /** The index of the entry that the commit hint names, or 0 if the log lacks that entry. */
     private long committed;
 
     private LogRecovery(FailStopFiles disk, @Nullable SnapshotPoint snapshot, CommitHint hint) {
@@ -50,9 +50,9 @@ final class LogRecovery implements LogVisitor {
     }
 
     /**
-     * Reads all of the log and changes nothing. Throws StorageFailure at the first damage.
+     * Reads the whole log without changing it. Throws StorageFailure at the first damage.
      *
-     * @param snapshot the newest one, null when there is none
+     * @param snapshot the newest snapshot, or null if there is none
      */
     static LogRecovery read(
             FailStopFiles disk, UUID cluster, @Nullable SnapshotPoint snapshot, CommitHint hint) {
@@ -70,16 +70,18 @@ final class LogRecovery implements LogVisitor {
         return recovery;
     }
 
-    /** The log of a node that was there at its cluster's birth has never been empty. */
+    /** Returns whether the log is empty although it was created with the cluster's first entry. */
     private boolean hasLostGenesis() {
         SegmentHeader oldest = segments.get(0).header();
         return terms.isEmpty() && oldest.firstIndex() == 1 && !oldest.anew();
     }
 
     /**
-     * Why the log is of no use any more, null when it is: the snapshot was taken in from another
-     * node, or of entries that were not yet durable here, and a crash came before the log had
-     * followed. All that it lacks, or has otherwise, the snapshot covers.
+     * Returns why the snapshot has made the log obsolete, or null if the log is still usable.
+     *
+     * <p>A snapshot can be ahead of the log if it came from another node, or if it includes entries
+     * that were not yet durable here. A crash can then leave a log that ends before the snapshot or
+     * conflicts with it. The snapshot covers the missing or conflicting entries.
      */
     @Nullable
     String obsolete() {
@@ -103,9 +105,9 @@ final class LogRecovery implements LogVisitor {
     }
 
     /**
-     * What shows that the log has lost entries that this node had acknowledged, null when nothing
-     * does: the hint names a committed entry that neither the log nor the snapshot has. An older
-     * copy of the log was put back, or the disk has not kept what it reported as durable.
+     * Describes a loss of acknowledged entries, or returns null if there is no sign of one. The
+     * sign is a commit hint that names an entry found in neither the log nor the snapshot. Either
+     * someone restored an older copy of the log, or the disk lost fsynced data.
      */
     @Nullable
     String loss() {
@@ -118,7 +120,7 @@ final class LogRecovery implements LogVisitor {
                 + ", which was here: it is an older copy, or the disk has lost the end";
     }
 
-    /** The newest configuration that is stored, null when there is none. */
+    /** Returns the newest stored configuration, or null if there is none. */
     @Nullable
     Configuration configuration() {
         if (!configurations.isEmpty()) {
@@ -129,9 +131,11 @@ final class LogRecovery implements LogVisitor {
     }
 
     /**
-     * Makes what was read durable, and the disk equal to it. The last mark and the records after it
-     * are written again, as they are: after a failed fsync they may be in the page cache only, and
-     * marked clean. Names become durable before others are taken away for them.
+     * Removes torn writes and leftover files, and makes the recovered log durable.
+     *
+     * <p>The directory is fsynced first, so that a new segment is durable before the segments it
+     * replaces are deleted. The last mark and the records after it are rewritten unchanged. After a
+     * failed fsync they may exist only in the page cache, in pages marked clean.
      */
     List<Segment> repair(List<String> notes) {
         disk.fsyncDirectory(SegmentedLog.DIRECTORY);
@@ -145,9 +149,9 @@ final class LogRecovery implements LogVisitor {
             }
         }
         Segment newest = newest();
-        long unvouched = newest.tail() - vouchedTo;
-        ByteBuffer copy = ByteBuffer.allocate((int) Math.min(COPY_BYTES, unvouched));
-        for (long at = vouchedTo; at < newest.tail(); at += COPY_BYTES) {
+        long toRewrite = newest.tail() - lastMarkOffset;
+        ByteBuffer copy = ByteBuffer.allocate((int) Math.min(COPY_BYTES, toRewrite));
+        for (long at = lastMarkOffset; at < newest.tail(); at += COPY_BYTES) {
             copy.clear().limit((int) Math.min(COPY_BYTES, newest.tail() - at));
             disk.read(newest.file(), at, copy);
             disk.write(newest.file(), at, copy.flip());
@@ -170,7 +174,7 @@ final class LogRecovery implements LogVisitor {
                 committed);
     }
 
-    /** Of the last entry, be it stored or the one before an empty log. */
+    /** Returns the term of the last entry. An empty log gives the term of the entry before it. */
     long lastTerm() {
         return newest().term();
     }
@@ -182,7 +186,7 @@ final class LogRecovery implements LogVisitor {
     @Override
     public void segment(SegmentHeader header, long bytes) {
         segments.add(new Segment(header, bytes));
-        vouchedTo = SegmentHeader.BYTES;
+        lastMarkOffset = SegmentHeader.BYTES;
     }
 
     @Override
@@ -205,7 +209,7 @@ final class LogRecovery implements LogVisitor {
 
     @Override
     public void mark(FsyncMark mark, long position) {
-        vouchedTo = position;
+        lastMarkOffset = position;
     }
 
     @Override

@@ -4,38 +4,38 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The torn end of a stopped node's log, if it has one: a write that a crash cut short, on which
- * nobody relies. It is cut off as the next start of the node would cut it, and nothing else is
- * done.
+ * A plan to truncate the torn write at the end of a stopped node's log. A torn write was
+ * interrupted by a crash and never acknowledged. The repair removes it as the node's next start
+ * would, and changes nothing else.
  *
- * @param node null where no sound identity says who it is
- * @param damage for which the node refuses to start, and which is not repaired; then torn is null
- * @param torn where the torn end begins; null when there is none
- * @param firstLost the index of the first entry in it
+ * @param node the node id, or null if the identity is missing or invalid
+ * @param damage the defects that prevent the node from starting; these are not repaired
+ * @param torn the start of the torn write, or null if there is none or if there is damage
+ * @param firstLost the index of the first entry in the torn write
  */
 public record LogRepair(
         @Nullable String node,
         List<Defect> damage,
         @Nullable Defect torn,
         long firstLost) {
-    /** Looks, and changes nothing. Throws StorageFailure when the disk cannot be read. */
+    /** Plans a repair and changes nothing. Throws StorageFailure if the disk is unreadable. */
     public static LogRepair find(Files files) {
-        LogDiagnosis findings = new LogDiagnosis();
-        Identity identity = DataDirectory.inspect(files, findings).identity();
-        List<Defect> damage = findings.refusals();
+        LogDiagnosis diagnosis = new LogDiagnosis();
+        Identity identity = DataDirectory.inspect(files, diagnosis).identity();
+        List<Defect> damage = diagnosis.refusals();
         return new LogRepair(
                 identity == null ? null : identity.node(),
                 damage,
-                damage.isEmpty() ? findings.torn() : null,
-                findings.firstTorn());
+                damage.isEmpty() ? diagnosis.torn() : null,
+                diagnosis.firstTorn());
     }
 
-    /** Whether all damage is of what the other nodes can give back. */
+    /** Returns whether the other nodes can supply all of the damaged data. */
     public boolean canBeRebuilt() {
         return damage.stream().allMatch(Defect::canBeRebuilt);
     }
 
-    /** Cuts the torn end off, durably; {@code files} are those that it was found in. */
+    /** Truncates the torn write durably, in the directory that was passed to {@link #find}. */
     public void run(Files files) {
         if (torn != null) {
             FailStopFiles disk = new FailStopFiles(files);

@@ -14,41 +14,40 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a whole log, byte for byte, and judges what is amiss: a torn write, or damage. It changes
- * nothing.
+ * Reads and verifies a whole log without changing it, and reports the contents to a
+ * {@link LogVisitor}. It classifies each problem, for example as a torn write or as damage.
  */
 final class LogScan {
     private final FailStopFiles disk;
-    private final LogStart origin;
+    private final LogStart logStart;
     private final @Nullable UUID cluster;
     private final @Nullable SnapshotPoint snapshot;
     private final LogVisitor visitor;
 
-    /** Where the log goes on; null behind damage, then the next header is believed. */
+    /** Where the next segment must start. If null, as after damage, its header is trusted. */
     private @Nullable Slot expected;
 
     private long term;
 
-    private LogScan(FailStopFiles disk, LogStart origin, LogVisitor visitor) {
+    private LogScan(FailStopFiles disk, LogStart logStart, LogVisitor visitor) {
         this.disk = disk;
-        this.origin = origin;
-        this.cluster = origin.cluster();
-        this.snapshot = origin.snapshot();
+        this.logStart = logStart;
+        this.cluster = logStart.cluster();
+        this.snapshot = logStart.snapshot();
         this.visitor = visitor;
     }
 
     /**
-     * Shows the visitor the log of a cluster, or of whichever cluster its headers name when the
-     * origin does not say.
+     * Scans the log. If {@code logStart} names no cluster, segments of any cluster are accepted.
      */
-    static void run(FailStopFiles disk, LogStart origin, LogVisitor visitor) {
-        new LogScan(disk, origin, visitor).run();
+    static void run(FailStopFiles disk, LogStart logStart, LogVisitor visitor) {
+        new LogScan(disk, logStart, visitor).run();
     }
 
     private void run() {
         List<String> segments = new ArrayList<>();
         for (String name : disk.list(SegmentedLog.DIRECTORY)) {
-            if (name.endsWith(SegmentedLog.ASIDE)) {
+            if (name.endsWith(SegmentedLog.TEMP_SUFFIX)) {
                 visitor.defect(new Defect(
                         Kind.LEFTOVER, file(name), 0, "a segment whose creation was cut short"));
             } else if (SegmentHeader.firstIndex(name) == 0) {
@@ -60,15 +59,15 @@ final class LogScan {
         skipObsolete(segments);
         for (int i = 0; i < segments.size(); i++) {
             if (i == 0) {
-                expected = origin.start(SegmentHeader.firstIndex(segments.get(0)));
+                expected = logStart.start(SegmentHeader.firstIndex(segments.get(0)));
             }
             scan(segments.get(i), i == segments.size() - 1);
         }
     }
 
     /**
-     * Where the log began anew and a crash came before all of the old one was deleted, the newest
-     * segment says so, and holds nothing yet.
+     * Reports the old segments of an interrupted log reset as leftovers, and removes them from the
+     * list. In that case the newest segment is still empty, and its header has the reset flag.
      */
     private void skipObsolete(List<String> segments) {
         if (segments.size() < 2) {
@@ -104,7 +103,7 @@ final class LogScan {
             return;
         }
         byte[] head = disk.readAll(file, SegmentHeader.BYTES);
-        @Nullable Defect defect = beginning(file, head, gap, newest);
+        @Nullable Defect defect = checkHeader(file, head, gap, newest);
         if (defect != null) {
             visitor.defect(defect);
             expected = null;
@@ -119,22 +118,22 @@ final class LogScan {
         term = header.previousTerm();
         SegmentScanner scanner = new SegmentScanner(disk, header, header.start(), bytes);
         records(file, scanner);
-        @Nullable Defect broken = judge(file, scanner, newest);
+        @Nullable Defect broken = classifyTail(file, scanner, newest);
         if (broken != null) {
             visitor.defect(broken);
         }
         expected = broken != null && broken.kind() == Kind.DAMAGE ? null : scanner.place();
     }
 
-    /** What is wrong with where a segment begins; null when nothing is. */
-    private @Nullable Defect beginning(
+    /** Checks a segment's header and its place in the log. Returns null if both are valid. */
+    private @Nullable Defect checkHeader(
             String file, byte[] head, @Nullable String gap, boolean newest) {
         if (gap != null) {
             return Defect.damage(file, 0, gap);
         }
-        @Nullable String unsound = SegmentHeader.defect(head);
-        if (unsound != null) {
-            return damage(file, 0, unsound, newest);
+        @Nullable String invalid = SegmentHeader.defect(head);
+        if (invalid != null) {
+            return damage(file, 0, invalid, newest);
         }
         @Nullable String misplaced = misplaced(SegmentHeader.decode(head), file);
         return misplaced == null ? null : Defect.damage(file, 0, misplaced);
@@ -203,7 +202,7 @@ final class LogScan {
         visitor.end(scanner.position());
     }
 
-    /** One and the same entry, by index and term, is not the record that the snapshot knows. */
+    /** Returns whether the entry has the snapshot's index and term but a different checksum. */
     private boolean contradicts(Entry entry) {
         return snapshot != null
                 && entry.index() == snapshot.index()
@@ -212,11 +211,14 @@ final class LogScan {
     }
 
     /**
-     * A segment is complete and fsynced before the next one is created, so a break in any but the
-     * newest is damage; that the next one begins where it ends is looked at there. In the newest a
-     * break is damage when a mark behind it vouches for what is gone, and a torn write otherwise.
+     * Classifies the bytes after the last valid record or mark. Returns null if they are all zero.
+     *
+     * <p>A segment is fsynced before the next one is created, so invalid bytes in an older segment
+     * are damage. In the newest segment they are damage if an fsync mark follows them, and a torn
+     * write otherwise. Gaps between segments are detected when the next segment is scanned.
      */
-    private static @Nullable Defect judge(String file, SegmentScanner scanner, boolean newest) {
+    private static @Nullable Defect classifyTail(
+            String file, SegmentScanner scanner, boolean newest) {
         Rest rest = scanner.rest();
         if (rest.zeros()) {
             return null;
@@ -225,11 +227,11 @@ final class LogScan {
                 + (scanner.defect() == null
                         ? "zeros with other bytes behind them"
                         : scanner.defect());
-        if (newest && rest.vouchedAt() == 0) {
+        if (newest && rest.markOffset() == 0) {
             return new Defect(Kind.TORN, file, scanner.position(), "torn write from " + text);
         }
         String durable =
-                newest ? "; it was durable, says the mark at offset " + rest.vouchedAt() : "";
+                newest ? "; it was durable, says the mark at offset " + rest.markOffset() : "";
         return damage(file, scanner.position(), text + durable, newest);
     }
 }

@@ -7,28 +7,28 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a stored log may begin: with the cluster's first entry, or, once there is a snapshot, at
- * any index up to the one behind it. With which it does is told by the header of its oldest
- * segment.
+ * The rule for where a stored log may start. Without a snapshot, the log starts at index 1. With a
+ * snapshot, it may start at any index up to the snapshot's index plus one. The header of the oldest
+ * segment gives the actual start.
  *
- * @param cluster whose log it is, null when that is not known
- * @param snapshot the newest one, null when there is none
- * @param latest the highest index that may be the log's first
+ * @param cluster the cluster that the log belongs to, or null if unknown
+ * @param snapshot the newest snapshot, or null if there is none
+ * @param latest the highest index at which the log may start
  */
 record LogStart(@Nullable UUID cluster, @Nullable SnapshotPoint snapshot, long latest) {
-    /** Of the log of a cluster, with its newest snapshot. */
+    /** Returns the rule for a log of the given cluster with the given newest snapshot. */
     static LogStart of(UUID cluster, @Nullable SnapshotPoint snapshot) {
         return new LogStart(cluster, snapshot, snapshot == null ? 1 : snapshot.index() + 1);
     }
 
-    /** Any: the cluster, or its newest snapshot, can't be read. */
+    /** Returns a rule that allows any start, for an unreadable identity or newest snapshot. */
     static LogStart unknown(@Nullable UUID cluster) {
         return new LogStart(cluster, null, Long.MAX_VALUE);
     }
 
     /**
-     * Where the log must begin when its oldest segment begins with index {@code first}; null when
-     * there is nothing to compare its header with.
+     * Returns the values expected in the header of the oldest segment, which starts at index
+     * {@code first}. Returns null if there is nothing to compare the header with.
      */
     @Nullable
     Slot start(long first) {
@@ -38,11 +38,11 @@ record LogStart(@Nullable UUID cluster, @Nullable SnapshotPoint snapshot, long l
         if (first == 1 && cluster != null) {
             return new Slot(1, 0, Entry.chainSeed(cluster), 0);
         }
-        return snapshot != null && first == snapshot.index() + 1 ? behind(snapshot) : null;
+        return snapshot != null && first == snapshot.index() + 1 ? after(snapshot) : null;
     }
 
-    /** Where the log goes on behind a snapshot. */
-    static Slot behind(SnapshotPoint snapshot) {
+    /** Returns the slot of the first entry after a snapshot. */
+    static Slot after(SnapshotPoint snapshot) {
         return new Slot(snapshot.index() + 1, 0, snapshot.chain(), snapshot.term());
     }
 }

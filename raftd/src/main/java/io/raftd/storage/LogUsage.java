@@ -3,23 +3,25 @@ package io.raftd.storage;
 import java.util.List;
 
 /**
- * How much disk the log takes.
+ * The disk usage of the log.
  *
- * @param sealed the segments that are complete, oldest first
- * @param active the one that is appended to
- * @param freeBytes of the disk
- * @param full no space could be zeroed ahead when it was last tried
- * @param reserved bytes that can be appended even so
+ * @param sealed the complete segments, oldest first
+ * @param active the segment that receives appends
+ * @param freeBytes the free space on the disk
+ * @param full whether the last attempt to preallocate space failed
+ * @param reserved the number of bytes that can be appended even if the disk is full
  */
 public record LogUsage(
         List<Segment> sealed, Segment active, long freeBytes, boolean full, long reserved) {
     /**
-     * One file; lastIndex = firstIndex - 1 while it holds no record. {@code bytes} with the zeros
-     * ahead.
+     * One segment file.
+     *
+     * @param lastIndex the last index, or {@code firstIndex - 1} if the segment is empty
+     * @param bytes the file size, including preallocated space
      */
     public record Segment(String file, long firstIndex, long lastIndex, long bytes) {}
 
-    /** Of all segments. */
+    /** Returns the total size of all segments. */
     public long bytes() {
         return sealed.stream().mapToLong(Segment::bytes).sum() + active.bytes;
     }

@@ -2,23 +2,23 @@ package io.raftd.storage;
 
 import io.raftd.raft.Entry;
 
-/** Is shown a stored log from its oldest record to its newest, segment after segment. */
+/**
+ * Receives the contents of a stored log during a scan, from the oldest record to the newest.
+ * Positions are byte offsets in the current segment file.
+ */
 public interface LogVisitor {
-    /** A segment with a sound header begins. {@code bytes}: of the file. */
+    /** Starts a segment that has a valid header and a file size of {@code bytes}. */
     void segment(SegmentHeader header, long bytes);
 
-    /**
-     * A sound record of the segment. The entry is valid during this call only. {@code position}:
-     * bytes into the file.
-     */
+    /** Receives a valid record. The entry's buffer is reused after this call returns. */
     void record(Entry entry, long position);
 
-    /** A sound mark of the segment. */
+    /** Receives a valid fsync mark. */
     void mark(FsyncMark mark, long position);
 
-    /** Behind {@code position} there is no record or mark of the segment that could be read. */
+    /** Ends the segment. Its readable records and marks end at {@code position}. */
     void end(long position);
 
-    /** Something is amiss. The scan goes on, behind a break with the next segment. */
+    /** Receives a problem. After unreadable bytes, the scan continues with the next segment. */
     void defect(Defect defect);
 }

@@ -18,16 +18,16 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that the directory of a stopped node has of its cluster's log, up to its last entry or to the
- * first damage that matters. Whether the last entries are committed a directory can't tell.
+ * The state that can be recovered from a stopped node's data directory. It reaches up to the last
+ * log entry, or up to the first damage that the snapshot does not cover. The directory alone cannot
+ * show whether the last entries are committed.
  *
- * @param identity of a member of a cluster
- * @param hardState null when neither copy is sound
- * @param snapshot the newest one that is sound; null when there is none
- * @param firstIndex with which its log begins, 0 when it has no segment
- * @param end the last entry up to which its state can be had, as the point of a snapshot taken
- *     after it; null when there is no state at all
- * @param damage what a start of the node would refuse
+ * @param identity the node's identity, which always names a cluster
+ * @param hardState the term and vote, or null if neither stored copy is valid
+ * @param snapshot the newest intact snapshot, or null if there is none
+ * @param firstIndex the first index of the log, or 0 if the log has no segment
+ * @param end the last entry that can be replayed, or null if no state can be recovered
+ * @param damage the defects that would prevent the node from starting
  */
 public record OfflineReplica(
         Identity identity,
@@ -37,15 +37,16 @@ public record OfflineReplica(
         @Nullable SnapshotPoint end,
         List<Defect> damage) {
     /**
-     * Reads and verifies all of a directory, and changes nothing. Throws StorageFailure when there
-     * is no sound identity, or one of a node without a cluster.
+     * Reads and verifies a whole directory without changing it.
+     *
+     * @throws StorageFailure if the identity is missing, is invalid or names no cluster
      */
     public static OfflineReplica read(Files files) {
-        Trail trail = new Trail();
-        Inspected inspected = DataDirectory.inspect(files, trail);
+        RangeCollector collector = new RangeCollector();
+        Inspected inspected = DataDirectory.inspect(files, collector);
         Identity identity = inspected.identity();
         if (identity == null) {
-            throw trail.damage.get(0).failure();
+            throw collector.damage.get(0).failure();
         }
         if (identity.cluster() == null) {
             throw new StorageFailure(
@@ -60,17 +61,17 @@ public record OfflineReplica(
                 identity,
                 inspected.hardState(),
                 newest,
-                trail.first(),
-                trail.end(identity.cluster(), newest == null ? null : newest.point()),
-                List.copyOf(trail.damage));
+                collector.first(),
+                collector.end(identity.cluster(), newest == null ? null : newest.point()),
+                List.copyOf(collector.damage));
     }
 
     /**
-     * The state after {@link #end}: the snapshot's, and every entry of the log after it, be it
-     * known to be committed or not. For a directory that has an end.
+     * Loads the snapshot and applies all later entries up to {@link #end}, which must not be null.
+     * Entries are applied whether or not they are known to be committed.
      *
-     * @param files of the same directory
-     * @param empty a machine before the first entry
+     * @param files the directory that was passed to {@link #read}
+     * @param empty a state machine that has applied no entry
      */
     public StateMachine replay(Files files, StateMachine empty) {
         if (end == null) {
@@ -86,8 +87,8 @@ public record OfflineReplica(
                     ? new Replay(machine, 0, Entry.chainSeed(cluster), end.index())
                     : new Replay(machine, begin.index(), begin.chain(), end.index());
             LogScan.run(disk, LogStart.of(cluster, begin), replay);
-            boolean goesOn = replay.last > end.index() && damage.isEmpty();
-            if (replay.applied != end.index() || replay.chain != end.chain() || goesOn) {
+            boolean hasGrown = replay.last > end.index() && damage.isEmpty();
+            if (replay.applied != end.index() || replay.chain != end.chain() || hasGrown) {
                 throw Defect.damage(SegmentedLog.DIRECTORY, 0, "has changed since it was verified")
                         .failure();
             }
@@ -95,15 +96,18 @@ public record OfflineReplica(
         return machine;
     }
 
-    /** Applies what continues the chain of a snapshot, up to an end; damage lies outside. */
+    /**
+     * Applies the entries that continue the snapshot's checksum chain, up to an end index. Defects
+     * are ignored, because the first scan found none in that range.
+     */
     private static final class Replay implements LogVisitor {
         private final StateMachine machine;
         private final long end;
         private long applied;
         private int chain;
 
-        /** Of the record before the next one. */
-        private int before;
+        /** The CRC of the previous record. */
+        private int previousCrc;
 
         private long last;
 
@@ -116,18 +120,18 @@ public record OfflineReplica(
 
         @Override
         public void segment(SegmentHeader header, long bytes) {
-            before = header.chain();
+            previousCrc = header.chain();
         }
 
         @Override
         public void record(Entry entry, long position) {
             last = entry.index();
-            if (last == applied + 1 && last <= end && before == chain) {
+            if (last == applied + 1 && last <= end && previousCrc == chain) {
                 machine.apply(SegmentScanner.copy(entry));
                 applied = last;
                 chain = entry.crc();
             }
-            before = entry.crc();
+            previousCrc = entry.crc();
         }
 
         @Override
@@ -144,16 +148,16 @@ public record OfflineReplica(
         return defect.kind() == Defect.Kind.DAMAGE || defect.kind() == Defect.Kind.FOREIGN;
     }
 
-    /** The log in stretches: after damage, the next segment begins another one. */
-    private static final class Trail implements LogVisitor {
+    /** Splits the log into intact ranges. After damage, the next segment starts a new range. */
+    private static final class RangeCollector implements LogVisitor {
         final List<Defect> damage = new ArrayList<>();
-        private final List<Stretch> stretches = new ArrayList<>();
+        private final List<Range> ranges = new ArrayList<>();
         private boolean broken = true;
 
         @Override
         public void segment(SegmentHeader header, long bytes) {
             if (broken) {
-                stretches.add(new Stretch(header));
+                ranges.add(new Range(header));
                 broken = false;
             }
         }
@@ -161,7 +165,7 @@ public record OfflineReplica(
         @Override
         public void record(Entry entry, long position) {
             if (!broken) {
-                stretches.get(stretches.size() - 1).add(entry);
+                ranges.get(ranges.size() - 1).add(entry);
             }
         }
 
@@ -180,27 +184,27 @@ public record OfflineReplica(
         }
 
         long first() {
-            return stretches.isEmpty() ? 0 : stretches.get(0).header.firstIndex();
+            return ranges.isEmpty() ? 0 : ranges.get(0).header.firstIndex();
         }
 
         /**
-         * The end of the stretch that goes on from the snapshot, or from the cluster's first entry.
-         * Where there is none, the log is of no use any more, and the snapshot is all.
+         * Returns the end of the range that continues from the snapshot, or from index 1 if there
+         * is no snapshot. Without such a range the log is unusable, and the result is the snapshot.
          */
         @Nullable
         SnapshotPoint end(@Nullable UUID cluster, @Nullable SnapshotPoint snapshot) {
             @Nullable SnapshotPoint end = snapshot;
-            for (Stretch stretch : stretches) {
-                if (stretch.header.cluster().equals(cluster) && stretch.goesOnFrom(snapshot)) {
-                    end = stretch.end(snapshot);
+            for (Range range : ranges) {
+                if (range.header.cluster().equals(cluster) && range.continuesFrom(snapshot)) {
+                    end = range.end(snapshot);
                 }
             }
             return end;
         }
     }
 
-    /** Entries without a gap: where they begin, their terms, where they end. */
-    private static final class Stretch {
+    /** A range of consecutive intact entries. */
+    private static final class Range {
         private final SegmentHeader header;
         private final List<TermStart> terms = new ArrayList<>();
         private @Nullable Entry configuration;
@@ -208,7 +212,7 @@ public record OfflineReplica(
 
         private record Last(long index, long term, int crc, long clusterTimeMs, long wallTimeMs) {}
 
-        Stretch(SegmentHeader header) {
+        Range(SegmentHeader header) {
             this.header = header;
         }
 
@@ -227,8 +231,11 @@ public record OfflineReplica(
                     entry.wallTimeMs());
         }
 
-        /** That it has the snapshot's last entry with the same checksum, the scan has verified. */
-        boolean goesOnFrom(@Nullable SnapshotPoint snapshot) {
+        /**
+         * Returns whether this range continues from the snapshot. If the range contains the
+         * snapshot's last entry, the scan has already compared their checksums.
+         */
+        boolean continuesFrom(@Nullable SnapshotPoint snapshot) {
             if (last == null) {
                 return false;
             }

@@ -15,20 +15,21 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
- * A cluster that begins with a state instead of from nothing: the data directory of its only voter.
- * Index, term, revision, sessions and cluster time go on where the state has them; who takes part
- * begins anew, and nothing chains to the log that the state came from, for the chain begins again
- * with the seed of this cluster.
+ * Creates the data directory of a new one-voter cluster that starts from an existing state.
  *
- * @param self the only voter, on a disk that was never in a cluster
- * @param address at which others reach it
- * @param cluster a fresh id
+ * <p>The index, term, revision, sessions and cluster time continue from that state. The membership
+ * is new. The checksum chain restarts from the new cluster id, so nothing links the new log to the
+ * old log.
+ *
+ * @param self the only voter, with a disk id that has never been in a cluster
+ * @param address the address at which other nodes reach the voter
+ * @param cluster a new cluster id
  * @param parent the cluster that the state comes from
- * @param from where the state stands in that cluster's log
+ * @param from the position of the state in the parent's log
  */
 public record RestoredCluster(
         ReplicaId self, String address, UUID cluster, UUID parent, SnapshotPoint from) {
-    /** Where the state stands in the log of the new cluster. */
+    /** Returns the position of the state in the new cluster's log. */
     public SnapshotPoint point() {
         return new SnapshotPoint(
                 from.index(),
@@ -42,17 +43,17 @@ public record RestoredCluster(
     }
 
     /**
-     * Makes an empty directory that of the voter: the state as a snapshot, an empty log behind it,
-     * term and vote, and last, by rename, the identity. Each is durable before the next is begun. A
-     * crash leaves a directory that counts as empty, or one without identity, that every start
-     * refuses; or the whole.
+     * Fills an empty directory with a snapshot of the state, an empty log, the hard state and
+     * finally the identity. Each is durable before the next is written.
      *
-     * @param files stay the caller's, who closes them
-     * @param state the one behind {@code from}
-     * @param uuids random ones, for segments
-     * @throws IOException when the state can't be read or written; like StorageFailure it leaves
-     *     what a crash leaves
-     * @throws IllegalArgumentException when the directory is not empty
+     * <p>A crash or an I/O failure leaves the directory empty, complete, or without an identity. A
+     * node refuses to start in the last case.
+     *
+     * @param files the directory, which the caller must close
+     * @param state the state at {@code from}
+     * @param uuids supplies random values for segment nonces
+     * @throws IOException if the state cannot be read or written
+     * @throws IllegalArgumentException if the directory is not empty
      */
     public Snapshot write(Files files, StateMachine.View state, Supplier<UUID> uuids)
             throws IOException {
@@ -73,9 +74,9 @@ public record RestoredCluster(
                 false,
                 origin);
         SnapshotDirectory snapshots = new SnapshotDirectory(files, new IdentityFile(identity));
-        snapshots.belong(cluster, null);
+        snapshots.setCluster(cluster, null);
         Snapshot written = snapshots.write(point, state);
-        SegmentedLog.createBehind(
+        SegmentedLog.createAfter(
                 disk, cluster, point, DataDirectory.Options.DEFAULT.segmentSize(), uuids);
         HardStateFile.create(disk, identity).write(new HardState(from.term(), null));
         disk.fsyncDirectory("");
@@ -83,7 +84,7 @@ public record RestoredCluster(
         return written;
     }
 
-    /** What keeps a directory from being founded in: all that is there but the lock. */
+    /** Lists the directory without its lock file. {@link #write} requires an empty result. */
     public static List<String> contents(Files files) throws IOException {
         return files.list("").stream()
                 .filter(name -> !name.equals(DiskFiles.LOCK))

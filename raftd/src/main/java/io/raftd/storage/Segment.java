@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One file of the log, and where in it the records stand: one slot every {@value #SLOT_BYTES}
- * bytes.
+ * The in-memory metadata of one log file. It includes a sparse index of record offsets, with one
+ * slot every {@value #SLOT_BYTES} bytes.
  */
 final class Segment {
     private static final int SLOT_BYTES = 64 << 10;
@@ -21,8 +21,11 @@ final class Segment {
     private long allocated;
 
     /**
-     * Where the record of an index begins, or would, and the CRC and the term of the record before
-     * it.
+     * A place in the log from which reading or appending can start.
+     *
+     * @param position the file offset for the record with this index
+     * @param chain the CRC of the previous record
+     * @param term the term of the previous record
      */
     record Slot(long index, long position, int chain, long term) {}
 
@@ -36,7 +39,7 @@ final class Segment {
         slots.add(header.start());
     }
 
-    /** Takes note of a record at {@code position}, behind all others. */
+    /** Registers a record appended at {@code position}. */
     void add(Entry entry, long position) {
         if (position - slots.get(slots.size() - 1).position >= SLOT_BYTES) {
             slots.add(new Slot(entry.index(), position, entry.previousCrc(), term));
@@ -47,20 +50,20 @@ final class Segment {
         tail = position + entry.length();
     }
 
-    /** Takes note that all before {@code position} is in use, by records and marks. */
+    /** Records that all bytes before {@code position} hold records or marks. */
     void extendTail(long position) {
         tail = position;
     }
 
     /**
-     * Takes note of the file's size; tail <= allocated once all is written, and between them are
-     * zeros.
+     * Records the file size. Once all writes are done, the size is at least {@link #tail}, and the
+     * bytes after the tail are zero.
      */
     void allocate(long bytes) {
         allocated = bytes;
     }
 
-    /** Forgets the record at {@code slot} and all that follow. */
+    /** Forgets the record at {@code slot} and all later records. */
     void cut(Slot slot) {
         nextIndex = slot.index;
         tail = slot.position;
@@ -70,7 +73,7 @@ final class Segment {
         slots.removeIf(s -> s.index > slot.index);
     }
 
-    /** The last slot at or before {@code index}. */
+    /** Returns the last slot at or before {@code index}. */
     Slot slot(long index) {
         int low = 0;
         for (int high = slots.size() - 1; low < high; ) {
@@ -96,22 +99,22 @@ final class Segment {
         return header.firstIndex();
     }
 
-    /** Where the log goes on behind this segment. */
+    /** Returns the slot after the last record. */
     Slot end() {
         return new Slot(nextIndex, tail, chain, term);
     }
 
-    /** One above the index of the last record. */
+    /** Returns the index of the last record plus one. */
     long nextIndex() {
         return nextIndex;
     }
 
-    /** The CRC of the last record, to which the next one chains. */
+    /** Returns the CRC of the last record, which the next record must chain to. */
     int chain() {
         return chain;
     }
 
-    /** Its term; of an empty segment, that of the record before. */
+    /** Returns the term of the last record, or the previous term if the segment is empty. */
     long term() {
         return term;
     }

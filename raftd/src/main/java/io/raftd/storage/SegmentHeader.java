@@ -9,25 +9,25 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first {@value #BYTES} bytes of a segment.
+ * The header in the first {@value #BYTES} bytes of a log segment file.
  *
  * <pre>
  *   offset  bytes  field (big-endian)
  *        0      8  magic, "raftdlog"
  *        8      4  format version, 1
- *       12      4  CRC32C of all {@value #BYTES} bytes but these four
+ *       12      4  CRC32C of all {@value #BYTES} bytes except this field
  *       16     16  cluster id
  *       32      8  index of the first record; also the file's name
- *       40      4  CRC of the record before that one: where the chain of the records goes on
- *       44      4  1 when the log begins anew with this segment, behind a snapshot; else 0
- *       48      8  nonce, random, of this file alone
- *       56      8  term of the record before the first one; of the very first, 0
- *       64         0
+ *       40      4  CRC of the preceding record, from which the checksum chain continues
+ *       44      4  reset flag: 1 if the log restarts with this segment, as after a snapshot; else 0
+ *       48      8  random nonce, unique to this file
+ *       56      8  term of the preceding record, or 0 if the first index is 1
+ *       64         zeros
  * </pre>
  *
- * @param chain the CRC of the record before the first one
- * @param previousTerm its term
- * @param anew whatever segments there are before this one are no part of the log
+ * @param chain the CRC of the record before this segment
+ * @param previousTerm the term of that record
+ * @param anew the reset flag, which means that earlier segments are not part of the log
  */
 public record SegmentHeader(
         UUID cluster, long firstIndex, int chain, long previousTerm, boolean anew, long nonce) {
@@ -38,23 +38,20 @@ public record SegmentHeader(
     private static final int CRC_AT = 12;
     private static final Pattern NAME = Pattern.compile("(\\d{20})\\.log");
 
-    /** The segment's file within the data directory. */
+    /** Returns the segment's file name within the data directory. */
     public String file() {
         return SegmentedLog.DIRECTORY + "/" + String.format(Locale.ROOT, "%020d", firstIndex)
                 + ".log";
     }
 
-    /**
-     * The first index by which a file in the log's directory is named, or 0 when it is not named
-     * like a segment.
-     */
+    /** Parses the first index from a file name, or returns 0 if it is not a segment's name. */
     static long firstIndex(String name) {
         return NAME.matcher(name).matches() && name.compareTo("09223372036854775808") < 0
                 ? Long.parseLong(name, 0, 20, 10)
                 : 0;
     }
 
-    /** Where the first record stands, and what is before it. */
+    /** Returns the slot of the first record. */
     Slot start() {
         return new Slot(firstIndex, BYTES, chain, previousTerm);
     }
@@ -69,7 +66,7 @@ public record SegmentHeader(
         return b.putInt(CRC_AT, crc(b.array())).array();
     }
 
-    /** Why {@code b} is not a segment's header, or null when it is one. */
+    /** Returns why {@code b} is not a valid header, or null if it is valid. */
     static @Nullable String defect(byte[] b) {
         if (b.length < BYTES) {
             return "segment header of " + BYTES + " bytes is cut off after " + b.length;
@@ -90,7 +87,7 @@ public record SegmentHeader(
         return null;
     }
 
-    /** The header in {@code b}, whose {@link #defect} is null. */
+    /** Decodes a header that {@link #defect} has accepted. */
     static SegmentHeader decode(byte[] b) {
         ByteBuffer in = ByteBuffer.wrap(b);
         return new SegmentHeader(

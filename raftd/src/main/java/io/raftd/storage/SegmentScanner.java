@@ -9,8 +9,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the records and marks of one segment in order, each verified, by itself and against those
- * before it.
+ * Reads the records and fsync marks of one log segment in order. It verifies the checksum of each,
+ * and checks that each continues from the previous record.
  */
 final class SegmentScanner {
     private static final int BUFFER = 256 << 10;
@@ -25,7 +25,7 @@ final class SegmentScanner {
     private int chain;
     private long term;
 
-    /** The bytes of the file from {@code position} on begin at {@code at}. */
+    /** The read buffer. {@code buffer[at]} is the byte at file offset {@code position}. */
     private byte[] buffer;
 
     private int at;
@@ -34,19 +34,22 @@ final class SegmentScanner {
     private @Nullable FsyncMark mark;
     private @Nullable String defect;
 
-    /** What came next. */
+    /** The result of {@link #next}. */
     enum Found {
         RECORD,
         MARK,
-        /** The end, zeros or, then there is a {@link #defect}, something else. */
+        /** The end of the file, zeros, or invalid bytes. Only invalid bytes set {@link #defect}. */
         NOTHING
     }
 
     /**
-     * What lies behind the last record and mark, up to the end: only zeros; where a mark is, which
-     * vouches for all before it, or 0.
+     * Describes the bytes after the last valid record or mark.
+     *
+     * @param zeros whether they are all zero
+     * @param markOffset the offset of a valid mark among them, or 0 if there is none. Such a mark
+     *     proves that the bytes before it were durable.
      */
-    record Rest(boolean zeros, long vouchedAt) {}
+    record Rest(boolean zeros, long markOffset) {}
 
     SegmentScanner(FailStopFiles disk, SegmentHeader header, Slot start, long end) {
         this.disk = disk;
@@ -118,8 +121,8 @@ final class SegmentScanner {
     }
 
     /**
-     * Reads on until {@code wanted} bytes are in the buffer, or the file ends; returns how many
-     * are.
+     * Reads until the buffer holds {@code wanted} bytes or the file ends. Returns the number of
+     * bytes available.
      */
     private int fill(int wanted) {
         int kept = limit - at;
@@ -152,7 +155,9 @@ final class SegmentScanner {
         return new Rest(zeros, 0);
     }
 
-    /** Where the next byte that is not 0 stands, from {@code from} on; {@code end} if none does. */
+    /**
+     * Returns the index of the first non-zero byte in the range, or {@code end} if there is none.
+     */
     private static int nonZero(byte[] b, int from, int end) {
         int at = Arrays.mismatch(b, from, end, ZEROS, 0, end - from);
         return at < 0 ? end : from + at;
@@ -162,22 +167,22 @@ final class SegmentScanner {
         return m != null && m.nonce() == nonce;
     }
 
-    /** An entry with bytes of its own. */
+    /** Returns a copy of the entry that does not share the read buffer. */
     static Entry copy(Entry e) {
         return Entry.view(Arrays.copyOfRange(e.buffer(), e.offset(), e.offset() + e.length()), 0);
     }
 
-    /** The record found last, in a buffer that the next step reuses. */
+    /** Returns the last record found. The next call to {@link #next} reuses its buffer. */
     Entry entry() {
         return Objects.requireNonNull(entry);
     }
 
-    /** The mark found last. */
+    /** Returns the last mark found. */
     FsyncMark mark() {
         return Objects.requireNonNull(mark);
     }
 
-    /** The place behind what was found last. */
+    /** Returns the slot after the last record or mark found. */
     Slot place() {
         return new Slot(index, position, chain, term);
     }
@@ -190,7 +195,7 @@ final class SegmentScanner {
         return position;
     }
 
-    /** Why there is neither a record nor a mark; null at zeros and at the end. */
+    /** Returns why the scan stopped, or null if it stopped at zeros or at the end of the file. */
     @Nullable
     String defect() {
         return defect;

@@ -14,16 +14,19 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log as a row of segments, the last of which is appended to. A batch is one write, [mark]
- * record..., and one fsync into space that was zeroed before, so that the fsync has no metadata to
- * write. Zeros are kept ahead by steps; when the disk has no room for a step the log is full, and
- * what is ahead is there for the writes in hand.
+ * The Raft log on disk, stored as a sequence of segment files. Appends go to the last file, the
+ * active segment.
+ *
+ * <p>A batch consists of an {@link FsyncMark}, if one is due, and the records. It takes one write
+ * and one fsync. The log preallocates space by writing zeros in steps, so that this fsync has no
+ * metadata to write. When the disk has no space for another step, the log reports that it is full.
+ * Pending writes can still use the space already preallocated.
  */
 final class SegmentedLog {
     static final String DIRECTORY = "log";
 
-    /** How the name of a file that is not yet part of the log ends. */
-    static final String ASIDE = ".tmp";
+    /** The suffix of a temporary file that is not yet part of the log. */
+    static final String TEMP_SUFFIX = ".tmp";
 
     private static final int BATCH = 256 << 10;
     private static final int MAX_AHEAD = 4 << 20;
@@ -34,16 +37,16 @@ final class SegmentedLog {
     private final Supplier<UUID> uuids;
     private final List<Segment> segments;
 
-    /** Bytes to keep zeroed behind the tail, and how many to add at a time. */
+    /** The number of bytes to keep zeroed after the tail, added {@link #step} bytes at a time. */
     private final long ahead;
 
     private final long step;
 
-    /** The end of what the active segment's tail counts as written. */
+    /** Buffers bytes that are not yet written. The active segment's tail already includes them. */
     private final ByteBuffer batch = ByteBuffer.allocateDirect(BATCH);
 
-    /** Whether a mark, or the header of a segment, stands behind the last record. */
-    private boolean vouched;
+    /** Whether a mark or a segment header follows the last record, proving it durable. */
+    private boolean endsWithMark;
 
     private boolean full;
     private long freeBytes;
@@ -67,8 +70,8 @@ final class SegmentedLog {
     }
 
     /**
-     * The log of a new member of a cluster, which begins with {@code genesis}, or empty without.
-     * The directory's name is not durable yet.
+     * Creates the log of a new cluster member. The log holds {@code genesis}, or is empty if that
+     * is null. The caller must fsync the data directory.
      */
     static SegmentedLog create(
             FailStopFiles disk,
@@ -87,10 +90,8 @@ final class SegmentedLog {
         return log;
     }
 
-    /**
-     * The empty log of a directory that is founded with a snapshot, see {@link RestoredCluster}.
-     */
-    static void createBehind(
+    /** Creates an empty log that starts after a snapshot, for a {@link RestoredCluster}. */
+    static void createAfter(
             FailStopFiles disk,
             UUID cluster,
             SnapshotPoint snapshot,
@@ -98,7 +99,7 @@ final class SegmentedLog {
             Supplier<UUID> uuids) {
         disk.createDirectory(DIRECTORY);
         SegmentedLog log = new SegmentedLog(disk, cluster, segmentSize, uuids, new ArrayList<>());
-        log.begin(log.createSegment(LogStart.behind(snapshot), true));
+        log.begin(log.createSegment(LogStart.after(snapshot), true));
     }
 
     private void begin(@Nullable Segment first) {
@@ -108,21 +109,21 @@ final class SegmentedLog {
         }
         segments.clear();
         segments.add(first);
-        vouched = true;
+        endsWithMark = true;
         full = false;
         segmentsChanged();
     }
 
     /**
-     * The entries are durable on return, and behind them there is nothing. They follow each other,
-     * and the first an entry.
+     * Stores the entries durably, replacing all stored entries from their first index on. The
+     * entries must be consecutive and must not leave a gap in the log.
      */
     void append(List<Entry> entries) {
         long first = entries.get(0).index();
         if (first < active().nextIndex()) {
             cut(first);
         }
-        if (!vouched) {
+        if (!endsWithMark) {
             putMark();
         }
         long bytes = 0;
@@ -149,15 +150,15 @@ final class SegmentedLog {
         }
         flush();
         disk.fsync(active().file());
-        vouched = false;
+        endsWithMark = false;
         if (bytes < step / 16) {
             keepAhead(ahead / 2);
         } else {
-            lookForRoom();
+            checkFreeSpace();
         }
     }
 
-    /** Bytes behind the tail, which has moved past them already. */
+    /** Adds bytes to the batch. The caller has already moved the tail past them. */
     private void put(byte[] bytes, int offset, int length) {
         for (int done = 0; done < length; ) {
             if (!batch.hasRemaining()) {
@@ -176,14 +177,14 @@ final class SegmentedLog {
         byte[] bytes = mark.encode(segment.tail());
         segment.extendTail(segment.tail() + bytes.length);
         put(bytes, 0, bytes.length);
-        vouched = true;
+        endsWithMark = true;
     }
 
     private void flush() {
         write(0);
     }
 
-    /** Writes the batch so far; {@code missing} bytes before the tail are still to be put. */
+    /** Writes the buffered bytes, which end {@code missing} bytes before the tail. */
     private void write(int missing) {
         Segment segment = active();
         long to = segment.tail() - missing;
@@ -195,8 +196,8 @@ final class SegmentedLog {
     }
 
     /**
-     * Seals the active segment and returns the next one, or the same when the disk has no room for
-     * another.
+     * Seals the active segment and returns a new segment. If the disk has no space for a new
+     * segment, returns the active one.
      */
     private Segment roll() {
         flush();
@@ -214,31 +215,31 @@ final class SegmentedLog {
         return next;
     }
 
-    /** Null when the disk has no room. On return the segment is part of the log, durably. */
+    /** Creates a segment file durably. Returns null if the disk is full. */
     private @Nullable Segment createSegment(Slot start, boolean anew) {
         UUID random = uuids.get();
         long nonce = random.getMostSignificantBits() ^ random.getLeastSignificantBits();
         SegmentHeader header =
                 new SegmentHeader(cluster, start.index(), start.chain(), start.term(), anew, nonce);
-        String aside = header.file() + ASIDE;
-        if (!disk.tryCreate(aside)) {
+        String temporary = header.file() + TEMP_SUFFIX;
+        if (!disk.tryCreate(temporary)) {
             return null;
         }
         long bytes = SegmentHeader.BYTES + step;
-        if (!disk.tryWrite(aside, 0, ByteBuffer.wrap(header.encode()))
-                || !disk.tryZero(aside, SegmentHeader.BYTES, bytes)) {
-            disk.delete(aside);
+        if (!disk.tryWrite(temporary, 0, ByteBuffer.wrap(header.encode()))
+                || !disk.tryZero(temporary, SegmentHeader.BYTES, bytes)) {
+            disk.delete(temporary);
             return null;
         }
-        disk.fsync(aside);
-        disk.rename(aside, header.file());
+        disk.fsync(temporary);
+        disk.rename(temporary, header.file());
         disk.fsyncDirectory(DIRECTORY);
         return new Segment(header, bytes);
     }
 
     /**
-     * Removes the entries from {@code from} on, durably, the newest file first: at any moment what
-     * is there is a log without a gap. The cluster's first entry stays.
+     * Durably removes the entries from index {@code from} on. The newest file is deleted first, so
+     * a crash never leaves a gap. The cluster's first entry cannot be removed.
      */
     private void cut(long from) {
         long least = Math.max(2, segments.get(0).firstIndex());
@@ -246,18 +247,18 @@ final class SegmentedLog {
             throw new IllegalStateException(
                     "cut at index " + from + " < " + least + ", the first that may go");
         }
-        deleteBehind(from);
+        deleteAfter(from);
         Segment segment = active();
         Slot place = scanTo(segment, from).place();
         disk.truncate(segment.file(), place.position());
         disk.fsync(segment.file());
         segment.cut(place);
         segmentsChanged();
-        vouched = false;
+        endsWithMark = false;
     }
 
-    /** Deletes the segments that begin behind an index. */
-    private void deleteBehind(long index) {
+    /** Deletes the segments that start after {@code index}, newest first. */
+    private void deleteAfter(long index) {
         while (active().firstIndex() > index) {
             disk.delete(active().file());
             disk.fsyncDirectory(DIRECTORY);
@@ -266,8 +267,8 @@ final class SegmentedLog {
     }
 
     /**
-     * Removes, durably, segments all of whose entries are before {@code firstIndex}, but never the
-     * active one. The oldest goes first: at any moment what is there is a log without a gap.
+     * Durably deletes the sealed segments that end before {@code firstIndex}. The oldest file is
+     * deleted first, so a crash never leaves a gap.
      */
     void compact(long firstIndex) {
         while (segments.size() > 1 && segments.get(1).firstIndex() <= firstIndex) {
@@ -279,19 +280,24 @@ final class SegmentedLog {
     }
 
     /**
-     * Begins the log anew behind a snapshot, which is durable; all that it held goes, durably. The
-     * segments that begin behind the new one go first, so that it is the newest; then it takes its
-     * place, and says that it begins the log; then those before it go, in any order. Until it is
-     * there, what is there is the old log, or a part of it from its beginning that reaches up to
-     * the snapshot; from then on it is the new one, whatever else there is.
+     * Durably replaces the log with an empty log that starts after a durable snapshot.
+     *
+     * <ol>
+     *   <li>Delete the segments that start after the new segment, so that it will be the newest.
+     *   <li>Create the new segment, with the reset flag in its header.
+     *   <li>Delete the older segments, in any order.
+     * </ol>
+     *
+     * <p>A crash before step 2 leaves a prefix of the old log that keeps its entries up to the
+     * snapshot. A crash after step 2 leaves the new log, because recovery ignores older segments.
      */
     void reset(SnapshotPoint snapshot) {
-        Slot start = LogStart.behind(snapshot);
+        Slot start = LogStart.after(snapshot);
         if (start.index() < segments.get(0).firstIndex()) {
             throw new IllegalStateException("a log that begins with index "
                     + segments.get(0).firstIndex() + " cannot begin anew with " + start.index());
         }
-        deleteBehind(start.index());
+        deleteAfter(start.index());
         @Nullable Segment fresh = createSegment(start, true);
         List<Segment> old = List.copyOf(segments);
         begin(fresh);
@@ -328,7 +334,7 @@ final class SegmentedLog {
         return entries;
     }
 
-    /** The segment that holds an index. */
+    /** Returns the list position of the segment that holds {@code index}. */
     private int holding(long index) {
         int i = segments.size() - 1;
         while (segments.get(i).firstIndex() > index) {
@@ -337,7 +343,7 @@ final class SegmentedLog {
         return i;
     }
 
-    /** Stands before the record of {@code index}, which the segment holds, or at its end. */
+    /** Returns a scanner positioned before {@code index}, which may be the segment's end. */
     private SegmentScanner scanTo(Segment segment, long index) {
         SegmentScanner scanner =
                 new SegmentScanner(disk, segment.header(), segment.slot(index), segment.tail());
@@ -360,7 +366,8 @@ final class SegmentedLog {
     }
 
     /**
-     * Vouches for the last batch and zeroes one step ahead, where there is need; durable on return.
+     * Writes a mark after the last batch and preallocates one step, each only if needed. Both are
+     * durable on return.
      */
     void idle() {
         boolean marked = leaveMark();
@@ -371,7 +378,7 @@ final class SegmentedLog {
         }
     }
 
-    /** Vouches for the last batch, durably. */
+    /** Durably writes a mark after the last batch, unless there is one already. */
     void seal() {
         if (leaveMark()) {
             disk.fsync(active().file());
@@ -379,7 +386,7 @@ final class SegmentedLog {
     }
 
     private boolean leaveMark() {
-        if (vouched) {
+        if (endsWithMark) {
             return false;
         }
         putMark();
@@ -388,8 +395,9 @@ final class SegmentedLog {
     }
 
     /**
-     * Zeroes a step when fewer than {@code enough} bytes are ahead; true when it did. Where zeros
-     * reserve nothing, the log is full while the disk has less room than they would reserve.
+     * Preallocates one step if fewer than {@code enough} bytes are left, and returns whether it
+     * did. On some file systems, zeros reserve no space. There the log counts as full while fewer
+     * than {@link #ahead} bytes are free.
      */
     private boolean keepAhead(long enough) {
         Segment segment = active();
@@ -406,15 +414,15 @@ final class SegmentedLog {
     }
 
     /**
-     * Large batches need no zeros: writing everything twice would cost more than what it saves
-     * their fsyncs.
+     * Checks the free space instead of preallocating. For large batches, writing every byte twice
+     * would cost more than the faster fsync saves.
      */
-    private void lookForRoom() {
+    private void checkFreeSpace() {
         freeBytes = disk.freeBytes();
         full = reserved() + freeBytes < ahead / 2;
     }
 
-    /** Bytes that can be appended whatever else fills the disk. */
+    /** Returns the number of bytes that can be appended even if the disk fills up. */
     private long reserved() {
         return disk.reservesRoom() ? active().allocated() - active().tail() : 0;
     }

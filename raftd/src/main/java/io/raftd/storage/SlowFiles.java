@@ -9,11 +9,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 
 /**
- * Files on a disk whose fsyncs take longer on purpose. Those of {@link #forAnotherThread} are as
- * fast as ever.
+ * Wraps {@link Files} and delays each file fsync, to inject the fault of a slow disk. Instances
+ * returned by {@link #forAnotherThread} are not delayed.
  *
- * @param delayMs of each fsync of a file, to be set from any thread
- * @param fsynced is told the ns that each fsync of a file took, the delay included
+ * @param delayMs the minimum duration of a file fsync; any thread may change it
+ * @param fsynced receives the duration of each file fsync in nanoseconds, including the delay
  */
 public record SlowFiles(Files files, AtomicLong delayMs, LongConsumer fsynced) implements Files {
     @Override

@@ -20,25 +20,28 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The snapshots in a data directory, beside a log that goes on. A file that is not finished, or of
- * which a fsync has failed, never bears the name of a snapshot.
+ * Writes, reads, receives and deletes the snapshot files of a data directory, concurrently with the
+ * log. A file gets its {@code .snap} name only after it is complete and its fsync has succeeded.
  *
  * <pre>
- *   00000000000000070030-4.snap                       a snapshot
- *   00000000000000070030-4.snap.tmp                   one that is being written
- *   00000000000000081250-5-9f86d081884c7d65.part      one that is coming in: how far is its size
+ *   00000000000000070030-4.snap                    a complete snapshot
+ *   00000000000000070030-4.snap.tmp                a snapshot being written
+ *   00000000000000081250-5-9f86d081884c7d65.part   a snapshot being received; resumes at its size
  * </pre>
  */
 final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     static final String DIRECTORY = "snapshots";
 
-    /** How the name of a file ends that is not yet a snapshot. */
-    static final String ASIDE = ".tmp";
+    /** The suffix of a temporary file that is not yet a snapshot. */
+    static final String TEMP_SUFFIX = ".tmp";
 
     private static final String PART = ".part";
     private static final Pattern PART_NAME = Pattern.compile("\\d{20}-\\d+-[0-9a-f]{16}\\" + PART);
 
-    /** Bytes between two fsyncs: the log's own, on the same disk, are not to wait for many more. */
+    /**
+     * The number of bytes written between two fsyncs. It limits how long a snapshot can delay the
+     * log's fsyncs on the same disk.
+     */
     private static final int STEP = 8 << 20;
 
     private static final Pattern SHA_256 = Pattern.compile("[0-9a-f]{64}");
@@ -49,23 +52,23 @@ final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     private volatile @Nullable Snapshot newest;
     private volatile boolean closed;
 
-    /** {@code files}: for this alone; it is closed with this. */
+    /** Takes ownership of {@code files}, which {@link #close} closes. */
     SnapshotDirectory(Files files, IdentityFile identity) {
         this.files = files;
         this.identity = identity;
     }
 
     /**
-     * The node belongs to a cluster.
+     * Sets the cluster that the node belongs to.
      *
-     * @param stored the newest snapshot that is there, durably; null when there is none
+     * @param stored the newest durable snapshot, or null if there is none
      */
-    void belong(UUID id, @Nullable Snapshot stored) {
+    void setCluster(UUID id, @Nullable Snapshot stored) {
         cluster = id;
         newest = stored;
     }
 
-    /** The index of the newest snapshot, 0 when there is none. For any thread. */
+    /** Returns the index of the newest snapshot, or 0 if there is none. Safe for any thread. */
     long newestIndex() {
         Snapshot last = newest;
         return last == null ? 0 : last.index();
@@ -79,24 +82,24 @@ final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
             return last;
         }
         String file = SnapshotHeader.file(point.index(), point.term());
-        String aside = file + ASIDE;
+        String temporary = file + TEMP_SUFFIX;
         checkOpen();
         Snapshot written;
         try {
-            files.create(aside);
-            SnapshotWriter out = new SnapshotWriter(new Output(aside), cluster(), point);
+            files.create(temporary);
+            SnapshotWriter out = new SnapshotWriter(new Output(temporary), cluster(), point);
             state.writeTo(out);
             written = out.end();
-            publish(aside, file);
+            publish(temporary, file);
         } catch (IOException e) {
-            discard(aside, e);
+            discard(temporary, e);
             throw e;
         }
         keep(written);
         return written;
     }
 
-    /** Writes a file from its beginning, and fsyncs it in steps. */
+    /** Writes a file sequentially, and fsyncs it every {@link #STEP} bytes. */
     private final class Output extends OutputStream {
         private final String file;
         private long position;
@@ -123,13 +126,13 @@ final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         }
     }
 
-    /** Gives a finished file the name of a snapshot; the name is not durable yet. */
-    private void publish(String aside, String file) throws IOException {
-        files.fsync(aside);
-        files.rename(aside, file);
+    /** Fsyncs a complete file and gives it its final name. Does not fsync the directory. */
+    private void publish(String temporary, String file) throws IOException {
+        files.fsync(temporary);
+        files.rename(temporary, file);
     }
 
-    /** Makes the name of a snapshot durable; only from here on it counts. */
+    /** Makes the snapshot's name durable, and only then registers the snapshot. */
     private void keep(Snapshot snapshot) throws IOException {
         files.fsyncDirectory(DIRECTORY);
         if (snapshot.index() >= newestIndex()) {
@@ -207,7 +210,10 @@ final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         return Math.max(here, offset + bytes.length);
     }
 
-    /** The log needs the last of a disk's room more than a snapshot that will not fit in it. */
+    /**
+     * Creates the staging file. Fails at once if the snapshot will not fit, which leaves the
+     * remaining disk space to the log.
+     */
     private void begin(String part, long bytes) throws IOException {
         files.create(part);
         if (files.freeBytes() < bytes) {
@@ -227,17 +233,19 @@ final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
             throw new IOException("not a SHA-256: " + snapshot.digest());
         }
         String id = "-" + snapshot.term() + "-" + snapshot.digest().substring(0, 16);
-        return numbered(snapshot.index()) + id + PART;
+        return namePrefix(snapshot.index()) + id + PART;
     }
 
-    /** How the names of all files of the snapshots at an index begin. */
-    private static String numbered(long index) {
+    /** Returns the name prefix shared by all snapshot files at an index. */
+    private static String namePrefix(long index) {
         return DIRECTORY + String.format(Locale.ROOT, "/%020d", index);
     }
 
     /**
-     * {@inheritDoc} It is renamed away from its staging before it is fsynced: when that fails, no
-     * later fsync may take it for sound.
+     * {@inheritDoc}
+     *
+     * <p>The staging file gets a temporary name before its fsync. If that fsync fails, a retry
+     * therefore cannot fsync the same file again and mistake it for durable.
      */
     @Override
     public synchronized @Nullable StateMachine install(Snapshot snapshot, StateMachine reader)
@@ -250,21 +258,21 @@ final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         }
         StateMachine machine = new SnapshotReader(input(part)).load(reader);
         String file = SnapshotHeader.file(snapshot.index(), snapshot.term());
-        String aside = file + ASIDE;
+        String temporary = file + TEMP_SUFFIX;
         identity.admit(
                 new FailStopFiles(files), snapshot.point().configuration().featureLevel());
-        files.rename(part, aside);
+        files.rename(part, temporary);
         try {
-            publish(aside, file);
+            publish(temporary, file);
         } catch (IOException e) {
-            discard(aside, e);
+            discard(temporary, e);
             throw e;
         }
         keep(snapshot);
         return machine;
     }
 
-    /** The file is the snapshot that was announced, and one of this cluster. */
+    /** Returns whether the file is the announced snapshot and belongs to this cluster. */
     private boolean isWhole(String part, Snapshot snapshot) throws IOException {
         try {
             SnapshotReader in = new SnapshotReader(input(part));
@@ -281,7 +289,11 @@ final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         });
     }
 
-    /** {@inheritDoc} What is staged goes too, once there is a snapshot as new as that. */
+    /**
+     * {@inheritDoc}
+     *
+     * <p>Also deletes staging files that are not newer than the newest snapshot.
+     */
     @Override
     public synchronized void retain(List<Snapshot> some) throws IOException {
         checkOpen();
@@ -294,7 +306,7 @@ final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         some.forEach(s -> kept.add(SnapshotHeader.file(s.index(), s.term())));
         List<String> gone = new ArrayList<>(SnapshotScan.files(files.list(DIRECTORY)));
         gone.removeAll(kept);
-        String newer = numbered(last.index() + 1);
+        String newer = namePrefix(last.index() + 1);
         parts().stream().filter(part -> part.compareTo(newer) < 0).forEach(gone::add);
         for (String file : gone) {
             files.delete(file);
@@ -318,7 +330,7 @@ final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         }
     }
 
-    /** Cuts short what another thread is doing, and lets go of the files. */
+    /** Aborts any operation in progress on another thread, and closes the files. */
     @Override
     public void close() {
         closed = true;

@@ -13,53 +13,53 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a snapshot's file begins: of which cluster it is, and where in its log it stands.
+ * The header of a snapshot file. It names the cluster and the snapshot's position in the log.
  *
  * <pre>
  *   offset  bytes  field (big-endian)
  *        0      8  magic, "raftsnap"
  *        8      4  format version, 1
- *       12      4  CRC32C of the whole header but these four
+ *       12      4  CRC32C of the whole header except this field
  *       16      4  length of the header
- *       20      4  CRC of the record of the last entry that is in the state
+ *       20      4  record CRC of the last entry included in the snapshot
  *       24     16  cluster id
- *       40      8  index of that entry
+ *       40      8  index of the last included entry
  *       48      8  its term
  *       56      8  its cluster time in ms
  *       64      8  its wall time in ms since 1970
- *       72      8  index of the newest configuration up to there
- *       80         that configuration, as {@link ConfigurationCodec} has it
+ *       72      8  index of the newest configuration up to that entry
+ *       80         that configuration, encoded by {@link ConfigurationCodec}
  * </pre>
  *
- * Behind it follows the state, see {@link SnapshotWriter}.
+ * The state follows the header, as described in {@link SnapshotWriter}.
  */
 public record SnapshotHeader(UUID cluster, SnapshotPoint point) {
-    /** Bytes before the configuration. */
+    /** The size of the fixed part of the header, which precedes the configuration. */
     static final int FIXED = 80;
 
-    /** The longest header that is read. */
+    /** The maximum header size that a reader accepts. */
     static final int MAX_BYTES = 1 << 20;
 
-    /** Where the length of a header stands. */
+    /** The offset of the length field. */
     static final int LENGTH_AT = 16;
 
-    /** Of the format. */
+    /** The version of the snapshot format. */
     public static final int VERSION = 1;
 
     private static final long MAGIC = 0x72616674736E6170L;
     private static final int CRC_AT = 12;
     private static final Pattern NAME = Pattern.compile("(\\d{20})-(0|[1-9]\\d{0,18})\\.snap");
 
-    /** What the name of a snapshot's file says. */
+    /** The index and term in a snapshot's file name. */
     record Name(long index, long term) {}
 
-    /** The file of the snapshot at an index and term, within the data directory. */
+    /** Returns the file name, within the data directory, for a snapshot at an index and term. */
     static String file(long index, long term) {
         return SnapshotDirectory.DIRECTORY + "/"
                 + String.format(Locale.ROOT, "%020d-%d.snap", index, term);
     }
 
-    /** Null when a file in the directory of snapshots is not named like one. */
+    /** Parses a file name, or returns null if it is not a snapshot's name. */
     static @Nullable Name name(String file) {
         Matcher m = NAME.matcher(file);
         if (!m.matches() || file.compareTo("09223372036854775808") >= 0) {
@@ -69,7 +69,7 @@ public record SnapshotHeader(UUID cluster, SnapshotPoint point) {
         return term < 0 ? null : new Name(Long.parseLong(m.group(1)), term);
     }
 
-    /** The snapshot's file within the data directory. */
+    /** Returns the snapshot's file name within the data directory. */
     public String file() {
         return file(point.index(), point.term());
     }
@@ -87,16 +87,16 @@ public record SnapshotHeader(UUID cluster, SnapshotPoint point) {
         return b.putInt(CRC_AT, crc(b.array())).array();
     }
 
-    /** Whether the first {@code n} bytes are those of a snapshot's file, as far as they go. */
-    static boolean isBegun(byte[] bytes, int n) {
+    /** Returns whether the first {@code n} bytes match the magic number, or a prefix of it. */
+    static boolean matchesMagic(byte[] bytes, int n) {
         int compared = Math.min(n, Long.BYTES);
         byte[] magic = ByteBuffer.allocate(Long.BYTES).putLong(0, MAGIC).array();
         return Arrays.equals(bytes, 0, compared, magic, 0, compared);
     }
 
     /**
-     * Why no header begins with these {@value #FIXED} bytes, the first of which were found to be
-     * those of one; null when one may.
+     * Returns why the length field in the fixed part is invalid, or null if it is valid. The caller
+     * has already checked the magic number.
      */
     static @Nullable String defect(byte[] fixed) {
         int length = ByteBuffer.wrap(fixed).getInt(LENGTH_AT);
@@ -106,8 +106,9 @@ public record SnapshotHeader(UUID cluster, SnapshotPoint point) {
     }
 
     /**
-     * The header in {@code bytes}, which are all of it. Throws IllegalArgumentException, saying
-     * why, when they are not what {@link #encode} gives.
+     * Decodes {@code bytes}, which must hold exactly one header.
+     *
+     * @throws IllegalArgumentException if the header is invalid
      */
     static SnapshotHeader decode(byte[] bytes) {
         ByteBuffer b = ByteBuffer.wrap(bytes);
@@ -135,7 +136,7 @@ public record SnapshotHeader(UUID cluster, SnapshotPoint point) {
                         configuration));
     }
 
-    /** What stands as the checksum of a header, or should. */
+    /** Computes the checksum of a header. */
     static int crc(byte[] header) {
         CRC32C crc = new CRC32C();
         crc.update(header, 0, CRC_AT);

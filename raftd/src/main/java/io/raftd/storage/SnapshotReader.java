@@ -13,10 +13,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a snapshot from its first byte to its last, and verifies all of it on the way; the format
- * is that of {@link SnapshotHeader} and {@link SnapshotWriter}. Of the state no more than a block
- * is held. Every method throws {@link DamagedSnapshotException} at the first byte that is not as it
- * was written, and any other IOException when the input cannot be read.
+ * Streams a snapshot file and verifies every byte, one block of state at a time.
+ * {@link SnapshotHeader} and {@link SnapshotWriter} describe the format.
+ *
+ * <p>Methods throw {@link DamagedSnapshotException} at the first damage. Any other IOException
+ * means that the input cannot be read.
  */
 public final class SnapshotReader {
     private final InputStream in;
@@ -26,33 +27,33 @@ public final class SnapshotReader {
     private final State state = new State();
     private int chain;
 
-    /** The next byte of state in the block, and where the block ends. */
+    /** The unread state in the current block runs from {@code at} to {@code limit}. */
     private int at;
 
     private int limit;
     private long stateBytes;
     private boolean ended;
 
-    /** Why the state could not be given to its reader, who may say so in other words. */
+    /** The failure of the state stream. It is kept because a parser may wrap or replace it. */
     private @Nullable IOException failure;
 
-    /** Bytes that were read, and where the piece began that was read last. */
+    /** The number of bytes read. {@link #offset} is the start of the current block or trailer. */
     private long position;
 
     private long offset;
 
-    /** Makes something of a whole state; throws IOException, saying what is wrong, if it can't. */
+    /** Parses a whole state. Throws an IOException with the reason if the state is invalid. */
     public interface Parser<T> {
         T parse(InputStream state) throws IOException;
     }
 
-    /** Reads the header of a snapshot. {@code in} is not closed. */
+    /** Reads the header of a snapshot. The caller must close {@code in}. */
     public SnapshotReader(InputStream in) throws IOException {
         this.in = new BufferedInputStream(in, 2 * SnapshotWriter.BLOCK);
         this.header = readHeader();
     }
 
-    /** Reads a whole snapshot only to verify it, and tells what it is. */
+    /** Verifies a whole snapshot and returns its metadata. */
     public static Snapshot verify(InputStream in) throws IOException {
         return new SnapshotReader(in).end();
     }
@@ -83,21 +84,21 @@ public final class SnapshotReader {
         return header;
     }
 
-    /** The state, behind what was read of it. */
+    /** Returns a stream of the state bytes that have not been read yet. */
     public InputStream state() {
         return state;
     }
 
     /**
-     * The state as a machine.
+     * Loads the state into a new state machine.
      *
-     * @param reader any machine of the kind that wrote it
+     * @param reader any state machine of the type that wrote the snapshot
      */
     public StateMachine load(StateMachine reader) throws IOException {
         return parse(reader::read);
     }
 
-    /** The state as the parser has it; what it refuses is damage. */
+    /** Parses the state. A state that the parser rejects is reported as damage. */
     public <T> T parse(Parser<T> parser) throws IOException {
         T parsed;
         try {
@@ -119,12 +120,12 @@ public final class SnapshotReader {
         return damage;
     }
 
-    /** Bytes of state up to here; once the end is reached, of all of it. */
+    /** Returns the number of state bytes verified so far, which is the total after {@link #end}. */
     public long stateBytes() {
         return stateBytes;
     }
 
-    /** Verifies what is left, to the end of the file, and tells what the snapshot is. */
+    /** Verifies the rest of the file and returns the snapshot's metadata. */
     public Snapshot end() throws IOException {
         while (hasMore()) {
             at = limit;
@@ -135,7 +136,7 @@ public final class SnapshotReader {
     private SnapshotHeader readHeader() throws IOException {
         byte[] fixed = new byte[SnapshotHeader.FIXED];
         int n = fill(fixed, 0, fixed.length);
-        if (!SnapshotHeader.isBegun(fixed, n)) {
+        if (!SnapshotHeader.matchesMagic(fixed, n)) {
             throw new DamagedSnapshotException(0, "not a snapshot");
         }
         if (n < fixed.length) {

@@ -11,18 +11,21 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the snapshots of a data directory that is being opened or inspected; changes nothing. */
+/**
+ * Reads and verifies the snapshots of a data directory while it is opened or inspected. It changes
+ * no files.
+ */
 final class SnapshotScan {
     private final FailStopFiles disk;
     private final @Nullable UUID cluster;
 
-    /** Of a cluster, or of whichever cluster the snapshots name when null. */
+    /** If {@code cluster} is null, the scan accepts snapshots of any cluster. */
     SnapshotScan(FailStopFiles disk, @Nullable UUID cluster) {
         this.disk = disk;
         this.cluster = cluster;
     }
 
-    /** The snapshots among the names in their directory, the oldest first. */
+    /** Returns the snapshot files in a directory listing, oldest first. */
     static List<String> files(List<String> names) {
         return names.stream()
                 .filter(name -> SnapshotHeader.name(name) != null)
@@ -30,15 +33,15 @@ final class SnapshotScan {
                 .toList();
     }
 
-    /** What the next start removes from the directory. */
+    /** Returns the temporary files in a directory listing. The next start deletes them. */
     static List<String> leftovers(List<String> names) {
         return names.stream()
-                .filter(name -> name.endsWith(SnapshotDirectory.ASIDE))
+                .filter(name -> name.endsWith(SnapshotDirectory.TEMP_SUFFIX))
                 .map(name -> SnapshotDirectory.DIRECTORY + "/" + name)
                 .toList();
     }
 
-    /** The newest snapshot, verified as a whole; null when there is none. */
+    /** Verifies and returns the newest snapshot, or returns null if there is none. */
     @Nullable
     Snapshot newest() {
         List<String> files = files(disk.list(SnapshotDirectory.DIRECTORY));
@@ -53,8 +56,8 @@ final class SnapshotScan {
     }
 
     /**
-     * All snapshots, the oldest first. The visitor hears of what the next start removes, and of
-     * what it would refuse: a defect of the newest one.
+     * Verifies and returns all snapshots, oldest first. Reports to the visitor only the problems
+     * that affect the next start: leftover files and a defect in the newest snapshot.
      */
     List<StoredSnapshot> inspect(LogVisitor visitor) {
         List<String> names = disk.list(SnapshotDirectory.DIRECTORY);
@@ -98,7 +101,7 @@ final class SnapshotScan {
                 : Defect.damage(file, 0, "the header is that of " + header.file());
     }
 
-    /** The state of a snapshot that was found sound, as a machine. */
+    /** Loads a previously verified snapshot into a new state machine. */
     StateMachine load(Snapshot snapshot, StateMachine reader) {
         String file = SnapshotHeader.file(snapshot.index(), snapshot.term());
         try {
@@ -120,7 +123,7 @@ final class SnapshotScan {
         return Defect.damage(file, e.offset(), e.reason());
     }
 
-    /** Its failures are the disk's, and so no IOException. */
+    /** Opens a stream that reports I/O errors as StorageFailure, never as IOException. */
     private InputStream input(String file) {
         return new FileInput((position, into) -> disk.read(file, position, into));
     }

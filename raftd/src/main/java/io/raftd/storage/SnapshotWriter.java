@@ -3,7 +3,6 @@ package io.raftd.storage;
 import io.raftd.files.Sha256;
 import io.raftd.raft.Snapshot;
 import io.raftd.raft.SnapshotPoint;
-
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -11,26 +10,27 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 
 /**
- * Takes the bytes of a state and writes the file of a snapshot. What it writes is a function of the
- * cluster, the point and the state alone: nothing in it tells which node wrote it, or when.
+ * An output stream that wraps the bytes of a state in the snapshot file format. The output depends
+ * only on the cluster, the log position and the state. It does not record which node wrote it, or
+ * when.
  *
  * <pre>
  *   header | block block ... | trailer
  *
- *   offset  bytes  field (big-endian), of a block
- *        0      4  bytes of state in it, 1 to {@value #BLOCK}; all blocks but the last are full
- *        4      4  CRC32C of the block before, or of the header, and of these four and the state
- *        8         state
+ *   offset  bytes  block field (big-endian)
+ *        0      4  number of state bytes, 1 to {@value #BLOCK}; only the last block may be short
+ *        4      4  CRC32C of the previous block's (or the header's) CRC, the length and the state
+ *        8         state bytes
  *
- *   offset  bytes  field (big-endian), of the trailer
- *        0      4  0: no block
- *        4      8  bytes of state in all blocks
- *       12     32  SHA-256 of all bytes of the file before these
+ *   offset  bytes  trailer field (big-endian)
+ *        0      4  0, which distinguishes the trailer from a block
+ *        4      8  total number of state bytes
+ *       12     32  SHA-256 of all preceding bytes of the file
  * </pre>
  *
- * A block is verified before anything is done with what is in it; the checksums form a chain, so
- * that one in a wrong place, or of another snapshot, is found out. What is missing at the end shows
- * in the trailer.
+ * A reader verifies each block before using its contents. The checksums form a chain, which reveals
+ * a block that is out of place or belongs to another snapshot. The trailer reveals a truncated
+ * file.
  */
 public final class SnapshotWriter extends OutputStream {
     static final int BLOCK = 64 << 10;
@@ -46,9 +46,9 @@ public final class SnapshotWriter extends OutputStream {
     private long bytes;
 
     /**
-     * Begins the file of a snapshot.
+     * Starts a snapshot by writing its header.
      *
-     * @param out takes it piece by piece; it is not closed
+     * @param out the destination, which the caller must close
      */
     public SnapshotWriter(OutputStream out, UUID cluster, SnapshotPoint point) throws IOException {
         this.out = out;
@@ -59,10 +59,10 @@ public final class SnapshotWriter extends OutputStream {
         block.position(BLOCK_HEADER);
     }
 
-    /** The checksum that stands in a block; {@code b} begins with the block's header. */
-    static int blockCrc(int before, byte[] b, int stateBytes) {
+    /** Computes the checksum of the block in {@code b}, which starts with the block header. */
+    static int blockCrc(int previousCrc, byte[] b, int stateBytes) {
         CRC32C crc = new CRC32C();
-        crc.update(ByteBuffer.allocate(4).putInt(0, before));
+        crc.update(ByteBuffer.allocate(4).putInt(0, previousCrc));
         crc.update(b, 0, 4);
         crc.update(b, BLOCK_HEADER, stateBytes);
         return (int) crc.getValue();
@@ -106,11 +106,11 @@ public final class SnapshotWriter extends OutputStream {
         bytes += length;
     }
 
-    /** Nothing: blocks are written when they are full. */
+    /** Does nothing, because blocks are written when they are full. */
     @Override
     public void flush() {}
 
-    /** The state has been written; ends the file, and tells what it is. */
+    /** Writes the last block and the trailer, and returns the snapshot's metadata. */
     public Snapshot end() throws IOException {
         if (block.position() > BLOCK_HEADER) {
             emitBlock();

@@ -1,15 +1,14 @@
 package io.raftd.storage;
 
 import io.raftd.raft.Snapshot;
-
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snapshot in a data directory, verified from its first byte to its last.
+ * The result of fully verifying one snapshot file in a data directory.
  *
- * @param bytes of the file
- * @param snapshot null when it is not sound
- * @param defect why not; null when it is sound
+ * @param bytes the file size
+ * @param snapshot the snapshot's metadata, or null if the file is invalid
+ * @param defect the problem found, or null if the file is valid
  */
 public record StoredSnapshot(
         String file,

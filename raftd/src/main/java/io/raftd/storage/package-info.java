@@ -1,190 +1,229 @@
 /**
- * The disk: what a node must find again after a crash, and how it tells a crash from damage.
+ * Stores the state that a node needs after a restart, and distinguishes the effects of a crash from
+ * damage. This page is the reference for the disk format.
  *
  * <pre>
- *   DataDirectory (Storage)
- *     |-- Identity           whose directory this is
- *     |-- HardStateFile      term and vote
- *     |-- CommitHint         how far the log is known to be committed, for a quicker start
- *     |-- SegmentedLog       appends, cuts, reads;  Segment: one file of it, in memory
- *     |-- LogRecovery        the log as it was left;  LogScan: reads and judges it, also offline
- *     |     LogRepair, LogRebuild   mend it offline;  Findings: what they look at
- *     |     Origin           where it may begin
- *     |     SegmentScanner   one segment, record by record;  SegmentHeader, Mark: its parts
- *     |-- SnapshotScan       the snapshots as they were left, also offline
- *     |-- Founding           a directory that begins with a state;  Remains: what an old one has
- *     |-- SnapshotDirectory (Snapshots)   written, sent and taken in while the log goes on
- *     |     SnapshotWriter, SnapshotReader   one file, as a stream;  SnapshotHeader: its beginning
- *     Disk                   the first failure is the last; not for SnapshotDirectory
- *       Files                the port;  DiskFiles: the real one
- *         directory          whose the data directory is, and who may use it
+ *   DataDirectory             implements Storage
+ *     |-- Identity            the node and cluster that own the directory
+ *     |-- HardStateFile       the term and vote
+ *     |-- CommitHint          the last known commit index, for a faster start
+ *     |-- SegmentedLog        appends, truncates and reads the log
+ *     |     Segment           the in-memory metadata of one log file
+ *     |-- LogRecovery         recovers the log at startup
+ *     |     LogScan           verifies the log and classifies defects, also offline
+ *     |     LogStart          the rule for where the log may start
+ *     |     SegmentScanner    reads the records and FsyncMarks after a SegmentHeader
+ *     |-- SnapshotScan        verifies the stored snapshots, also offline
+ *     |-- SnapshotDirectory   implements SnapshotStore, concurrently with the log
+ *           SnapshotWriter, SnapshotReader   stream one file, which starts with a SnapshotHeader
+ *
+ *   LogRepair, LogRebuild     repair a stopped node's log, based on a LogDiagnosis
+ *   OfflineReplica            reads the state from a stopped node's directory
+ *   RestoredCluster           creates a directory that starts from an existing state
+ *
+ *   FailStopFiles             makes the first I/O failure permanent, except in SnapshotDirectory
+ *     Files                   the interface to the disk, implemented by DiskFiles
+ *       directory             the subpackage for the directory's layout, lock and permissions
  * </pre>
  *
  * <h2>The directory</h2>
  *
  * <pre>
  *   lock, .raftd                    locked while a process uses the directory
- *   identity                        the directory's format; node id, disk id, cluster id and its
- *                                   parent; whether that has removed it, or the log was given up
- *   hardstate                       term and vote, in two copies
- *   commit                          a hint of what is committed; it may be deleted at any time
- *   log/00000000000000000001.log    a segment, named by the index of its first record
- *   log/00000000000000070031.log    the newest one, which is appended to
- *   snapshots/00000000000000070030-4.snap          the state behind the entry (70030,4)
- *   snapshots/00000000000000081250-5-9f86d081884c7d65.part   a snapshot that is coming in
- *   events/                         the journal of events, of no use to the node itself: package
- *                                   {@code journal}
- *   *.tmp                           a file on its way to its name; without it, it is nothing
+ *   identity                        the directory's format, node id, disk id, cluster id and parent
+ *                                   cluster; whether the replica is removed or rebuilding
+ *   hardstate                       the term and vote, in two copies
+ *   commit                          the commit hint; it may be deleted at any time
+ *   log/00000000000000000001.log    a segment, named after the index of its first record
+ *   log/00000000000000070031.log    the newest segment, which receives appends
+ *   snapshots/00000000000000070030-4.snap                    the state after entry 70030 of term 4
+ *   snapshots/00000000000000081250-5-9f86d081884c7d65.part   a snapshot being received
+ *   events/                         the event journal (package {@code journal}); the node itself
+ *                                   does not depend on it
+ *   *.tmp                           a temporary file, which has no effect until it is renamed
  * </pre>
  *
- * A new file is written aside, fsynced, renamed, and its directory fsynced; only then does anything
- * rely on it. The identity makes the rest valid: while it names no cluster, log and hard state are
- * what a birth that was cut short left, and are removed; once it names one, they must be there, for
- * a node that forgot its vote or its log could help to elect a leader that lacks committed entries.
- * So nothing that is missing or damaged is ever taken for new.
+ * A new file is <em>published</em> in four steps: write a temporary file, fsync it, rename it, and
+ * fsync its directory. Nothing relies on the file before the last step.
  *
- * <p>An identity that says that the log was given up makes a log that is damaged or gone one that
- * may be begun anew, behind the newest snapshot that is sound: {@link io.raftd.storage.LogRebuild}
- * writes it, durably, before it deletes anything, and with the last write of the way back it is
- * taken away again. In between the replica does not vote, so nothing that is lost is taken for
- * never acknowledged.
+ * <p>The identity decides how the other files are treated:
  *
- * <p>An identity that says that the cluster has removed this replica makes the whole directory
- * worthless, on purpose: a replica that was removed never comes back.
+ * <ul>
+ *   <li>While it names no cluster, any log or hard state is left over from an interrupted bootstrap
+ *       and is deleted.
+ *   <li>Once it names a cluster, the log and the hard state must exist. A node that forgot its vote
+ *       or its log could help elect a leader that lacks committed entries. A directory with missing
+ *       or damaged files is therefore never treated as new.
+ *   <li>If it says "rebuilding", a damaged or missing log may be restarted after the newest intact
+ *       snapshot. {@link io.raftd.storage.LogRebuild} sets this flag durably before it deletes
+ *       anything. The last write of the catch-up clears the flag. The replica does not vote in
+ *       between, so it never acts as if it had not acknowledged the lost entries.
+ *   <li>If it says "removed", the whole directory is unusable. This is deliberate, because a
+ *       replica that the cluster has removed must never come back.
+ * </ul>
  *
- * <h2>A segment</h2>
+ * <h2>Segments</h2>
  *
  * <pre>
  *   header (4096) | record record | mark record | mark record record | mark | 0 0 0 0 ...
- *                   batch           batch         batch                idle   zeroed ahead
+ *                   batch           batch         batch                idle   preallocated
  * </pre>
  *
- * Records are the entries as they travel ({@link io.raftd.raft.Entry}): the checksum of each covers
- * its own bytes and the checksum of the one before. That chain runs through all segments, each of
- * which repeats in its header the value that it continues, and it starts with the cluster id: a
- * record at the wrong place, in the wrong file or of the wrong cluster is found out, and equal logs
- * of two nodes are equal records.
+ * A record is an entry in the same encoding as on the wire ({@link io.raftd.raft.Entry}). Its
+ * checksum covers its own bytes and the checksum of the previous record. This chain starts from the
+ * cluster id and runs through all segments. Each segment header repeats the checksum that the
+ * segment continues from. The chain reveals a record that is in the wrong place, in the wrong file
+ * or from the wrong cluster. Two nodes with equal logs store identical records.
  *
- * <p>A batch is all that waited for the disk: one write and one fsync, into space that was zeroed
- * and fsynced before, so that the fsync has no metadata to write. The zeros are written, not
- * reserved, for a fsync would have to convert reserved space. They also keep some megabytes for the
- * writes in hand when the disk turns out to be full. Copy-on-write and network file systems look
- * for new room at every write; there the log counts as full while that much room is still free.
- * Batches so large that writing them twice would cost more than it saves go without.
+ * <p>A batch holds all entries that were waiting for the disk. It takes one write and one fsync.
+ * The write goes into space that was zeroed and fsynced earlier, so the fsync has no metadata to
+ * write. The zeros are really written, because an fsync would have to convert space that was only
+ * reserved. Large batches skip this preallocation, because writing every byte twice would cost more
+ * than it saves.
  *
- * <p>A segment that has reached its size is fsynced before the next one is created; of two segments
- * the older one is therefore complete. A cut of the log deletes files from the newest on, the
- * directory fsynced after each, then shortens the one that holds the place and fsyncs it; only then
- * is anything appended. No record is ever overwritten by another.
+ * <p>Preallocation also keeps a few megabytes available for pending writes when the disk fills up.
+ * This does not work on copy-on-write and network file systems, which allocate new space for every
+ * write. There the log already counts as full when only those few megabytes are free.
  *
- * <h2>Torn or damaged</h2>
+ * <p>A segment that reaches its size limit is fsynced before the next segment is created. Every
+ * segment except the newest is therefore complete, or <em>sealed</em>.
  *
- * After a crash the last batch may be there in part, and its sectors in any order. Nobody was told
- * that it is durable, so its sound beginning is kept and the rest cut off. A break in anything that
- * was fsynced is damage: cutting there would lose what the node has acknowledged, and with it,
- * perhaps, what the cluster has committed. The bytes of a record cannot say which of the two they
- * are, so marks do. Each batch begins with a {@link FsyncMark}: all before me was fsynced before I
- * was written; an idle or stopping node leaves one too. Hence, at the first break:
+ * <p>Truncating the log deletes files from the newest backwards, with a directory fsync after each.
+ * It then shortens and fsyncs the file that contains the truncation point. Appends resume only
+ * after that, so no record is ever overwritten by another.
+ *
+ * <h2>Torn writes and damage</h2>
+ *
+ * A crash can leave any subset of the last batch's sectors on disk. This is a <em>torn write</em>.
+ * The batch was never reported as durable, so recovery keeps its valid prefix and truncates the
+ * rest. Invalid bytes in fsynced data are <em>damage</em>. Truncating there would lose entries that
+ * the node has acknowledged and that the cluster may have committed.
+ *
+ * <p>The bytes of a record cannot distinguish the two cases, so each batch starts with an
+ * {@link FsyncMark}. A mark proves that all earlier bytes had been fsynced when it was written. A
+ * node also writes a mark when it is idle or stops. Recovery looks at the first place that holds no
+ * valid record or mark:
  *
  * <ul>
- *   <li>in any segment but the newest: damage;
- *   <li>a sound mark of this segment behind it: damage, be it of a record or of another mark;
- *   <li>only zeros behind it: the end;
- *   <li>else: torn. A flip of bits in the last batch, before a mark vouches for it, looks the same.
- *       So does the loss of all marks behind a place.
+ *   <li>If only zeros follow, the segment ends there. The next segment, if any, must continue from
+ *       that point.
+ *   <li>Otherwise, in a sealed segment, it is damage.
+ *   <li>If a valid mark of the same segment follows, it is damage, either to a record or to another
+ *       mark.
+ *   <li>Otherwise it is a torn write. Two kinds of damage look the same: flipped bits in the last
+ *       batch before a mark follows it, and the loss of all marks after some point.
  * </ul>
  *
- * A mark carries its segment's random nonce, so that no client can send one inside a value, and its
- * checksum covers its place. Marks are this node's own and no part of the chain.
+ * <p>A mark contains its segment's random nonce, so a client cannot forge a mark inside a value.
+ * The mark's checksum also covers its file offset. Marks are local to the node and are not part of
+ * the checksum chain.
  *
- * <p>On damage the node refuses to start and names file, offset, reason and way out. A torn end
- * {@link io.raftd.storage.LogRepair} can cut off before the node does. What was read is made
- * durable before it counts as recovered: the last mark, the records after it, and both copies of
- * the hard state, are written again as they are, since a process before this one may have died of a
- * failed fsync, after which the page cache shows what the disk does not have.
+ * <p>A node that finds damage refuses to start. It reports the file, the offset, the reason and how
+ * to recover. {@link io.raftd.storage.LogRepair} can truncate a torn write without starting the
+ * node.
+ *
+ * <p>Recovery makes the data durable before the node uses it. It rewrites the last mark, the
+ * records after that mark and both copies of the hard state, all unchanged. The previous process
+ * may have exited on a failed fsync, after which the page cache can show data that is not on the
+ * disk.
  *
  * <h2>Older copies</h2>
  *
- * A copy of a file that still changes passes all checks and lacks what the node has acknowledged
- * since it was made. So the way out of damage is a copy only for sealed segments and snapshots,
- * which never change. An older copy that is put back all the same is noticed where another file
- * knows more: the file {@code commit} names a committed entry that was durable here. When neither
- * the log nor the newest snapshot has that entry, the log counts as given up, as after a rebuild;
- * when the hard state is of an earlier term, the node refuses to start. If all files are of one
- * older copy, only the other nodes can know.
+ * An old copy of a mutable file passes every checksum, but lacks the data that the node has
+ * acknowledged since. Only sealed segments and snapshots may be restored from a copy, because they
+ * never change.
+ *
+ * <p>If someone restores an old copy anyway, the file {@code commit} can reveal it. That file names
+ * a committed entry that was durable on this node. If neither the log nor the newest snapshot
+ * covers the entry, the replica is marked as rebuilding. If the hard state has an earlier term than
+ * the entry, the node refuses to start. If all files come from the same old copy, only the other
+ * nodes can detect it.
  *
  * <h2>Snapshots</h2>
  *
- * A snapshot is the state behind one entry, and what the log needs to go on from there: the entry's
- * index, term, checksum and time, and the configuration up to there. Its bytes are a function of
- * the log's prefix alone. So snapshots of two nodes at one entry are one and the same file, by
- * SHA-256; and a transfer that one leader began another can finish, also after a restart: how far
- * it has come is the size of its file, and whether all of it is right the digest tells in the end.
+ * A snapshot holds the state after one entry. It also holds the data that the log needs to continue
+ * from there: the entry's index, term, checksum and time, and the configuration at that entry.
  *
- * <p>State is streamed in checked blocks, and never as a whole in memory but as the state machine
- * that it becomes. When a directory is opened, its newest snapshot is verified from the first byte
- * to the last before anything is changed; older ones are not looked at, and never take its place.
- * Only then is its state loaded.
+ * <p>The bytes of a snapshot depend only on the log up to that entry. Two nodes that take a
+ * snapshot at the same entry therefore write files with the same SHA-256. One leader can thus
+ * finish a transfer that another leader started, even after a restart. The size of the partial file
+ * says where to resume, and the digest verifies the result.
  *
- * <h2>A log that does not begin with index 1</h2>
+ * <p>The state is streamed in checksummed blocks. Its only full copy in memory is the state machine
+ * itself. Opening a directory verifies the whole newest snapshot before changing anything, and
+ * loads the state only afterwards. Older snapshots are not read and are never used as a fallback.
  *
- * What a snapshot covers, the log need not hold. Of a snapshot that stands at S:
+ * <h2>Compaction and log reset</h2>
+ *
+ * The log does not need to hold entries that a snapshot covers. For a snapshot at index S, the
+ * invariant is:
  *
  * <pre>
- *   first index of the log <= S + 1 <= its last index + 1
+ *   first index of the log <= S + 1 <= last index of the log + 1
  * </pre>
  *
- * While the node runs it keeps this by order: a snapshot is written aside, fsynced, renamed, its
- * directory fsynced; only then are segments deleted that it covers, the oldest first, the directory
- * fsynced after each; and only when a newer one is there, the older ones. The header of the oldest
- * segment is then believed about the entry before it, but for what the snapshot knows better.
+ * A running node keeps this invariant by publishing the snapshot first. It then deletes the covered
+ * segments, oldest first, with a directory fsync after each. It deletes an old snapshot only after
+ * publishing a newer snapshot. Recovery trusts the oldest segment's header to describe the
+ * preceding entry, unless it can check the header against the snapshot.
  *
- * <p>A snapshot that comes from another node is durable before the log has followed, and one of
- * this node's own may be, for entries are applied when a quorum has them. So after a crash the log
- * may end before S, or hold another entry there, one that never was committed. Then it is of no
- * use: all of it that counts is in the snapshot. It is begun anew, empty, behind S; as it is while
- * the node runs, when the core says so. To begin anew takes several steps, and none of them may
- * leave what looks like damage, or damage that looks like one of them:
+ * <p>A snapshot can be durable before the log reaches it. This happens with a snapshot from another
+ * node. It can also happen with a local snapshot, because a node applies entries as soon as a
+ * quorum has them. After a crash, the log may therefore end before S, or hold a different,
+ * uncommitted entry at S. Such a log is obsolete, because the snapshot includes all of its
+ * committed entries.
+ *
+ * <p>Recovery <em>resets</em> an obsolete log to an empty log that starts after S. A running node
+ * does the same when the Raft core asks for it. No intermediate state of a reset may look like
+ * damage, and no damage may look like an intermediate state. The steps are:
  *
  * <ol>
- *   <li>the segments that begin behind S + 1 are deleted, the newest first, the directory fsynced
- *       after each: a beginning of the old log, which reaches up to S and is still of no use;
- *   <li>a segment that begins with S + 1, and says in its header that the log begins anew with it,
- *       is written aside, fsynced, renamed, the directory fsynced: now it is the newest;
- *   <li>the others are deleted, and the directory fsynced; only then is anything appended.
+ *   <li>Delete the segments that start after S + 1, newest first, with a directory fsync after
+ *       each. The remaining prefix of the old log keeps its entries up to S, so it is still
+ *       obsolete.
+ *   <li>Publish a segment that starts at S + 1 and has the reset flag in its header. It is now the
+ *       newest segment.
+ *   <li>Delete the other segments and fsync the directory. Appends resume only after that.
  * </ol>
  *
- * An opening that finds such a segment as the newest counts all others as leftovers, having made
- * its name durable first. There is a segment at any time: a member of a cluster without one has
- * lost it.
+ * <p>If the newest segment has the reset flag, recovery first makes its name durable and then
+ * deletes all other segments as leftovers. At least one segment exists at all times, so a cluster
+ * member without a segment has lost its log.
  *
- * <h2>A directory that is founded</h2>
+ * <h2>Restored clusters</h2>
  *
- * When a quorum is lost for good, or a saved snapshot is to live again, a new cluster begins with a
- * state instead of with index 1: {@link RestoredCluster}. Its first directory is that of its only
- * voter: a snapshot of the state, an empty log behind it that begins anew, the term of the state's
- * last entry, and last, by rename, the identity, which names the cluster that the state comes from.
- * The cluster has an id of its own, so the chain begins again with its seed, and no record,
- * snapshot or member of the other cluster is taken for one of its own. Without its identity such a
- * directory has never counted: it is empty, or refused like any other that has lost its identity.
+ * A new cluster can start from an existing state instead of from index 1. This is how to recover
+ * from a permanent loss of quorum, or from a saved snapshot. {@link RestoredCluster} writes the
+ * directory of the new cluster's only voter, in this order:
  *
- * <p>{@link OfflineReplica} reads an old directory up to its last entry, or to the first damage in
- * its log, and replays all of that into a state machine. It goes by the same rules as an opening:
- * what is torn is not there; a log that ends before the newest snapshot, or has another entry
- * there, counts for nothing; with damage there is no state. What is committed of the last entries a
- * directory can't tell, so all are replayed, and what was acknowledged is among them.
+ * <ol>
+ *   <li>a snapshot of the state
+ *   <li>an empty log after the snapshot, with the reset flag
+ *   <li>the hard state, with the term of the state's last entry
+ *   <li>the identity, which is renamed into place and names the cluster that the state came from
+ * </ol>
  *
- * <h2>Failures</h2>
+ * <p>Until the identity exists, the directory either counts as empty or is rejected like any
+ * directory that has lost its identity. The new cluster has its own id, from which the checksum
+ * chain restarts. It therefore accepts no record, snapshot or member of the old cluster.
  *
- * A failed write or fsync is final, on any file but those of snapshots:
- * {@link io.raftd.node.StorageFailure}, again and again. Only where nothing is lost by it a full
- * disk is no failure: when zeros are written ahead and when a next segment would be begun. The log
- * is then full until there is room.
+ * <p>{@link OfflineReplica} reads an old directory up to its last entry, or up to the first damage
+ * in its log, and replays it into a state machine. It follows the rules of recovery. It ignores a
+ * torn write, ignores an obsolete log, and takes no state from damaged data. A directory cannot
+ * show which of its last entries are committed. All entries are therefore replayed, including every
+ * entry that the node acknowledged.
  *
- * <p>Snapshots have another thread and {@link io.raftd.storage.Files} of their own. A failure there
- * ends the attempt, and the log goes on: what was written of a snapshot is deleted, what has come
- * in stays, unless the disk is full. What was not fsynced without an error is never given the name
- * of a snapshot, and a name that was not fsynced is not relied upon.
+ * <h2>I/O failures</h2>
+ *
+ * A failed write or fsync is permanent, except on snapshot files. Every later call throws the same
+ * {@link io.raftd.node.StorageFailure}. A full disk is tolerated only where no data is lost: when
+ * preallocating and when creating the next segment. The log then reports that it is full until
+ * space is available again.
+ *
+ * <p>Snapshots use their own thread and their own {@link io.raftd.storage.Files}. A failure there
+ * aborts only that attempt, and the log keeps working. A partly written snapshot is deleted. A
+ * partly received snapshot is kept, unless the disk is full. A file never gets a snapshot's name
+ * unless its fsync succeeded, and nothing relies on that name until the directory is fsynced.
  */
 @NullMarked
 package io.raftd.storage;

@@ -11,19 +11,22 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether another cluster holds this node for a member of its own that has lost its disk. That is
- * so when the first node of a cluster is started again on an empty directory, and founds a second
- * cluster. Clients that still know its address would then write where nobody else looks. Pure.
+ * Detects that another cluster still counts this node as a member, under an old disk id. This is
+ * called a claim.
+ *
+ * <p>It happens when the first node of a cluster restarts on an empty directory and bootstraps a
+ * second cluster. Clients that know the node's address would then write to the wrong cluster, so
+ * the node refuses them. This class does no I/O and reads no clock.
  */
 public final class AddressClaim {
     /**
-     * A claim counts after this time, in ns: a node that has not heard of a removal yet may call
-     * once more.
+     * How long a claim must persist before it counts, in nanoseconds. A single attempt proves
+     * nothing, because a peer that has not yet learned of a removal may connect once more.
      */
-    static final long LASTING = TimeUnit.SECONDS.toNanos(5);
+    static final long MIN_DURATION = TimeUnit.SECONDS.toNanos(5);
 
-    /** A claim that is not repeated for so long, in ns, begins anew. */
-    static final long FORGOTTEN = TimeUnit.SECONDS.toNanos(30);
+    /** A claim expires if it is not repeated within this many nanoseconds. */
+    static final long EXPIRY = TimeUnit.SECONDS.toNanos(30);
 
     private final @Nullable UUID parent;
     private @Nullable UUID claimant;
@@ -32,31 +35,33 @@ public final class AddressClaim {
     private @Nullable String refusal;
 
     /**
-     * {@code parent}: the lost cluster whose place this one has taken, or null; what is left of it
-     * has no claim.
+     * Creates a detector that has seen no claim.
+     *
+     * @param parent the lost cluster that this cluster was restored from, or null. Claims by its
+     *     surviving nodes are ignored.
      */
     public AddressClaim(@Nullable UUID parent) {
         this.parent = parent;
     }
 
-    /** Why clients are refused that do not name this node's cluster; null while they are not. */
+    /** Returns the reason to refuse clients that name no cluster, or null if they are accepted. */
     @Nullable
     String refusal() {
         return refusal;
     }
 
-    /** A node calls this one; returns whether clients are refused from now on. */
+    /** Examines an incoming HELLO. Returns true only when the node starts to refuse clients. */
     boolean heard(Hello hello, NodeStatus self, long now) {
         UUID cluster = claimant(hello, self);
         if (refusal != null || cluster == null) {
             return false;
         }
-        if (!cluster.equals(claimant) || now - last > FORGOTTEN) {
+        if (!cluster.equals(claimant) || now - last > EXPIRY) {
             claimant = cluster;
             since = now;
         }
         last = now;
-        if (now - since < LASTING) {
+        if (now - since < MIN_DURATION) {
             return false;
         }
         refusal = self.self().node() + " is a member of cluster " + cluster
@@ -66,7 +71,7 @@ public final class AddressClaim {
         return true;
     }
 
-    /** The cluster for which the caller claims this node; null when it does not. */
+    /** Returns the cluster that claims this node in the HELLO, or null if there is no claim. */
     private @Nullable UUID claimant(Hello hello, NodeStatus self) {
         Configuration configuration = self.membership().configuration();
         if (hello.getPurpose() != Hello.Purpose.PEER
@@ -83,7 +88,7 @@ public final class AddressClaim {
             boolean other = !cluster.equals(self.cluster()) && !cluster.equals(parent);
             return other && !target.equals(self.self()) ? cluster : null;
         } catch (IllegalArgumentException malformed) {
-            // The handshake refuses it, and says why.
+            // The handshake rejects a malformed HELLO and reports the reason.
             return null;
         }
     }

@@ -19,8 +19,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Birth messages as BIRTH frames: a {@link Birth} as header, the record of the first entry, if any,
- * as body.
+ * Converts bootstrap messages to and from frames, which the wire protocol calls BIRTH frames. The
+ * header is a {@link Birth}. The body is either empty or the cluster's first log entry.
  */
 final class BootstrapCodec {
     private BootstrapCodec() {}
@@ -60,9 +60,7 @@ final class BootstrapCodec {
         return Frame.of(FrameKind.BIRTH, 0, header.toByteArray(), body);
     }
 
-    /**
-     * Throws IllegalArgumentException when anything in the frame is not as it can be, saying what.
-     */
+    /** Decodes a frame. Throws IllegalArgumentException with the reason if it is invalid. */
     static BootstrapMessage decode(Frame frame, ReplicaId from, String address) {
         try {
             Birth wire = Birth.parseFrom(frame.header());

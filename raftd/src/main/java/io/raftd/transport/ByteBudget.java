@@ -1,6 +1,6 @@
 package io.raftd.transport;
 
-/** Bytes that many connections may hold together; used on the loop only. */
+/** Limits the total bytes that a group of connections may buffer. Use only on the event loop. */
 final class ByteBudget {
     private long left;
 
@@ -9,8 +9,8 @@ final class ByteBudget {
     }
 
     /**
-     * Takes bytes, or with a negative number gives them back; false, and nothing taken, when there
-     * are not as many left.
+     * Reserves bytes, or releases them if {@code bytes} is negative. Returns false and reserves
+     * nothing if too few bytes are left.
      */
     boolean take(long bytes) {
         if (bytes > left) {

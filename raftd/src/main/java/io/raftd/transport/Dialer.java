@@ -18,14 +18,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all links of a node share: how to find an address, how to connect, and how long to wait
- * before the next attempt.
+ * Provides the services that all outgoing peer links share: name resolution, socket options and
+ * retry backoff.
  */
 final class Dialer {
-    /** The least time between two attempts at a link, but for one behind a connection that held. */
+    /** The initial retry delay. Only the loss of a stable connection is retried without a delay. */
     static final long FIRST_DELAY_MS = 50;
 
-    /** More than a replication window, so that a link only drops what is repeated anyway. */
+    /** Larger than a replication window, so that a link drops only data that is resent anyway. */
     private static final WriteBufferWaterMark MARKS = new WriteBufferWaterMark(8 << 20, 32 << 20);
 
     private static final long BYTES = 1 << 20;
@@ -39,8 +39,10 @@ final class Dialer {
     private @Nullable LinkFaults faults;
 
     /**
-     * {@code background}: where names are looked up; {@code maxDelayMs}: the most between two
-     * attempts.
+     * Creates a dialer.
+     *
+     * @param background runs blocking name lookups
+     * @param maxDelayMs the maximum delay between two connection attempts
      */
     Dialer(
             Sockets sockets,
@@ -63,7 +65,7 @@ final class Dialer {
         return news;
     }
 
-    /** Null where none are put between this node and others. */
+    /** Returns the injected link faults, or null if fault injection is disabled. */
     @Nullable
     LinkFaults faults() {
         return faults;
@@ -77,7 +79,7 @@ final class Dialer {
         return sockets.loop();
     }
 
-    /** For incomplete frames that come back on links. */
+    /** Returns the budget for incomplete frames received on outgoing connections. */
     ByteBudget budget() {
         return budget;
     }
@@ -92,7 +94,7 @@ final class Dialer {
                 .option(ChannelOption.WRITE_BUFFER_WATER_MARK, MARKS);
     }
 
-    /** Looks the host up, anew each time, and goes on on the loop. */
+    /** Resolves the address again on every call, and runs the callback on the event loop. */
     void resolve(String address, Consumer<InetSocketAddress> found, Consumer<String> failed) {
         Endpoint endpoint;
         try {
@@ -117,8 +119,8 @@ final class Dialer {
     }
 
     /**
-     * Runs after a delay that doubles with each failure, up to the most, and is drawn from its
-     * upper half.
+     * Schedules a retry with exponential backoff, up to the maximum delay. The actual delay is
+     * random, between 50 % and 100 % of the backoff.
      */
     Future<?> later(int failures, Runnable attempt) {
         long delay = Math.min(maxDelayMs, FIRST_DELAY_MS << Math.min(failures, 16));
@@ -126,7 +128,11 @@ final class Dialer {
         return loop().schedule(attempt, drawn, TimeUnit.MILLISECONDS);
     }
 
-    /** Runs next, but no sooner behind the last attempt, made then in ns, than the first delay. */
+    /**
+     * Schedules an attempt as soon as {@link #FIRST_DELAY_MS} has passed since the last attempt.
+     *
+     * @param lastNs the {@code System.nanoTime()} of the last attempt
+     */
     Future<?> soon(long lastNs, Runnable attempt) {
         long next = lastNs + TimeUnit.MILLISECONDS.toNanos(FIRST_DELAY_MS);
         return loop().schedule(

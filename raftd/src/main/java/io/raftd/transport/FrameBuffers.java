@@ -5,17 +5,14 @@ import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.FramePrefix;
 
-/** Frames in Netty's buffers. */
+/** Writes frames to Netty buffers, and defines the keepalive frame. */
 final class FrameBuffers {
-    /**
-     * Shows that its sender is alive; the receiver of one on an accepted connection answers with
-     * another.
-     */
-    static final Frame SIGN_OF_LIFE = Frame.of(FrameKind.MESSAGE, 0, Frame.EMPTY, Frame.EMPTY);
+    /** An empty frame that shows its sender is alive. The accepting side echoes it. */
+    static final Frame KEEPALIVE = Frame.of(FrameKind.MESSAGE, 0, Frame.EMPTY, Frame.EMPTY);
 
     private FrameBuffers() {}
 
-    static boolean isSignOfLife(Frame frame) {
+    static boolean isKeepalive(Frame frame) {
         return frame.kind() == FrameKind.MESSAGE
                 && frame.header().length == 0
                 && frame.body().length == 0;

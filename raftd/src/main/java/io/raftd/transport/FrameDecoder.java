@@ -11,28 +11,28 @@ import io.raftd.protocol.FramePrefix;
 import java.util.List;
 
 /**
- * Bytes to {@link Frame}s. Nothing is allocated by what a prefix says before all of the frame is
- * there, and a prefix that cannot be is found out by its first four bytes. Header and body are
- * copied out of Netty's buffers here, once.
+ * Decodes a connection's bytes into {@link Frame}s. It allocates a frame only after all of its
+ * bytes have arrived, so a false length cannot exhaust memory. Input that is not a frame is
+ * rejected after four bytes. The header and body are copied out of Netty's buffers only once.
  */
 final class FrameDecoder extends ByteToMessageDecoder {
-    /** The event that handlers after this one see when bytes came and their frame is not whole. */
+    /** The event sent to later handlers when bytes arrive but their frame is still incomplete. */
     static final Object UNFINISHED = "a frame is still coming in";
 
-    /** A frame of which so much has come and not all counts against the budget. */
+    /** An incomplete frame counts against the budget once this many bytes have arrived. */
     private static final int SMALL = 64 << 10;
 
     private FrameLimits limits;
     private ByteBudget budget;
     private int charged;
 
-    /** {@code budget}: for incomplete frames of all connections together. */
+    /** The {@code budget} limits the incomplete frames of all connections that share it. */
     FrameDecoder(FrameLimits limits, ByteBudget budget) {
         this.limits = limits;
         this.budget = budget;
     }
 
-    /** What holds from the next frame on, now that it is known who sends them. */
+    /** Sets the limits and budget for later frames, once the handshake identifies the sender. */
     void admit(FrameLimits nextLimits, ByteBudget nextBudget) {
         limits = nextLimits;
         budget.take(-charged);

@@ -9,9 +9,9 @@ import io.raftd.raft.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@link Frame}s and Raft {@link Message}s to bytes, gathered until the flush, so that a turn's
- * output on a connection is one write. A void promise is cheapest; any other one makes what is
- * gathered leave at once.
+ * Encodes {@link Frame}s and Raft {@link Message}s into bytes. It buffers them until the next
+ * flush, so one turn of the event loop needs only one write per connection. Writing with a void
+ * promise is cheapest, because any other promise passes the buffer on immediately.
  */
 final class FrameEncoder extends ChannelOutboundHandlerAdapter {
     private static final int INITIAL = 16 << 10;
@@ -62,7 +62,7 @@ final class FrameEncoder extends ChannelOutboundHandlerAdapter {
         ctx.flush();
     }
 
-    /** What the next flush sends. */
+    /** Returns the bytes that the next flush will send, or null if there are none. */
     @Nullable
     ByteBuf gathered() {
         return gathered;

@@ -23,8 +23,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first frame of an accepted connection: checks what it says and makes way for the handler of
- * its purpose.
+ * Validates the HELLO frame that starts an accepted connection, and answers with a WELCOME. It then
+ * replaces itself with the handler for a client, peer or bootstrap connection.
  */
 final class Handshake extends SimpleChannelInboundHandler<Frame> {
     static final long TIMEOUT_MS = 5000;
@@ -43,7 +43,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         timeout = ctx.channel()
                 .eventLoop()
                 .schedule(
-                        () -> listener.farewell.refuse(
+                        () -> listener.rejectHandler.refuse(
                                 ctx.channel(),
                                 ErrorCode.INVALID,
                                 "no HELLO within " + TIMEOUT_MS + " ms"),
@@ -56,13 +56,13 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         if (timeout != null) {
             timeout.cancel(false);
         }
-        listener.known(ctx.channel());
+        listener.identified(ctx.channel());
     }
 
     @Override
     protected void channelRead0(ChannelHandlerContext ctx, Frame frame) throws IOException {
         Hello hello = parse(frame);
-        listener.called(hello);
+        listener.onHello(hello);
         checkTarget(hello);
         switch (hello.getPurpose()) {
             case CLIENT -> admitClient(ctx, hello);
@@ -153,7 +153,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         }
         LinkFaults faults = listener.links.faults();
         if (faults != null) {
-            faults.checkPassage(from.node());
+            faults.checkReachable(from.node());
         }
         ReplicaId self = listener.local.self();
         if (from.equals(self)) {
@@ -167,9 +167,9 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
             throw outdated;
         }
         if (kind == FrameKind.MESSAGE) {
-            PeerCapabilities traits =
+            PeerCapabilities capabilities =
                     new PeerCapabilities(hello.getFeatureLevel(), hello.getMaxStateBytes());
-            listener.links.met(from, hello.getAddress(), traits);
+            listener.links.met(from, hello.getAddress(), capabilities);
         }
         ctx.pipeline()
                 .addFirst(new ReadTimeoutHandler(
@@ -180,7 +180,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
                 listener.peerBudget,
                 new InboundPeer(kind, from, hello.getAddress(), listener));
         if (faults != null) {
-            ctx.pipeline().addAfter(ctx.name(), null, faults.passage(from.node()));
+            ctx.pipeline().addAfter(ctx.name(), null, faults.handlerFor(from.node()));
         }
     }
 

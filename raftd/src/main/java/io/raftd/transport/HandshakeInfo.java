@@ -16,25 +16,29 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What handshakes say of this node.
+ * Builds this node's HELLO and WELCOME messages, and decides whether a peer must be refused as
+ * removed or outdated.
  *
- * @param status of the node, asked anew each time, on the loop
- * @param maxRequestBytes of key and value together
- * @param traits what other members must know of this node
+ * @param status supplies the node's current status; it is called on the event loop
+ * @param maxRequestBytes the maximum combined size of a key and its value
+ * @param capabilities the capabilities that this node announces to other members
  */
 public record HandshakeInfo(
-        Supplier<NodeStatus> status, String version, int maxRequestBytes, PeerCapabilities traits) {
+        Supplier<NodeStatus> status,
+        String version,
+        int maxRequestBytes,
+        PeerCapabilities capabilities) {
     ReplicaId self() {
         return status.get().self();
     }
 
-    /** Null while the node has none. */
+    /** Returns the cluster id, or null while the node belongs to no cluster. */
     @Nullable
     UUID cluster() {
         return status.get().cluster();
     }
 
-    /** By a committed configuration, the replica is no member any more. */
+    /** Returns whether a committed configuration has removed the replica. */
     boolean hasRemoved(ReplicaId replica) {
         NodeStatus now = status.get();
         Configuration configuration = now.membership().configuration();
@@ -43,15 +47,15 @@ public record HandshakeInfo(
                 && configuration.removed().contains(replica);
     }
 
-    /** What such a replica is told, and takes as final. */
+    /** Returns the refusal for a removed replica, which that replica treats as final. */
     FrameException removed(ReplicaId replica) {
         return new FrameException(
                 ErrorCode.REMOVED, replica + " was removed from cluster " + cluster());
     }
 
     /**
-     * Why a node that does not support the cluster's feature level must be refused; null when it
-     * supports that. Only a committed level counts: another one may still be given up.
+     * Returns the refusal for a node that does not support the cluster's feature level, or null if
+     * the node may connect. An uncommitted level is ignored, because it may still be rolled back.
      */
     @Nullable
     FrameException outdated(String node, int featureLevel) {
@@ -68,7 +72,7 @@ public record HandshakeInfo(
                                 + "; install the newer release there");
     }
 
-    /** Who this node is and of which cluster; purpose and target are for others to fill in. */
+    /** Starts a HELLO that identifies this node. The caller adds the purpose and the target. */
     Hello.Builder hello() {
         NodeStatus now = status.get();
         Hello.Builder hello = Hello.newBuilder()
@@ -76,15 +80,15 @@ public record HandshakeInfo(
                 .setDisk(Uuids.bytes(now.self().disk()))
                 .setAddress(now.address())
                 .setVersion(version)
-                .setFeatureLevel(traits.featureLevel())
-                .setMaxStateBytes(traits.maxStateBytes());
+                .setFeatureLevel(capabilities.featureLevel())
+                .setMaxStateBytes(capabilities.maxStateBytes());
         if (now.cluster() != null) {
             hello.setCluster(Uuids.bytes(now.cluster()));
         }
         return hello;
     }
 
-    /** What whoever comes is welcomed with. */
+    /** Returns the WELCOME that answers an accepted HELLO. */
     public Welcome welcome() {
         NodeStatus now = status.get();
         Welcome.Builder welcome = Welcome.newBuilder()
@@ -92,8 +96,8 @@ public record HandshakeInfo(
                 .setDisk(Uuids.bytes(now.self().disk()))
                 .setAddress(now.address())
                 .setVersion(version)
-                .setFeatureLevel(traits.featureLevel())
-                .setMaxStateBytes(traits.maxStateBytes())
+                .setFeatureLevel(capabilities.featureLevel())
+                .setMaxStateBytes(capabilities.maxStateBytes())
                 .setClusterTimeMs(now.machine().clusterTimeMs())
                 .setMaxRequestBytes(maxRequestBytes);
         if (now.cluster() != null) {

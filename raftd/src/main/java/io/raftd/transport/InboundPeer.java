@@ -10,12 +10,12 @@ import io.raftd.protocol.FrameKind;
 import io.raftd.raft.ReplicaId;
 
 /**
- * An accepted connection of another node: its frames of one kind become inputs, and its signs of
- * life are answered.
+ * Handles a connection accepted from another node. It decodes Raft or bootstrap messages into the
+ * node's inbox, and answers keepalives.
  *
- * <p>A large frame on a slow link takes longer than an election timeout, and every sign of life
- * waits until it has passed. Therefore the bytes of an unfinished frame are signs of life
- * themselves: the sender gets its answers, and the node hears that the sender is there.
+ * <p>On a slow link, a large frame can take longer than an election timeout, and keepalives queue
+ * up after it. The bytes of an incomplete frame therefore count as keepalives. This handler answers
+ * them and reports to the node that the sender is alive.
  */
 final class InboundPeer extends SimpleChannelInboundHandler<Frame> {
     private final FrameKind kind;
@@ -24,7 +24,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<Frame> {
     private final Listener listener;
     private final Throttle unfinished;
 
-    /** {@code kind}: MESSAGE or BIRTH. */
+    /** The {@code kind} is MESSAGE for a Raft connection, or BIRTH for a bootstrap connection. */
     InboundPeer(FrameKind kind, ReplicaId from, String address, Listener listener) {
         this.kind = kind;
         this.from = from;
@@ -38,7 +38,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<Frame> {
         if (event == FrameDecoder.UNFINISHED
                 && kind == FrameKind.MESSAGE
                 && unfinished.pass(System.nanoTime()) >= 0) {
-            ctx.writeAndFlush(FrameBuffers.SIGN_OF_LIFE, ctx.voidPromise());
+            ctx.writeAndFlush(FrameBuffers.KEEPALIVE, ctx.voidPromise());
             listener.inbox.offer(new Input.Receiving(from));
         }
         ctx.fireUserEventTriggered(event);
@@ -46,7 +46,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<Frame> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext ctx, Frame frame) throws FrameException {
-        if (FrameBuffers.isSignOfLife(frame)) {
+        if (FrameBuffers.isKeepalive(frame)) {
             checkMembership();
             ctx.writeAndFlush(frame, ctx.voidPromise());
             return;
@@ -58,7 +58,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<Frame> {
         listener.inbox.offer(input(frame));
     }
 
-    /** Now and then is enough, and a look at all of the status costs something. */
+    /** Refuses a removed peer. Runs only on keepalives, because reading the status is costly. */
     private void checkMembership() throws FrameException {
         if (kind == FrameKind.MESSAGE && listener.local.hasRemoved(from)) {
             throw listener.local.removed(from);

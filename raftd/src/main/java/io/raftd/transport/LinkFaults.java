@@ -14,11 +14,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Faults between this node and its peers, put there on purpose: what they stop is lost on the way,
- * as it would be in a network. Clients are never concerned. On the loop only.
+ * Injects network faults between this node and its peers by dropping or delaying messages. Client
+ * connections are never affected. Use only on the event loop.
  *
- * <p>While both directions are stopped, nothing passes: not even a handshake, so that no news
- * travel by that. One direction alone stops Raft messages only, for a connection takes both.
+ * <p>Blocking both directions also blocks handshakes, so that they cannot carry information across
+ * the partition. Blocking one direction drops only Raft messages, because a connection needs both
+ * directions to stay up.
  */
 public final class LinkFaults {
     private static final String CUT_OFF = "cut off by an injected fault";
@@ -26,11 +27,11 @@ public final class LinkFaults {
     private Map<String, Fault> faults = Map.of();
 
     /**
-     * What goes wrong with one peer.
+     * The fault on the link to one peer.
      *
-     * @param dropSent what this node sends is lost
-     * @param dropReceived what this node is sent is lost
-     * @param delayMs by which Raft messages are late, both ways
+     * @param dropSent whether messages to the peer are dropped
+     * @param dropReceived whether messages from the peer are dropped
+     * @param delayMs the delay of Raft messages in each direction
      */
     public record Fault(boolean dropSent, boolean dropReceived, long delayMs) {
         private static final Fault NONE = new Fault(false, false, 0);
@@ -40,7 +41,7 @@ public final class LinkFaults {
         }
     }
 
-    /** By the names of peers, in place of what was in force. */
+    /** Replaces the active faults. The keys are the node ids of peers. */
     public void put(Map<String, Fault> next) {
         faults = Map.copyOf(next);
     }
@@ -53,16 +54,16 @@ public final class LinkFaults {
         return faults.getOrDefault(peer, Fault.NONE);
     }
 
-    /** Fails while nothing may pass between this node and the peer. */
-    void checkPassage(String peer) throws IOException {
+    /** Throws if the link to the peer is blocked in both directions. */
+    void checkReachable(String peer) throws IOException {
         if (with(peer).cutsOff()) {
             throw new IOException(CUT_OFF);
         }
     }
 
-    /** Stands between the frames of a connection with the peer and who uses them. */
-    ChannelHandler passage(String peer) {
-        return new Passage(peer);
+    /** Returns a handler that applies the peer's fault to the frames of one connection. */
+    ChannelHandler handlerFor(String peer) {
+        return new FaultHandler(peer);
     }
 
     private static boolean isHandshake(Object message) {
@@ -72,12 +73,12 @@ public final class LinkFaults {
                         || frame.kind() == FrameKind.REFUSED);
     }
 
-    private final class Passage extends ChannelDuplexHandler {
+    private final class FaultHandler extends ChannelDuplexHandler {
         private final String peer;
-        private final Lane sent = new Lane();
-        private final Lane received = new Lane();
+        private final DelayQueue sent = new DelayQueue();
+        private final DelayQueue received = new DelayQueue();
 
-        Passage(String peer) {
+        FaultHandler(String peer) {
             this.peer = peer;
         }
 
@@ -88,7 +89,7 @@ public final class LinkFaults {
                 ctx.fireExceptionCaught(new IOException(CUT_OFF));
             } else if (isLost(message, with(peer).dropSent)) {
                 promise.trySuccess();
-            } else if (isInTime(message, sent)) {
+            } else if (passesWithoutDelay(message, sent)) {
                 ctx.write(message, promise);
             } else {
                 promise.trySuccess();
@@ -107,7 +108,7 @@ public final class LinkFaults {
                 ctx.fireExceptionCaught(new IOException(CUT_OFF));
             } else if (isLost(message, with(peer).dropReceived)) {
                 return;
-            } else if (isInTime(message, received)) {
+            } else if (passesWithoutDelay(message, received)) {
                 ctx.fireChannelRead(message);
             } else {
                 received.hold(ctx, with(peer).delayMs, late -> {
@@ -118,7 +119,7 @@ public final class LinkFaults {
             }
         }
 
-        /** Of a message that is lost on the way no bytes arrive. */
+        /** Hides the partial arrival of a frame that will be dropped. */
         @Override
         public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
             if (event != FrameDecoder.UNFINISHED || !with(peer).dropReceived) {
@@ -126,26 +127,28 @@ public final class LinkFaults {
             }
         }
 
-        /** {@code dropped}: what goes its way is. */
+        /**
+         * Returns whether to drop the message. {@code dropped} says if its direction is blocked.
+         */
         private boolean isLost(Object message, boolean dropped) {
             return isRaft(message) ? dropped : with(peer).cutsOff();
         }
 
-        private boolean isInTime(Object message, Lane lane) {
-            return !isRaft(message) || with(peer).delayMs == 0 && lane.isEmpty();
+        private boolean passesWithoutDelay(Object message, DelayQueue queue) {
+            return !isRaft(message) || with(peer).delayMs == 0 && queue.isEmpty();
         }
 
         private boolean isRaft(Object message) {
             return !(message instanceof Frame frame)
-                    || !isHandshake(frame) && !FrameBuffers.isSignOfLife(frame);
+                    || !isHandshake(frame) && !FrameBuffers.isKeepalive(frame);
         }
     }
 
     /**
-     * Messages that are late, in their order. There are at most as many as a leader sends without
-     * an answer, whose bytes are bounded.
+     * Holds delayed messages in order. The queue is bounded, because a leader limits the bytes that
+     * it sends without a reply.
      */
-    private static final class Lane {
+    private static final class DelayQueue {
         private final Deque<Runnable> held = new ArrayDeque<>();
         private long lastDue = System.nanoTime();
 

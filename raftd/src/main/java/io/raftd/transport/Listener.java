@@ -23,14 +23,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one port of a node. Peers, clients and operators come to it; {@link Handshake} tells them
- * apart.
+ * Accepts connections on the node's single port and limits their number. Peers, clients and
+ * operators all use this port, and {@link Handshake} identifies each connection.
  */
 public final class Listener {
-    /** Of Linux, on all its machines that Netty has a native library for. */
+    /** The errno value on every Linux architecture that Netty has a native library for. */
     private static final int EADDRINUSE = 98;
 
-    /** As many connections that say nothing are kept, however many files may be open. */
+    /** The maximum number of connections awaiting a HELLO, even with a high open-file limit. */
     public static final int MAX_STRANGERS = 512;
 
     private static final Logger log = LoggerFactory.getLogger(Listener.class);
@@ -40,16 +40,15 @@ public final class Listener {
     private static final WriteBufferWaterMark MARKS = new WriteBufferWaterMark(16 << 10, 64 << 10);
 
     /**
-     * Who may come in, and how.
+     * The limits and handlers for accepted connections.
      *
-     * @param clients makes the handler of a client's connection: it gets that connection's frames
-     *     and writes frames
-     * @param maxClients connections at once
-     * @param maxStrangers connections at once that have not said what they are for; one more makes
-     *     the oldest of them go
-     * @param requestLimits of a client's frames
-     * @param silenceMs after which a connection of another node is closed; it should send a sign of
-     *     life far more often
+     * @param clients creates the handler that reads and writes the frames of a client connection
+     * @param maxClients the maximum number of client connections
+     * @param maxStrangers the maximum number of connections that have not sent a HELLO yet.
+     *     Exceeding it closes the oldest of them.
+     * @param requestLimits the size limits for a client's frames
+     * @param silenceMs the read timeout of a peer connection. It should be much longer than the
+     *     keepalive interval.
      */
     public record Admission(
             Supplier<ChannelHandler> clients,
@@ -63,22 +62,22 @@ public final class Listener {
     final Inbox inbox;
     final Admission admission;
     final AddressClaim claim;
-    final RejectHandler farewell = new RejectHandler();
+    final RejectHandler rejectHandler = new RejectHandler();
     final ByteBudget clientBudget = new ByteBudget(CLIENT_BYTES);
     final ByteBudget peerBudget = new ByteBudget(PEER_BYTES);
 
     private final Sockets sockets;
-    private final Set<Channel> strangers = new LinkedHashSet<>();
+    private final Set<Channel> unidentified = new LinkedHashSet<>();
     private @Nullable Channel channel;
     private int clients;
 
-    /** When it was last said that strangers had to go. */
+    /** The time of the last warning about unidentified connections, in nanoseconds. */
     private @Nullable Long warnedAt;
 
-    /** Clients that will do with whatever cluster this node belongs to. */
-    private final Set<Channel> undecided = new LinkedHashSet<>();
+    /** The clients whose HELLO named no cluster. */
+    private final Set<Channel> clientsWithoutCluster = new LinkedHashSet<>();
 
-    /** {@code links} are told of the replicas that come in, to answer them. */
+    /** The listener reports incoming replicas to {@code links}, which connect back to reply. */
     public Listener(
             Sockets sockets,
             HandshakeInfo local,
@@ -95,8 +94,8 @@ public final class Listener {
     }
 
     /**
-     * Whether {@link #bind} failed because somebody else listens at the address. Without Netty's
-     * native transport there are only the system's words, which the launcher keeps English.
+     * Returns whether {@link #bind} failed because the address is in use. Without Netty's native
+     * transport this relies on the system's error text, which the launcher keeps in English.
      */
     public static boolean isAddressInUse(Throwable bindFailure) {
         return bindFailure instanceof Errors.NativeIoException e
@@ -104,14 +103,14 @@ public final class Listener {
                 : String.valueOf(bindFailure.getMessage()).contains("already in use");
     }
 
-    /** Fails with an IOException when the address cannot be had. */
+    /** Starts listening. The future fails with an IOException if the address cannot be bound. */
     public ChannelFuture bind(InetSocketAddress address) {
         ChannelFuture bound = sockets.server()
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, MARKS)
                 .childHandler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel accepted) {
-                        welcome(accepted);
+                        accept(accepted);
                     }
                 })
                 .bind(address);
@@ -119,32 +118,32 @@ public final class Listener {
         return bound;
     }
 
-    /** No more connections; those that are here stay. */
+    /** Stops accepting connections. Existing connections stay open. */
     public void close() {
         if (channel != null) {
             channel.close();
         }
     }
 
-    private void welcome(Channel accepted) {
+    private void accept(Channel accepted) {
         sockets.own(accepted)
                 .pipeline()
                 .addLast(new FrameDecoder(FrameLimits.FIRST, clientBudget))
                 .addLast(new FrameEncoder())
                 .addLast(new Handshake(this))
-                .addLast(farewell);
-        strangers.add(accepted);
-        accepted.closeFuture().addListener(closed -> strangers.remove(accepted));
-        if (strangers.size() > admission.maxStrangers()) {
-            Iterator<Channel> oldest = strangers.iterator();
+                .addLast(rejectHandler);
+        unidentified.add(accepted);
+        accepted.closeFuture().addListener(closed -> unidentified.remove(accepted));
+        if (unidentified.size() > admission.maxStrangers()) {
+            Iterator<Channel> oldest = unidentified.iterator();
             Channel first = oldest.next();
             oldest.remove();
             first.close();
-            warnOfStrangers();
+            warnOfUnidentified();
         }
     }
 
-    private void warnOfStrangers() {
+    private void warnOfUnidentified() {
         long now = System.nanoTime();
         if (warnedAt == null || now - warnedAt > WARNING_INTERVAL) {
             warnedAt = now;
@@ -155,26 +154,29 @@ public final class Listener {
         }
     }
 
-    /** The connection has said what it is for. */
-    void known(Channel accepted) {
-        strangers.remove(accepted);
+    /** Records that the connection has finished its handshake. */
+    void identified(Channel accepted) {
+        unidentified.remove(accepted);
     }
 
-    /** Somebody says whom they call: clients have to go when another cluster claims this node. */
-    void called(Hello hello) {
+    /**
+     * Checks whether another cluster claims this node as its member. If so, disconnects the clients
+     * that named no cluster.
+     */
+    void onHello(Hello hello) {
         if (claim.heard(hello, local.status().get(), System.nanoTime())) {
             String why = String.valueOf(claim.refusal());
             log.warn("clients are refused: {}", why);
-            for (Channel client : List.copyOf(undecided)) {
-                farewell.refuse(client, ErrorCode.MISMATCH, why);
+            for (Channel client : List.copyOf(clientsWithoutCluster)) {
+                rejectHandler.refuse(client, ErrorCode.MISMATCH, why);
             }
         }
     }
 
     /**
-     * Counts a client's connection in until it closes; false when there are too many.
+     * Counts a client connection until it closes. Returns false if the limit is reached.
      *
-     * @param named whether the client has named the cluster that it means
+     * @param named whether the client's HELLO named a cluster
      */
     boolean admitClient(Channel accepted, boolean named) {
         if (clients >= admission.maxClients()) {
@@ -182,11 +184,11 @@ public final class Listener {
         }
         clients++;
         if (!named) {
-            undecided.add(accepted);
+            clientsWithoutCluster.add(accepted);
         }
         accepted.closeFuture().addListener(closed -> {
             clients--;
-            undecided.remove(accepted);
+            clientsWithoutCluster.remove(accepted);
         });
         return true;
     }

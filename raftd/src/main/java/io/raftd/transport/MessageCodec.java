@@ -30,15 +30,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Raft messages as MESSAGE frames: a {@link PeerMessage} as header, the records of the entries,
- * unchanged, as body.
+ * Converts Raft messages to and from MESSAGE frames. The header is a {@link PeerMessage}. The body
+ * holds log entries in their stored encoding, or a snapshot chunk.
  */
 final class MessageCodec {
     private static final ToWire TO_WIRE = new ToWire();
 
     private MessageCodec() {}
 
-    /** The frame of a message whose body is copied once, straight into a buffer. */
+    /** An encoded message. Its body is copied only once, directly into the output buffer. */
     record Encoded(byte[] header, List<Entry> entries, byte[] chunk, int bodyLength) {
         int length() {
             return FramePrefix.BYTES + header.length + bodyLength;
@@ -68,16 +68,16 @@ final class MessageCodec {
     }
 
     /**
-     * The message in a frame. Its entries are views of the frame's body.
+     * Decodes and validates a frame. The message's entries are views of the frame's body.
      *
-     * @throws IllegalArgumentException when anything in it is not as it can be, saying what
+     * @throws IllegalArgumentException if the frame is invalid
      */
     static Message decode(Frame frame, ReplicaId from, ReplicaId to) {
         try {
             PeerMessage wire = PeerMessage.parseFrom(frame.header());
-            boolean bodied = wire.getKindCase() == PeerMessage.KindCase.APPEND_ENTRIES
+            boolean mayHaveBody = wire.getKindCase() == PeerMessage.KindCase.APPEND_ENTRIES
                     || wire.getKindCase() == PeerMessage.KindCase.INSTALL_SNAPSHOT;
-            if (!bodied && frame.body().length > 0) {
+            if (!mayHaveBody && frame.body().length > 0) {
                 throw new IllegalArgumentException(wire.getKindCase() + " with a body");
             }
             return new FromWire(from, to, number("term", wire.getTerm()))
@@ -279,8 +279,9 @@ final class MessageCodec {
         }
 
         /**
-         * The entries follow (prevIndex, prevTerm) and each other: by index, by term <= the
-         * message's, and by chain.
+         * Decodes the entries and checks that they continue from {@code prevIndex}. Indexes must be
+         * consecutive and checksums must chain. Terms must not decrease or exceed the message's
+         * term.
          */
         private List<Entry> entries(byte[] body, long prevIndex, long prevTerm) {
             List<Entry> entries = new ArrayList<>();
@@ -326,7 +327,10 @@ final class MessageCodec {
                     from, to, term, prevIndex, hintIndex, hintTerm, round, m.getRebuilding());
         }
 
-        /** The chunk lies within the snapshot, whose term is not above the message's. */
+        /**
+         * Checks that the chunk lies within the snapshot, and that the snapshot's term does not
+         * exceed the message's term.
+         */
         private Message installSnapshot(InstallSnapshot m, byte[] body) {
             Snapshot snapshot = SnapshotCodec.decode(m);
             long offset = number("offset", m.getOffset());

@@ -28,18 +28,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The way to one other node: dialled again and again until it is closed, one call at a time.
- * Between connections, and when more waits than the water mark allows, what is sent is dropped.
+ * The outgoing connection to one other node. The link reconnects until it is closed, with one
+ * attempt at a time. It drops messages while it is disconnected, or while its write buffer is above
+ * the high water mark.
  */
 final class PeerLink {
     private static final Logger log = LoggerFactory.getLogger(PeerLink.class);
 
-    /** Ticks without an answer to a sign of life, after which the other side counts as gone. */
+    /** The number of unanswered keepalives after which the connection counts as dead. */
     private static final int MAX_UNANSWERED = 4;
 
     /**
-     * ECONNREFUSED: nobody listens at the address. Netty's native transport gives the number, the
-     * JVM only the system's words, which the launcher keeps English.
+     * The error texts for ECONNREFUSED. Netty's native transport reports the errno value. The JVM
+     * reports only the system's text, which the launcher keeps in English.
      */
     private static final List<String> REFUSED = List.of("error(-111)", "Connection refused");
 
@@ -51,10 +52,10 @@ final class PeerLink {
 
     private @Nullable Channel ready;
     private @Nullable Channel connection;
-    /** The next call, from when it is put off to when it is made. */
+    /** The next connection attempt, or null if none is scheduled. */
     private @Nullable Future<?> waiting;
 
-    /** When the last call was made, in ns. */
+    /** The time of the last connection attempt, in nanoseconds. */
     private long dialledAt;
 
     private boolean closed;
@@ -62,14 +63,15 @@ final class PeerLink {
     private int failures;
     private int unanswered;
     /**
-     * The other side has ended a connection that worked, and was not heard since. A call may still
-     * be taken by the system of a process that is ending, and then end in the same way.
+     * Whether the peer closed a working connection and has not completed a handshake since. The
+     * flag outlasts failed attempts, because the kernel may still accept and then close a
+     * connection for a process that is exiting.
      */
     private boolean reset;
 
     private @Nullable String problem;
 
-    /** {@code target} null: whoever answers at the address. */
+    /** If {@code target} is null, the link accepts any node that answers at the address. */
     PeerLink(Dialer dialer, Hello.Purpose purpose, String address, @Nullable ReplicaId target) {
         this.dialer = dialer;
         this.purpose = purpose;
@@ -82,12 +84,12 @@ final class PeerLink {
         return address;
     }
 
-    /** Whether there is a connection now. */
+    /** Returns whether the link is connected and has completed its handshake. */
     boolean isReady() {
         return ready != null;
     }
 
-    /** Why there is no connection, or null when there is one or it was never tried. */
+    /** Returns why the link is down, or null if it is connected or has not failed yet. */
     @Nullable
     String problem() {
         return problem;
@@ -102,12 +104,12 @@ final class PeerLink {
     }
 
     /**
-     * The other side has called from its end, so somebody is there: a call that was put off is made
-     * at once, or as soon as it may follow the last one. Only a call that waits is hastened, and
-     * calls keep their least distance, so that two nodes that call each other back in vain do so no
-     * faster than one that tries alone.
+     * Shortens the backoff, because the peer has connected to this node and so must be running.
+     * Only an attempt that is already scheduled moves forward, and the minimum delay between
+     * attempts still applies. Two nodes that keep failing to connect to each other therefore cannot
+     * drive each other into a busy loop.
      */
-    void called() {
+    void peerConnected() {
         Future<?> next = waiting;
         if (next != null && next.cancel(false)) {
             waiting = dialer.soon(dialledAt, this::dial);
@@ -133,7 +135,7 @@ final class PeerLink {
                                 .addLast(new FrameEncoder());
                         LinkFaults faults = dialer.faults();
                         if (faults != null && target != null) {
-                            channel.pipeline().addLast(faults.passage(target.node()));
+                            channel.pipeline().addLast(faults.handlerFor(target.node()));
                         }
                         channel.pipeline().addLast(new Connection());
                     }
@@ -147,7 +149,7 @@ final class PeerLink {
         });
     }
 
-    /** In the system's words, without the names of calls that Netty puts before them. */
+    /** Returns the system's error text, without the system call name that Netty prepends. */
     private static String reason(Throwable cause) {
         if (cause instanceof ConnectTimeoutException) {
             return "no answer to the call";
@@ -171,15 +173,15 @@ final class PeerLink {
         return REFUSED.stream().anyMatch(message::contains);
     }
 
-    /** Dials again after a while. */
+    /** Records the failure and schedules a retry. */
     private void failed(String why) {
         disconnected(why);
         dialLater();
     }
 
     /**
-     * The other side has ended the connection. If that had held for a while it is seen at once
-     * whether somebody is still there.
+     * Handles a connection that the peer closed. If the connection was stable, reconnects
+     * immediately to find out whether the peer is still running.
      */
     private void ended(String why) {
         boolean worked = ready != null;
@@ -194,7 +196,7 @@ final class PeerLink {
         }
     }
 
-    /** Reports why, once as long as it is the same. */
+    /** Marks the link as down, and logs the reason if it has changed. */
     private void disconnected(String why) {
         ready = null;
         connection = null;
@@ -204,7 +206,7 @@ final class PeerLink {
         }
     }
 
-    /** Takes what {@link FrameEncoder} takes. */
+    /** Queues a frame or a Raft message until the next flush. */
     void send(Object message) {
         Channel c = ready;
         if (c != null && c.isWritable()) {
@@ -223,8 +225,8 @@ final class PeerLink {
     }
 
     /**
-     * Shows that this side is alive, and sees whether the other one is: a silent peer of a TCP
-     * connection may be gone for long.
+     * Sends a keepalive, or closes the connection if too many are unanswered. TCP alone can take a
+     * long time to detect a dead peer.
      */
     void tick() {
         Channel c = ready;
@@ -236,7 +238,7 @@ final class PeerLink {
             lose("no sign of life from it");
         } else {
             unanswered++;
-            c.writeAndFlush(FrameBuffers.SIGN_OF_LIFE, c.voidPromise());
+            c.writeAndFlush(FrameBuffers.KEEPALIVE, c.voidPromise());
         }
     }
 
@@ -268,7 +270,7 @@ final class PeerLink {
         return hello.build();
     }
 
-    /** One connection, from its hello to its end. */
+    /** Handles one connection, from sending the HELLO until the connection closes. */
     private final class Connection extends SimpleChannelInboundHandler<Frame> {
         @Override
         public void channelActive(ChannelHandlerContext ctx) {
@@ -308,7 +310,7 @@ final class PeerLink {
                         + refused.getMessage());
             } else if (frame.kind() == FrameKind.WELCOME && ready == null) {
                 welcome(ctx.channel(), Welcome.parseFrom(frame.header()));
-            } else if (!FrameBuffers.isSignOfLife(frame)) {
+            } else if (!FrameBuffers.isKeepalive(frame)) {
                 lose("it answered with a " + frame.kind());
             }
         }

@@ -23,59 +23,63 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The links to the other nodes; used on the loop only. */
+/**
+ * Implements {@link Transport} with one outgoing {@link PeerLink} per member. It also opens
+ * temporary links for bootstrap messages and for replies to non-members. Use only on the event
+ * loop.
+ */
 public final class PeerLinks implements Transport, AutoCloseable {
-    /** What links to other nodes find out; told on the loop. */
+    /** Receives events from the links, on the event loop. */
     public interface News {
-        /** A member says that the cluster has removed this replica. */
+        /** Reports that, according to a member, the cluster has removed this replica. */
         void removed(String byWhom);
 
-        /** A connection that had worked was ended by the other side, and the next one refused. */
+        /** Reports that the peer closed a working connection and then refused a new connection. */
         void gone(ReplicaId peer);
 
-        /** A replica of this cluster has said this of itself in a handshake. */
-        void met(ReplicaId peer, PeerCapabilities traits);
+        /** Reports the capabilities that a replica of this cluster announced in a handshake. */
+        void met(ReplicaId peer, PeerCapabilities capabilities);
     }
 
     private static final Logger log = LoggerFactory.getLogger(PeerLinks.class);
 
     private static final long MIN_TICK_MS = 250;
 
-    /** More addresses than that are not written to at the same time, beside those of members. */
-    private static final int MAX_PASSING = 32;
+    /** The maximum number of temporary links of each kind. Links to members do not count. */
+    private static final int MAX_TEMPORARY = 32;
 
     private static final int IDLE_TICKS = 40;
 
     private final Dialer dialer;
     private final Map<ReplicaId, PeerLink> peers = new HashMap<>();
-    private final Map<String, PassingLink> births = new HashMap<>();
+    private final Map<String, TemporaryLink> bootstrapLinks = new HashMap<>();
 
-    /** To those who came without being members here, so that they are answered. */
-    private final Map<ReplicaId, PassingLink> strangers = new HashMap<>();
+    /** The links used to reply to replicas that are not in this node's configuration. */
+    private final Map<ReplicaId, TemporaryLink> nonMembers = new HashMap<>();
 
-    /** Peers that are called elsewhere than the configuration says. */
+    /** The peers that this node connects to at an address other than their configured address. */
     private final Map<ReplicaId, Move> moves = new HashMap<>();
 
-    /** From where peers call, if that is elsewhere than the configuration says. */
+    /** The peers that announce an address other than their configured address. */
     private final Map<ReplicaId, Member> elsewhere = new TreeMap<>();
 
     private final long progressInterval;
     private final Future<?> ticking;
     private boolean open;
 
-    /** From the address that the configuration has. */
+    /** Overrides the configured address {@code from} with the address {@code to}. */
     private record Move(String from, String to) {}
 
-    /** A link that lasts while somebody writes to it. */
-    private static final class PassingLink {
+    /** A link that closes when it has not been used for a while. */
+    private static final class TemporaryLink {
         private final PeerLink link;
         private int idle;
 
-        PassingLink(PeerLink link) {
+        TemporaryLink(PeerLink link) {
             this.link = link;
         }
 
-        /** False when it was not used for a while. */
+        /** Ticks the link. Closes it and returns false if it has been idle for too long. */
         boolean tick() {
             if (++idle > IDLE_TICKS) {
                 link.close();
@@ -87,8 +91,10 @@ public final class PeerLinks implements Transport, AutoCloseable {
     }
 
     /**
-     * {@code background}: for blocking look-ups of names; {@code fatal} hears what ends the watch
-     * over the links. Call on the loop.
+     * Starts the keepalive timer. Call this on the event loop.
+     *
+     * @param background runs blocking name lookups
+     * @param fatal receives any exception that stops the keepalive timer
      */
     public PeerLinks(
             Sockets sockets,
@@ -110,20 +116,20 @@ public final class PeerLinks implements Transport, AutoCloseable {
     }
 
     /**
-     * Calls the peers from now on. Whoever is called calls back at once, so this node should be
-     * listening by then.
+     * Starts connecting to the peers. They connect back immediately, so this node should already be
+     * listening.
      */
     public void open() {
         open = true;
         peers.values().forEach(PeerLink::dial);
     }
 
-    /** Faults will be put between this node and others; before the first of them is met. */
+    /** Enables fault injection. Call this before the first peer connection is made. */
     public void inject(LinkFaults faults) {
         dialer.inject(faults);
     }
 
-    /** How often, in ns, the bytes of a large message that comes in slowly are acknowledged. */
+    /** Returns how often a slowly arriving message is acknowledged, in nanoseconds. */
     long progressInterval() {
         return progressInterval;
     }
@@ -139,9 +145,9 @@ public final class PeerLinks implements Transport, AutoCloseable {
         for (Member m : members) {
             PeerLink link = peers.get(m.replica());
             String address = address(m);
-            Member caller = elsewhere.get(m.replica());
-            if (caller != null) {
-                note(caller, m.address());
+            Member announced = elsewhere.get(m.replica());
+            if (announced != null) {
+                compareAddress(announced, m.address());
             }
             if (link == null || !link.address().equals(address)) {
                 if (link != null) {
@@ -150,9 +156,9 @@ public final class PeerLinks implements Transport, AutoCloseable {
                 PeerLink made = new PeerLink(dialer, Purpose.PEER, address, m.replica());
                 peers.put(m.replica(), open ? dialled(made) : made);
             }
-            PassingLink stranger = strangers.remove(m.replica());
-            if (stranger != null) {
-                stranger.link.close();
+            TemporaryLink nonMember = nonMembers.remove(m.replica());
+            if (nonMember != null) {
+                nonMember.link.close();
             }
             kept.add(m.replica());
         }
@@ -160,13 +166,13 @@ public final class PeerLinks implements Transport, AutoCloseable {
         peers.entrySet().removeIf(e -> {
             boolean gone = !kept.contains(e.getKey());
             if (gone) {
-                strangers.put(e.getKey(), new PassingLink(e.getValue()));
+                nonMembers.put(e.getKey(), new TemporaryLink(e.getValue()));
             }
             return gone;
         });
     }
 
-    /** A move holds until the configuration names another address than it did then. */
+    /** Returns the address to connect to. An override ends when the configured address changes. */
     private String address(Member m) {
         Move move = moves.get(m.replica());
         if (move != null && move.from.equals(m.address())) {
@@ -177,10 +183,10 @@ public final class PeerLinks implements Transport, AutoCloseable {
     }
 
     /**
-     * Calls a peer at another address than the configuration has; see {@link #address}. It must be
-     * silent at the old one, so that of two copies of a disk no more than one takes part.
+     * Overrides a peer's configured address. The peer must be unreachable at its old address, so
+     * that two copies of one disk never take part at the same time.
      *
-     * @return why not, or null when it is called there
+     * @return the reason for a refusal, or null on success
      */
     public @Nullable String moved(ReplicaId replica, String address) {
         PeerLink link = peers.get(replica);
@@ -200,25 +206,28 @@ public final class PeerLinks implements Transport, AutoCloseable {
         return null;
     }
 
-    /** The peers that call from elsewhere than the configuration has them, and from where. */
+    /**
+     * Returns the peers that announce an address other than their configured address. Each result
+     * carries the announced address.
+     */
     public List<Member> elsewhere() {
         return List.copyOf(elsewhere.values());
     }
 
-    private void note(Member caller, String listed) {
-        boolean apart = Endpoint.areApart(caller.address(), listed);
+    private void compareAddress(Member announced, String listed) {
+        boolean apart = Endpoint.areApart(announced.address(), listed);
         Member before = apart
-                ? elsewhere.put(caller.replica(), caller)
-                : elsewhere.remove(caller.replica());
-        if (apart && !caller.equals(before)) {
-            String node = caller.replica().node();
+                ? elsewhere.put(announced.replica(), announced)
+                : elsewhere.remove(announced.replica());
+        if (apart && !announced.equals(before)) {
+            String node = announced.replica().node();
             log.warn(
                     "{} is at {} now, and the cluster has it at {}: raftctl member update {} {}",
                     node,
-                    caller.address(),
+                    announced.address(),
                     listed,
                     node,
-                    caller.address());
+                    announced.address());
         }
     }
 
@@ -228,32 +237,33 @@ public final class PeerLinks implements Transport, AutoCloseable {
     }
 
     /**
-     * A replica has come from {@code address} with messages of this cluster, and is called back. It
-     * may be a member by a configuration that is not known here yet.
+     * Connects back to a replica of this cluster that has connected to this node. An unknown
+     * replica gets a link too, because it may be a member in a configuration that has not arrived
+     * yet.
      */
-    void met(ReplicaId replica, String address, PeerCapabilities traits) {
-        dialer.news().met(replica, traits);
+    void met(ReplicaId replica, String address, PeerCapabilities capabilities) {
+        dialer.news().met(replica, capabilities);
         PeerLink peer = peers.get(replica);
-        PassingLink stranger = strangers.get(replica);
+        TemporaryLink nonMember = nonMembers.get(replica);
         if (peer != null) {
             Move move = moves.get(replica);
-            note(new Member(replica, address), move == null ? peer.address() : move.from);
-            peer.called();
-        } else if (stranger != null) {
-            stranger.link.called();
-        } else if (strangers.size() < MAX_PASSING) {
+            compareAddress(new Member(replica, address), move == null ? peer.address() : move.from);
+            peer.peerConnected();
+        } else if (nonMember != null) {
+            nonMember.link.peerConnected();
+        } else if (nonMembers.size() < MAX_TEMPORARY) {
             PeerLink link = new PeerLink(dialer, Purpose.PEER, address, replica);
-            strangers.put(replica, new PassingLink(dialled(link)));
+            nonMembers.put(replica, new TemporaryLink(dialled(link)));
         }
     }
 
     @Override
     public void send(Message message) {
         PeerLink link = peers.get(message.to());
-        PassingLink stranger = link == null ? strangers.get(message.to()) : null;
-        if (stranger != null) {
-            stranger.idle = 0;
-            link = stranger.link;
+        TemporaryLink nonMember = link == null ? nonMembers.get(message.to()) : null;
+        if (nonMember != null) {
+            nonMember.idle = 0;
+            link = nonMember.link;
         }
         if (link != null) {
             link.send(message);
@@ -262,27 +272,28 @@ public final class PeerLinks implements Transport, AutoCloseable {
 
     @Override
     public void send(String address, BootstrapMessage message) {
-        PassingLink birth = births.get(address);
-        if (birth == null) {
-            if (births.size() >= MAX_PASSING) {
+        TemporaryLink bootstrap = bootstrapLinks.get(address);
+        if (bootstrap == null) {
+            if (bootstrapLinks.size() >= MAX_TEMPORARY) {
                 return;
             }
-            birth = new PassingLink(dialled(new PeerLink(dialer, Purpose.BIRTH, address, null)));
-            births.put(address, birth);
+            bootstrap =
+                    new TemporaryLink(dialled(new PeerLink(dialer, Purpose.BIRTH, address, null)));
+            bootstrapLinks.put(address, bootstrap);
         }
-        birth.idle = 0;
+        bootstrap.idle = 0;
         Frame frame = BootstrapCodec.encode(message);
-        birth.link.send(frame);
+        bootstrap.link.send(frame);
     }
 
     @Override
     public void flush() {
         peers.values().forEach(PeerLink::flush);
-        births.values().forEach(b -> b.link.flush());
-        strangers.values().forEach(s -> s.link.flush());
+        bootstrapLinks.values().forEach(b -> b.link.flush());
+        nonMembers.values().forEach(s -> s.link.flush());
     }
 
-    /** Peers that are not connected, and why. */
+    /** Returns the disconnected peers, each with the reason. */
     public Map<ReplicaId, String> problems() {
         Map<ReplicaId, String> problems = new TreeMap<>();
         peers.forEach((peer, link) -> {
@@ -296,15 +307,15 @@ public final class PeerLinks implements Transport, AutoCloseable {
 
     private void tick() {
         peers.values().forEach(PeerLink::tick);
-        births.values().removeIf(birth -> !birth.tick());
-        strangers.values().removeIf(stranger -> !stranger.tick());
+        bootstrapLinks.values().removeIf(bootstrap -> !bootstrap.tick());
+        nonMembers.values().removeIf(nonMember -> !nonMember.tick());
     }
 
     @Override
     public void close() {
         ticking.cancel(false);
         peers.values().forEach(PeerLink::close);
-        births.values().forEach(b -> b.link.close());
-        strangers.values().forEach(s -> s.link.close());
+        bootstrapLinks.values().forEach(b -> b.link.close());
+        nonMembers.values().forEach(s -> s.link.close());
     }
 }

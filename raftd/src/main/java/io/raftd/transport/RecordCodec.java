@@ -2,13 +2,14 @@ package io.raftd.transport;
 
 import io.raftd.raft.Entry;
 
-/** Records of log entries in the body of a frame. */
+/** Decodes and verifies the log entries in the body of a frame. */
 final class RecordCodec {
     private RecordCodec() {}
 
     /**
-     * The sound record at an offset, a view of the body; throws IllegalArgumentException, saying
-     * why, when there is none.
+     * Returns the entry at an offset, as a view of the body.
+     *
+     * @throws IllegalArgumentException if no valid record starts there
      */
     static Entry at(byte[] body, int offset) {
         String defect = Entry.defect(body, offset, body.length - offset);

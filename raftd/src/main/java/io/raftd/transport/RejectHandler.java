@@ -22,10 +22,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The last handler of every accepted connection: ends it when something is wrong, telling the other
- * side and, in few lines, the log. What still comes in is read and dropped for a while, because
- * closing with unread bytes would reset the connection and could take the reason away from under
- * its reader.
+ * Closes an accepted connection after an error. It is the last handler in the pipeline. For a
+ * protocol error, it sends the reason in a REFUSED frame and logs it at a limited rate.
+ *
+ * <p>After a refusal, the handler reads and discards input for a short time. Closing a socket with
+ * unread input resets the connection, and the other side might then never read the reason.
  */
 @ChannelHandler.Sharable
 final class RejectHandler extends ChannelInboundHandlerAdapter {
@@ -76,15 +77,15 @@ final class RejectHandler extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Removes what takes frames in, from the decoder on. What stands before the decoder carries the
-     * bytes, as TLS does, and must carry the refusal too.
+     * Removes the decoder and the later handlers that consume frames. Byte-level handlers before
+     * the decoder, such as TLS, must stay because the refusal passes through them.
      */
     private void stopReading(ChannelPipeline pipeline) {
-        boolean ofFrames = false;
+        boolean reachedDecoder = false;
         for (ChannelHandler handler : pipeline.toMap().values()) {
-            ofFrames |= handler instanceof FrameDecoder;
+            reachedDecoder |= handler instanceof FrameDecoder;
             boolean sends = handler instanceof FrameEncoder || handler == this;
-            if (handler instanceof ReadTimeoutHandler || ofFrames && !sends) {
+            if (handler instanceof ReadTimeoutHandler || reachedDecoder && !sends) {
                 pipeline.remove(handler);
             }
         }

@@ -5,7 +5,7 @@ import io.raftd.protocol.NodeId;
 import io.raftd.protocol.Uuids;
 import io.raftd.raft.ReplicaId;
 
-/** Ids of nodes as they travel. */
+/** Decodes a replica id from its two wire fields, the node id and the disk id. */
 final class ReplicaIdCodec {
     private ReplicaIdCodec() {}
 

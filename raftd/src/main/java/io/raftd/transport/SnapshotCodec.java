@@ -2,16 +2,14 @@ package io.raftd.transport;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-
 import io.raftd.raft.Configuration;
 import io.raftd.raft.ConfigurationCodec;
 import io.raftd.raft.Snapshot;
 import io.raftd.raft.SnapshotPoint;
 import io.raftd.transport.wire.InstallSnapshot;
-
 import java.util.HexFormat;
 
-/** Which snapshot an InstallSnapshot carries a part of. */
+/** Converts a snapshot's metadata to and from the fields of an InstallSnapshot message. */
 final class SnapshotCodec {
     private static final int DIGEST_BYTES = 32;
     private static final HexFormat HEX = HexFormat.of();
@@ -33,7 +31,7 @@ final class SnapshotCodec {
                 .setDigest(UnsafeByteOperations.unsafeWrap(HEX.parseHex(snapshot.digest())));
     }
 
-    /** Throws IllegalArgumentException when anything in it is not as it can be, saying what. */
+    /** Decodes the metadata. Throws IllegalArgumentException with the reason if it is invalid. */
     static Snapshot decode(InstallSnapshot wire) {
         ByteString digest = wire.getDigest();
         if (digest.size() != DIGEST_BYTES) {

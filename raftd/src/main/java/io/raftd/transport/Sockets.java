@@ -21,13 +21,12 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.Future;
-
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One event loop and the sockets that it drives: epoll where Netty's native library loads, else
- * NIO.
+ * Owns the node's single Netty event loop and all of its sockets. It uses epoll if Netty's native
+ * library loads, and NIO otherwise.
  */
 public final class Sockets {
     private static final int BACKLOG = 1024;
@@ -53,7 +52,7 @@ public final class Sockets {
         this.connected = connected;
     }
 
-    /** Starts the loop in a thread of the factory's. */
+    /** Starts the event loop on a thread from the factory. */
     public static Sockets open(ThreadFactory threads) {
         if (Epoll.isAvailable()) {
             return new Sockets(
@@ -75,21 +74,21 @@ public final class Sockets {
         return loop;
     }
 
-    /** By which of the system's means the loop waits: epoll or nio. */
+    /** Returns the I/O mechanism in use, "epoll" or "nio". */
     public String kind() {
         return kind;
     }
 
     /**
-     * Closes all sockets and ends the loop. The loop alone would not do: a shutdown that it sees
-     * between its turns lets it end with sockets open.
+     * Closes all sockets and then stops the event loop. Stopping the loop alone is not enough. If
+     * the loop notices the shutdown between two iterations, it exits with its sockets still open.
      */
     public Future<?> close() {
         channels.close().addListener(closed -> group.shutdownGracefully(0, 1, TimeUnit.SECONDS));
         return group.terminationFuture();
     }
 
-    /** The channel is closed when all are. */
+    /** Registers a channel so that {@link #close} closes it. */
     <C extends Channel> C own(C channel) {
         channels.add(channel);
         return channel;

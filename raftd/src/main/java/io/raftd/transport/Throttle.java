@@ -1,8 +1,8 @@
 package io.raftd.transport;
 
 /**
- * Lets one of many like events pass in each interval, such as a line for the log, and counts the
- * others; used on the loop only.
+ * Limits a repeated event, such as a log line, to once per interval, and counts the suppressed
+ * events. Use only on the event loop.
  */
 final class Throttle {
     private final long intervalNanos;
@@ -15,8 +15,8 @@ final class Throttle {
     }
 
     /**
-     * How many events were held back since the last one that passed, or -1 when this one is held
-     * back as well.
+     * Returns -1 if this event is suppressed. Otherwise returns the number of events suppressed
+     * since the last event that passed.
      */
     int pass(long nowNanos) {
         if (started && nowNanos - next < 0) {

@@ -1,24 +1,27 @@
 /**
- * The wire on Netty: one listening port, whose first frame on each connection says what it is for,
- * and the links to the other nodes. Everything here runs on the node's one event loop.
+ * The node's networking, built on Netty: one listening port and the outgoing links to other nodes.
+ * The first frame of each connection states its purpose. All code here runs on the node's event
+ * loop.
  *
  * <pre>
- *   accepted:  FrameDecoder | FrameEncoder | Handshake -> the server's handler        (CLIENT)
- *                                                      -> InboundPeer   -> Inbox      (PEER, BIRTH)
- *                                                      -> Farewell: Refused, then closed
- *   dialled:   FrameDecoder | FrameEncoder | Link      <- PeerLinks  <- the node
+ *   accepted:  FrameDecoder | FrameEncoder | Handshake -> the server's handler  (client)
+ *                                                      -> InboundPeer -> Inbox  (peer, bootstrap)
+ *                                                      -> RejectHandler         (refused, closed)
+ *   outgoing:  FrameDecoder | FrameEncoder | PeerLink  <- PeerLinks <- the node
  * </pre>
  *
- * Where faults may be put into the node, {@link io.raftd.transport.LinkFaults} stands in front of
- * InboundPeer and Link; clients are not concerned.
+ * If fault injection is enabled, {@link io.raftd.transport.LinkFaults} adds a handler before
+ * InboundPeer and PeerLink. Client connections are not affected.
  *
- * <p>A node sends its Raft messages on the connections that it dialled, and receives on those that
- * it accepted. A message reaches the core only when all of it has been verified: its numbers, and
- * each entry's checksum, place and chain. What is not right ends the connection.
+ * <p>A node sends Raft messages on its outgoing connections and receives them on accepted
+ * connections. A message reaches the Raft core only after full validation. This covers its numbers
+ * and each entry's checksum, position and link to the previous entry. An invalid message closes the
+ * connection.
  *
- * <p>A call that fails is made again after a delay that grows up to an election timeout, but at
- * once when the other side has called meanwhile: two nodes are connected both ways as soon as one
- * of them reaches the other. Therefore a node listens before it calls.
+ * <p>A failed connection attempt is retried with a backoff of up to one election timeout. The
+ * backoff ends early if the peer connects to this node. Two nodes are thus connected in both
+ * directions as soon as one reaches the other. For this reason a node starts listening before it
+ * connects to its peers.
  */
 @NullMarked
 package io.raftd.transport;

@@ -11,17 +11,20 @@ import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.Random;
 
-/** A state machine that is nothing but bytes, written as their number (4 bytes) and themselves. */
+/**
+ * A state machine for snapshot tests whose state is a byte array. It is serialized as a 4-byte
+ * length followed by the bytes.
+ */
 record BlobMachine(byte[] bytes) implements StateMachine, StateMachine.View {
-    /** So many bytes, different ones for every seed. */
+    /** Returns a state of {@code size} pseudo-random bytes. */
     static BlobMachine of(long seed, int size) {
         byte[] bytes = new byte[size];
         new Random(seed).nextBytes(bytes);
         return new BlobMachine(bytes);
     }
 
-    /** The state behind an entry, of some hundred bytes. */
-    static BlobMachine behind(Entry entry) {
+    /** Returns about 300 bytes derived from the entry, which stand for the state after it. */
+    static BlobMachine after(Entry entry) {
         return of(entry.crc(), 300 + entry.crc() % 7);
     }
 

@@ -11,21 +11,21 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 
-/** A state machine that remembers the checksums of all that was applied to it, in order. */
+/** A test state machine that records the checksum of each applied entry, in order. */
 final class ChecksumMachine implements StateMachine {
     private final List<Integer> applied = new ArrayList<>();
 
-    /** Behind these entries. */
+    /** Returns a machine that has applied these entries. */
     static ChecksumMachine of(Collection<Entry> entries) {
-        ChecksumMachine tape = new ChecksumMachine();
-        entries.forEach(tape::apply);
-        return tape;
+        ChecksumMachine machine = new ChecksumMachine();
+        entries.forEach(machine::apply);
+        return machine;
     }
 
     @Override
     public Result apply(Entry entry) {
         if (entry.index() != applied.size() + 1L) {
-            throw new IllegalStateException(entry + " behind " + applied.size());
+            throw new IllegalStateException(entry + " after " + applied.size());
         }
         applied.add(entry.crc());
         return new Result() {};
@@ -46,16 +46,16 @@ final class ChecksumMachine implements StateMachine {
     @Override
     public StateMachine read(InputStream in) throws IOException {
         DataInputStream data = new DataInputStream(in);
-        ChecksumMachine tape = new ChecksumMachine();
+        ChecksumMachine machine = new ChecksumMachine();
         for (int left = data.readInt(); left > 0; left--) {
-            tape.applied.add(data.readInt());
+            machine.applied.add(data.readInt());
         }
-        return tape;
+        return machine;
     }
 
     @Override
     public Answer query(Query query) {
-        throw new UnsupportedOperationException("a tape is compared as a whole");
+        throw new UnsupportedOperationException("this machine is only compared as a whole");
     }
 
     @Override
@@ -75,7 +75,7 @@ final class ChecksumMachine implements StateMachine {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof ChecksumMachine tape && applied.equals(tape.applied);
+        return other instanceof ChecksumMachine machine && applied.equals(machine.applied);
     }
 
     @Override
@@ -85,6 +85,6 @@ final class ChecksumMachine implements StateMachine {
 
     @Override
     public String toString() {
-        return "tape of " + applied.size();
+        return "checksums of " + applied.size();
     }
 }

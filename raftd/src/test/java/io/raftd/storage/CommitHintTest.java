@@ -15,8 +15,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * What is remembered of the commit index saves a start some waiting, and can do no harm. It also
- * shows that a log has lost its end.
+ * Tests the commit hint, the file that gives a restarted node its last known commit index. A stale
+ * or corrupt hint must be harmless, and a valid hint must reveal a log that has lost entries.
  */
 class CommitHintTest {
     private final TestDirectory d = new TestDirectory();
@@ -32,7 +32,7 @@ class CommitHintTest {
     }
 
     @Test
-    void aStartKnowsWhatWasCommittedWhenTheNodeWasIdleLast() {
+    void hintIsWrittenWhenIdle() {
         d.append(9, 10);
         d.storage().committed(at(7));
         assertThat(committed(d.files.killed())).isEqualTo(1);
@@ -41,7 +41,7 @@ class CommitHintTest {
     }
 
     @Test
-    void andWhenItWasClosed() {
+    void hintIsWrittenOnClose() {
         d.append(9, 10);
         d.storage().committed(at(8));
         d.storage().close();
@@ -49,7 +49,7 @@ class CommitHintTest {
     }
 
     @Test
-    void underLoadItLagsBehindByABoundedNumberOfEntries() {
+    void lagIsBoundedUnderLoad() {
         int some = (int) CommitHint.EVERY + 100;
         d.append(some, 10);
         for (long index = 2; index <= some; index++) {
@@ -60,7 +60,7 @@ class CommitHintTest {
     }
 
     @Test
-    void anOlderEntryTakesNothingBack() {
+    void olderEntryDoesNotLowerHint() {
         d.append(9, 10);
         d.storage().committed(at(7));
         d.storage().committed(at(5));
@@ -69,7 +69,7 @@ class CommitHintTest {
     }
 
     @Test
-    void aPowerLossMayTakeItAndNothingElse() {
+    void losingHintInPowerLossIsHarmless() {
         d.append(9, 10);
         d.storage().committed(at(7));
         d.idle();
@@ -77,32 +77,32 @@ class CommitHintTest {
     }
 
     @Test
-    void aHintThatIsUnsoundSaysNothing() {
+    void ignoresInvalidHint() {
         d.append(9, 10);
         d.storage().committed(at(7));
         d.idle();
-        byte[] sound = d.files.bytes(CommitHint.FILE);
-        assertThat(sound).hasSize(CommitHint.BYTES);
-        for (int i = 0; i < sound.length; i++) {
-            byte[] bytes = sound.clone();
+        byte[] valid = d.files.bytes(CommitHint.FILE);
+        assertThat(valid).hasSize(CommitHint.BYTES);
+        for (int i = 0; i < valid.length; i++) {
+            byte[] bytes = valid.clone();
             bytes[i] ^= 1;
             d.files.put(CommitHint.FILE, bytes);
             assertThat(committed(d.files.killed())).isEqualTo(1);
-            d.files.put(CommitHint.FILE, Arrays.copyOf(sound, i));
+            d.files.put(CommitHint.FILE, Arrays.copyOf(valid, i));
             assertThat(committed(d.files.killed())).isEqualTo(1);
         }
         d.files.put(CommitHint.FILE, new byte[CommitHint.BYTES]);
         assertThat(committed(d.files.killed())).isEqualTo(1);
-        d.files.put(CommitHint.FILE, Arrays.copyOf(sound, 4096));
+        d.files.put(CommitHint.FILE, Arrays.copyOf(valid, 4096));
         assertThat(committed(d.files.killed())).isEqualTo(7);
         d.files.remove(CommitHint.FILE);
         assertThat(committed(d.files.killed())).isEqualTo(1);
     }
 
-    /** As when an older copy of the log, with an entry that was replaced later, was put back. */
+    /** This happens when a restored backup of the log holds an entry that was later replaced. */
     @Case("S15")
     @Test
-    void aHintOfAnEntryThatTheLogDoesNotHoldCommitsNothing() {
+    void hintForDifferentEntryCommitsNothing() {
         d.append(9, 10);
         d.storage().committed(at(7));
         d.idle();
@@ -115,7 +115,7 @@ class CommitHintTest {
 
     @Case("S15")
     @Test
-    void aHintOfMoreThanTheLogHoldsCommitsNothing() {
+    void hintPastEndOfLogCommitsNothing() {
         d.append(9, 10);
         d.storage().committed(entries(at(10), 1, 1, 10).get(0));
         d.idle();
@@ -132,7 +132,7 @@ class CommitHintTest {
     }
 
     @Test
-    void aFullDiskGoesWithoutOne() {
+    void skipsHintOnFullDisk() {
         d.append(9, 10);
         d.files.limit(d.files.used());
         d.storage().committed(at(7));

@@ -27,11 +27,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A log whose beginning is given up, and one that begins anew. */
+/**
+ * Tests log compaction, which deletes segments that a snapshot covers, and log reset, which
+ * replaces the log with an empty log after a snapshot. Also covers joining and removed replicas.
+ */
 class CompactionTest {
     private final TestDirectory d = new TestDirectory();
 
-    /** Entries 1 to 13 in five segments, which begin with 1, 4, 7, 10 and 13. */
+    /** Writes entries 1 to 13 into five segments that start at 1, 4, 7, 10 and 13. */
     private void fill() {
         d.append(2, 30_000)
                 .append(3, 20_000)
@@ -52,11 +55,11 @@ class CompactionTest {
     private Snapshot snapshot(long index) throws IOException {
         return d.storage()
                 .snapshots()
-                .write(PeerSnapshot.point(entry(index)), BlobMachine.behind(entry(index)));
+                .write(PeerSnapshot.point(entry(index)), BlobMachine.after(entry(index)));
     }
 
-    private Snapshot installed(Entry behind) throws IOException {
-        PeerSnapshot taken = PeerSnapshot.behind(behind);
+    private Snapshot installed(Entry lastIncluded) throws IOException {
+        PeerSnapshot taken = PeerSnapshot.after(lastIncluded);
         d.storage().snapshots().stage(taken.snapshot(), 0, taken.bytes());
         assertThat(d.storage().snapshots().install(taken.snapshot(), new BlobMachine(new byte[0])))
                 .isNotNull();
@@ -69,7 +72,7 @@ class CompactionTest {
     }
 
     @Test
-    void wholeSegmentsGoAndTheRestIsReadAsBefore() throws IOException {
+    void compactionDeletesOnlyWholeSegments() throws IOException {
         fill();
         snapshot(12);
         long[] firsts = {1, 1, 1, 1, 4, 4, 4, 7, 7, 7, 10, 10, 10, 13};
@@ -102,7 +105,7 @@ class CompactionTest {
     }
 
     @Test
-    void theActiveSegmentStaysThoughAllOfItMayGo() throws IOException {
+    void compactionKeepsActiveSegment() throws IOException {
         fill();
         snapshot(13);
         d.storage().compact(14);
@@ -113,7 +116,7 @@ class CompactionTest {
     }
 
     @Test
-    void nothingGoesThatNoSnapshotCovers() throws IOException {
+    void rejectsCompactionPastNewestSnapshot() throws IOException {
         fill();
         assertThatThrownBy(() -> d.storage().compact(2))
                 .isInstanceOf(IllegalStateException.class)
@@ -130,7 +133,7 @@ class CompactionTest {
     }
 
     @Test
-    void aCompactedLogIsCutAndGoesOn() throws IOException {
+    void compactedLogCanBeTruncatedAndAppendedTo() throws IOException {
         fill();
         snapshot(6);
         d.storage().compact(7);
@@ -147,7 +150,7 @@ class CompactionTest {
                 .hasMessage("cut at index 6 < 7, the first that may go");
     }
 
-    private static void assertBegunAnew(Opened opened, Snapshot snapshot) {
+    private static void assertReset(Opened opened, Snapshot snapshot) {
         assertThat(opened.recovered().snapshot()).isEqualTo(snapshot);
         assertThat(opened.recovered().log())
                 .isEqualTo(new LogSummary(
@@ -162,9 +165,12 @@ class CompactionTest {
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
-    /** Ahead of it, at its end, in the middle, where a segment begins, at its first index. */
+    /**
+     * Tries snapshots past the end of the log, at its end, inside a segment, at a segment boundary
+     * and at the start of the log.
+     */
     @Test
-    void aLogBeginsAnewBehindASnapshot() throws IOException {
+    void resetStartsEmptyLogAfterSnapshot() throws IOException {
         for (int common : new int[] {13, 12, 9, 8, 6, 1}) {
             for (int ahead : new int[] {1, 2, 20}) {
                 CompactionTest t = new CompactionTest();
@@ -176,7 +182,7 @@ class CompactionTest {
                 Opened opened = open(t.d.files.powerLost());
                 assertThat(opened.notes()).isEmpty();
                 assertThat(opened.recovered().hardState()).isEqualTo(new HardState(3, N2));
-                assertBegunAnew(opened, snapshot);
+                assertReset(opened, snapshot);
                 List<Entry> more = theirs.subList(ahead, ahead + 3);
                 t.d.storage().persist(write(more));
                 t.d.storage().idle();
@@ -188,7 +194,7 @@ class CompactionTest {
     }
 
     @Test
-    void whatABeginningMakesObsoleteIsNotWritten() throws IOException {
+    void resetSkipsEarlierEntriesOfSameBatch() throws IOException {
         List<Entry> before = entries(GENESIS, 1, 3, 1_000);
         List<Entry> theirs = entries(GENESIS, 2, 30, 100);
         Snapshot snapshot = installed(theirs.get(19));
@@ -212,7 +218,7 @@ class CompactionTest {
     }
 
     @Test
-    void beginningAnewTwice() throws IOException {
+    void logCanBeResetTwiceButNotBackwards() throws IOException {
         List<Entry> theirs = entries(GENESIS, 1, 60, 100);
         Snapshot first = installed(theirs.get(19));
         Snapshot second = installed(theirs.get(39));
@@ -227,9 +233,8 @@ class CompactionTest {
                 .hasMessage("a log that begins with index 42 cannot begin anew with 22");
     }
 
-    /** What the log held behind a place is cut off, also when that was all. */
     @Test
-    void aLogThatBegunAnewIsCutToNothing() throws IOException {
+    void allEntriesAfterResetCanBeReplaced() throws IOException {
         List<Entry> theirs = entries(GENESIS, 1, 30, 100);
         Snapshot snapshot = installed(theirs.get(19));
         d.storage().persist(List.of(new Write(1, null, snapshot, theirs.subList(20, 25))));
@@ -240,8 +245,8 @@ class CompactionTest {
     }
 
     @Test
-    void invariantsOfABeginning() throws IOException {
-        PeerSnapshot taken = PeerSnapshot.behind(last(entries(GENESIS, 1, 9, 10)));
+    void resetRequiresStoredSnapshotAndTerm() throws IOException {
+        PeerSnapshot taken = PeerSnapshot.after(last(entries(GENESIS, 1, 9, 10)));
         assertThatThrownBy(() -> d.storage()
                         .persist(List.of(new Write(1, null, taken.snapshot(), List.of()))))
                 .isInstanceOf(IllegalStateException.class)
@@ -253,7 +258,7 @@ class CompactionTest {
     }
 
     @Test
-    void aNodeThatIsAdmittedLaterBeginsWithNothing() {
+    void joiningNodeStartsWithEmptyLog() {
         CrashableFiles files = new CrashableFiles();
         DataDirectory storage = open(files).storage();
         storage.form(CLUSTER, null);
@@ -271,12 +276,12 @@ class CompactionTest {
     }
 
     @Test
-    void aNodeThatIsAdmittedLaterBeginsWithASnapshot() throws IOException {
+    void joiningNodeCanStartFromSnapshot() throws IOException {
         CrashableFiles files = new CrashableFiles();
         DataDirectory storage = open(files).storage();
         storage.form(CLUSTER, null);
         List<Entry> theirs = entries(GENESIS, 1, 30, 100);
-        PeerSnapshot taken = PeerSnapshot.behind(theirs.get(19));
+        PeerSnapshot taken = PeerSnapshot.after(theirs.get(19));
         storage.snapshots().stage(taken.snapshot(), 0, taken.bytes());
         storage.snapshots().install(taken.snapshot(), new BlobMachine(new byte[0]));
         storage.persist(List.of(
@@ -285,7 +290,7 @@ class CompactionTest {
     }
 
     @Test
-    void aReplicaThatWasRemoved() {
+    void removedReplicaRefusesToOpen() {
         d.append(3, 100);
         d.storage().retire();
         CrashableFiles image = d.files.powerLost();

@@ -22,13 +22,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** A crash at every single change to the disk, and what is found afterwards. */
+/**
+ * Crashes a fixed log workload at each of its disk operations, and checks that recovery finds every
+ * acknowledged write.
+ */
 class CrashTest {
     private static final Options SMALL = new Options(64 << 10);
     private static final int POWER_LOSSES = 6;
 
-    /** A node's life on its disk, and what it may rely on. */
-    private static final class Life {
+    /** Drives the storage, and tracks which writes are acknowledged and which are pending. */
+    private static final class Scenario {
         final CrashableFiles files;
         final List<String> notes = new ArrayList<>();
         boolean forming;
@@ -37,12 +40,12 @@ class CrashTest {
         HardState nextHardState = HardState.NONE;
         List<Entry> log = List.of();
 
-        /** What is being written; its first entry replaces all of the log from there on. */
+        /** The pending entries. They replace the log from their first index on. */
         List<Entry> next = List.of();
 
         private @Nullable DataDirectory open;
 
-        Life(CrashableFiles files) {
+        Scenario(CrashableFiles files) {
             this.files = files;
         }
 
@@ -87,7 +90,7 @@ class CrashTest {
             next = List.of();
         }
 
-        /** Entries behind the first {@code keep} ones of the log. */
+        /** Appends entries after the first {@code keep} entries, replacing any others. */
         void append(long term, int keep, int count, int bytes) {
             persist(term, List.of(entries(log.get(keep - 1), term, count, bytes)));
         }
@@ -106,59 +109,62 @@ class CrashTest {
         }
     }
 
-    private static void live(Life life) {
-        life.storage();
-        life.close();
-        life.form();
-        life.persist(1, List.of(entries(GENESIS, 1, 1, 10)));
-        life.append(1, 3, 200);
-        life.idle();
-        List<Entry> a = entries(last(life.log), 2, 3, 100);
+    private static void runWorkload(Scenario scenario) {
+        scenario.storage();
+        scenario.close();
+        scenario.form();
+        scenario.persist(1, List.of(entries(GENESIS, 1, 1, 10)));
+        scenario.append(1, 3, 200);
+        scenario.idle();
+        List<Entry> a = entries(last(scenario.log), 2, 3, 100);
         List<Entry> b = entries(a.get(0), 3, 2, 700);
-        life.persist(3, List.of(a, b));
-        life.append(3, 2, 20_000);
-        life.append(3, 3, 20_000);
-        life.append(3, 1, 20);
-        life.idle();
-        life.append(3, 4, 30_000);
-        life.append(4, 13, 2, 40);
-        life.close();
-        life.append(5, 4, 3, 600);
-        life.append(5, 3, 25_000);
-        life.append(6, 2, 1, 1);
-        life.append(6, 1, 300_000);
-        life.append(6, 2, 3);
-        life.idle();
-        life.close();
-        life.storage();
+        scenario.persist(3, List.of(a, b));
+        scenario.append(3, 2, 20_000);
+        scenario.append(3, 3, 20_000);
+        scenario.append(3, 1, 20);
+        scenario.idle();
+        scenario.append(3, 4, 30_000);
+        scenario.append(4, 13, 2, 40);
+        scenario.close();
+        scenario.append(5, 4, 3, 600);
+        scenario.append(5, 3, 25_000);
+        scenario.append(6, 2, 1, 1);
+        scenario.append(6, 1, 300_000);
+        scenario.append(6, 2, 3);
+        scenario.idle();
+        scenario.close();
+        scenario.storage();
     }
 
-    private static void check(CrashableFiles image, Life life, String when) {
+    private static void check(CrashableFiles image, Scenario scenario, String when) {
         Opened opened = DataDirectory.open(image, "n1", SMALL, TestRecords.ids(7));
         DataDirectory storage = opened.storage();
         if (opened.recovered().cluster() == null) {
-            assertThat(life.formed).as("%s: no cluster", when).isFalse();
+            assertThat(scenario.formed).as("%s: no cluster", when).isFalse();
             assertThat(DataDirectory.open(image.powerLost(), "n1", SMALL, TestRecords.ids(6))
                             .recovered())
                     .as(when)
                     .isEqualTo(opened.recovered());
             return;
         }
-        assertThat(life.forming).as(when).isTrue();
+        assertThat(scenario.forming).as(when).isTrue();
         HardState hardState = opened.recovered().hardState();
-        assertThat(hardState).as(when).isIn(life.hardState, life.nextHardState);
+        assertThat(hardState).as(when).isIn(scenario.hardState, scenario.nextHardState);
         List<Entry> found = storage.read(1, Integer.MAX_VALUE);
-        int agreed =
-                life.next.isEmpty() ? life.log.size() : (int) life.next.get(0).index() - 1;
-        if (life.log.isEmpty()) {
+        int agreed = scenario.next.isEmpty()
+                ? scenario.log.size()
+                : (int) scenario.next.get(0).index() - 1;
+        if (scenario.log.isEmpty()) {
             assertThat(found).as(when).isEqualTo(List.of(GENESIS));
         } else {
             assertThat(found.size()).as("%s: entries", when).isGreaterThanOrEqualTo(agreed);
-            assertThat(found.subList(0, agreed)).as(when).isEqualTo(life.log.subList(0, agreed));
+            assertThat(found.subList(0, agreed))
+                    .as(when)
+                    .isEqualTo(scenario.log.subList(0, agreed));
             List<Entry> tail = found.subList(agreed, found.size());
-            assertThat(isPrefix(tail, life.next)
-                            || isPrefix(tail, life.log.subList(agreed, life.log.size())))
-                    .as("%s: %s behind %d", when, tail, agreed)
+            assertThat(isPrefix(tail, scenario.next)
+                            || isPrefix(tail, scenario.log.subList(agreed, scenario.log.size())))
+                    .as("%s: %s after %d", when, tail, agreed)
                     .isTrue();
         }
         Opened again = DataDirectory.open(image.powerLost(), "n1", SMALL, TestRecords.ids(7));
@@ -186,15 +192,15 @@ class CrashTest {
         return some.size() <= all.size() && some.equals(all.subList(0, some.size()));
     }
 
-    /** Lives until the n-th change, at which the process ends; null when the life ends before. */
-    private static @Nullable Life crashed(int n) {
-        Life life = new Life(new CrashableFiles());
-        life.files.crashAt(n);
+    /** Runs the workload and crashes at the n-th disk operation. Returns null if it has fewer. */
+    private static @Nullable Scenario crashed(int n) {
+        Scenario scenario = new Scenario(new CrashableFiles());
+        scenario.files.crashAt(n);
         try {
-            live(life);
+            runWorkload(scenario);
             return null;
         } catch (Crash crash) {
-            return life;
+            return scenario;
         }
     }
 
@@ -202,14 +208,14 @@ class CrashTest {
     @Test
     void everyAcknowledgedWriteSurvivesACrashAtAnyChange() {
         int n = 1;
-        for (Life life = crashed(n); life != null; life = crashed(++n)) {
+        for (Scenario scenario = crashed(n); scenario != null; scenario = crashed(++n)) {
             String when = "change " + n;
-            check(life.files.killed(), life, when + ", killed");
-            check(life.files.powerLost(), life, when + ", power lost");
+            check(scenario.files.killed(), scenario, when + ", killed");
+            check(scenario.files.powerLost(), scenario, when + ", power lost");
             for (int seed = 0; seed < POWER_LOSSES; seed++) {
                 check(
-                        life.files.powerLost(new Random(seed)),
-                        life,
+                        scenario.files.powerLost(new Random(seed)),
+                        scenario,
                         when + ", power lost with seed " + seed);
             }
         }
@@ -218,37 +224,37 @@ class CrashTest {
 
     @Case("S40")
     @Test
-    void aCrashDuringRecoveryLosesNothingEither() {
+    void crashDuringRecoveryLosesNoAcknowledgedWrite() {
         int n = 1;
-        for (Life life = crashed(n); life != null; life = crashed(++n)) {
+        for (Scenario scenario = crashed(n); scenario != null; scenario = crashed(++n)) {
             int at = 1 + new Random(n).nextInt(12);
-            recoverTwice(life, life.files.powerLost(new Random(n)), n, at);
-            recoverTwice(life, life.files.killed(), n, at);
+            recoverTwice(scenario, scenario.files.powerLost(new Random(n)), n, at);
+            recoverTwice(scenario, scenario.files.killed(), n, at);
         }
     }
 
-    private static void recoverTwice(Life life, CrashableFiles image, int n, int at) {
+    private static void recoverTwice(Scenario scenario, CrashableFiles image, int n, int at) {
         image.crashAt(at);
         try {
             DataDirectory.open(image, "n1", SMALL, TestRecords.ids(n));
         } catch (Crash crash) {
             String when = "change " + n + ", then change " + at + " of the recovery";
-            check(image.killed(), life, when + ", killed");
-            check(image.powerLost(), life, when + ", power lost");
-            check(image.powerLost(new Random(1)), life, when + ", power lost with a seed");
+            check(image.killed(), scenario, when + ", killed");
+            check(image.powerLost(), scenario, when + ", power lost");
+            check(image.powerLost(new Random(1)), scenario, when + ", power lost with a seed");
         }
     }
 
-    /** The process ends at each fsync and rename, before it has taken effect. */
+    /** Kills the process at each fsync and rename, before the change is durable. */
     @Case("S39")
     @Test
-    void killedAtEveryForceAndRename() {
+    void recoversFromKillAtEveryFsyncAndRename() {
         Set<String> seen = new HashSet<>();
         boolean crashed = true;
         for (int n = 1; crashed; n++) {
-            Life life = new Life(new CrashableFiles());
+            Scenario scenario = new Scenario(new CrashableFiles());
             int[] left = {n};
-            life.files.watch((operation, file) -> {
+            scenario.files.watch((operation, file) -> {
                 boolean counts = operation.startsWith("fsync") || operation.equals("rename");
                 if (counts && --left[0] == 0) {
                     seen.add(operation + " " + file.replaceAll("\\d{20}", "N"));
@@ -257,10 +263,10 @@ class CrashTest {
             });
             crashed = false;
             try {
-                live(life);
+                runWorkload(scenario);
             } catch (Crash crash) {
                 crashed = true;
-                check(life.files.killed(), life, "fsync " + n);
+                check(scenario.files.killed(), scenario, "fsync " + n);
             }
         }
         assertThat(seen)
@@ -276,11 +282,11 @@ class CrashTest {
     }
 
     @Test
-    void aLifeWithoutCrashNeedsNoMending() {
-        Life life = new Life(new CrashableFiles());
-        live(life);
-        assertThat(life.notes).isEmpty();
-        assertThat(life.storage().read(1, Integer.MAX_VALUE)).isEqualTo(life.log);
-        assertThat(life.files.list("log")).hasSizeGreaterThan(1);
+    void workloadWithoutCrashNeedsNoRepair() {
+        Scenario scenario = new Scenario(new CrashableFiles());
+        runWorkload(scenario);
+        assertThat(scenario.notes).isEmpty();
+        assertThat(scenario.storage().read(1, Integer.MAX_VALUE)).isEqualTo(scenario.log);
+        assertThat(scenario.files.list("log")).hasSizeGreaterThan(1);
     }
 }

@@ -13,22 +13,23 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * Files in memory that remember what was not fsynced. A crash takes the form of a copy: what a new
- * process would find, were this one killed, or the power lost, at this moment.
+ * An in-memory {@link Files} for crash tests, which tracks the changes that have not been fsynced.
+ * {@link #killed} and {@link #powerLost} return a copy of the files as a new process would find
+ * them after a crash at this moment.
  */
 public final class CrashableFiles implements Files {
     static final int SECTOR = 512;
 
-    /** Stands for no content, where a name is taken away. */
+    /** Marks a name as deleted. */
     private static final Content GONE = new Content();
 
-    /** Files by name as programs see them, and as they are on the disk. */
-    private final Map<String, Content> seen = new TreeMap<>();
+    /** The files as a process sees them. {@link #durableNames} holds the fsynced names. */
+    private final Map<String, Content> visible = new TreeMap<>();
 
-    private final Map<String, Content> names = new TreeMap<>();
+    private final Map<String, Content> durableNames = new TreeMap<>();
     private final List<String> directories = new ArrayList<>(List.of(""));
 
-    /** What has been done and not been fsynced, in order. */
+    /** The changes that have not been fsynced, in order. */
     private final List<Change> changes = new ArrayList<>();
 
     private long capacity = Long.MAX_VALUE;
@@ -36,14 +37,12 @@ public final class CrashableFiles implements Files {
     private int operations;
     private Watch watch = (operation, file) -> {};
 
-    /**
-     * Sees each operation that changes something, once it has been done and before it is fsynced.
-     */
+    /** Observes each modifying operation, after its effect is visible and before it is durable. */
     public interface Watch {
         void on(String operation, String file) throws IOException;
     }
 
-    /** The end of the process, thrown by a {@link Watch}. */
+    /** Thrown by a {@link Watch} to simulate the death of the process. */
     public static final class Crash extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
@@ -53,15 +52,15 @@ public final class CrashableFiles implements Files {
         byte[] durable = new byte[0];
     }
 
-    /** Something that a power loss may undo. */
+    /** A change that a power loss may undo. */
     private sealed interface Change {}
 
     private record Written(Content file, int position, byte[] bytes) implements Change {}
 
     private record Resized(Content file, int size) implements Change {}
 
-    /** A name that from now on is that of a content, or of none. */
-    private record Named(Map<String, Content> to) implements Change {
+    /** An atomic directory change that maps each name to its new content, or to {@link #GONE}. */
+    private record NameChange(Map<String, Content> to) implements Change {
         String directory() {
             return CrashableFiles.directory(to.keySet().iterator().next());
         }
@@ -69,22 +68,22 @@ public final class CrashableFiles implements Files {
 
     private record MadeDirectory(String directory) implements Change {}
 
-    /** What of the unsynced survives. */
-    private interface Fate {
+    /** Decides which unsynced changes survive a power loss. */
+    private interface SurvivalPolicy {
         boolean survives();
 
-        /** How many bytes of a sector's {@code bytes}. */
+        /** Returns how many of the bytes written to one sector survive. */
         default int survive(int bytes) {
             return survives() ? bytes : 0;
         }
     }
 
-    /** Calls a watch at each change from now on. */
+    /** Sets the watch that observes all later changes. */
     public void watch(Watch newWatch) {
         watch = newWatch;
     }
 
-    /** Ends the process at the n-th change from now, counted from 1. */
+    /** Crashes at the n-th change from now, counting from 1. */
     public void crashAt(int n) {
         int last = operations + n;
         watch = (operation, file) -> {
@@ -94,28 +93,28 @@ public final class CrashableFiles implements Files {
         };
     }
 
-    /** Changes so far. */
+    /** Returns the number of modifying operations so far. */
     public int operations() {
         return operations;
     }
 
-    /** Lets the files grow to so many bytes in all. */
+    /** Limits the total size of all files. */
     public void limit(long bytes) {
         capacity = bytes;
     }
 
-    /** From now on this is a copy-on-write file system. */
+    /** Makes this a copy-on-write file system, on which preallocation reserves no space. */
     void reserveNothing() {
         reserves = false;
     }
 
     public long used() {
-        return seen.values().stream().mapToLong(c -> c.now.length).sum();
+        return visible.values().stream().mapToLong(c -> c.now.length).sum();
     }
 
-    /** The bytes of a file; changes to them are fsynced at once. */
+    /** Returns the file's backing array. Its contents, and any edits to it, count as fsynced. */
     public byte[] bytes(String file) {
-        Content content = seen.get(file);
+        Content content = visible.get(file);
         if (content == null) {
             throw new IllegalArgumentException(file);
         }
@@ -123,37 +122,38 @@ public final class CrashableFiles implements Files {
         return content.now;
     }
 
-    /** Puts a file there, fsynced, with its name. */
+    /** Creates or replaces a file durably. */
     public void put(String file, byte[] bytes) {
         Content content = new Content();
         content.now = bytes.clone();
         content.durable = content.now;
-        seen.put(file, content);
-        names.put(file, content);
+        visible.put(file, content);
+        durableNames.put(file, content);
     }
 
-    /** Takes a file away, fsynced. */
+    /** Deletes a file durably. */
     public void remove(String file) {
-        seen.remove(file);
-        names.remove(file);
+        visible.remove(file);
+        durableNames.remove(file);
     }
 
-    /** What a killed process leaves: everything, and what was not fsynced still is not. */
+    /** Returns the files after a process kill. Unsynced changes stay visible and stay unsynced. */
     public CrashableFiles killed() {
         CrashableFiles files = new CrashableFiles();
         Map<Content, Content> copies = new HashMap<>();
-        names.forEach((name, content) -> files.names.put(name, twin(copies, content)));
-        seen.forEach((name, content) -> files.seen.put(name, twin(copies, content)));
+        durableNames.forEach(
+                (name, content) -> files.durableNames.put(name, twin(copies, content)));
+        visible.forEach((name, content) -> files.visible.put(name, twin(copies, content)));
         for (Change change : changes) {
             if (change instanceof Written w) {
                 files.changes.add(new Written(twin(copies, w.file), w.position, w.bytes));
             } else if (change instanceof Resized r) {
                 files.changes.add(new Resized(twin(copies, r.file), r.size));
-            } else if (change instanceof Named n) {
+            } else if (change instanceof NameChange n) {
                 Map<String, Content> to = new LinkedHashMap<>();
                 n.to.forEach((name, content) ->
                         to.put(name, content == GONE ? GONE : twin(copies, content)));
-                files.changes.add(new Named(to));
+                files.changes.add(new NameChange(to));
             } else {
                 files.changes.add(change);
             }
@@ -172,14 +172,14 @@ public final class CrashableFiles implements Files {
         });
     }
 
-    /** What a power loss leaves at least: all that was fsynced. */
+    /** Returns the files after a power loss that drops every unsynced change. */
     public CrashableFiles powerLost() {
         return crashed(() -> false);
     }
 
-    /** What a power loss may leave: any of the unsynced sectors, sizes and names. */
+    /** Returns the files after a power loss that drops random unsynced sectors, sizes and names. */
     public CrashableFiles powerLost(Random random) {
-        return crashed(new Fate() {
+        return crashed(new SurvivalPolicy() {
             @Override
             public boolean survives() {
                 return random.nextBoolean();
@@ -189,15 +189,15 @@ public final class CrashableFiles implements Files {
             public int survive(int bytes) {
                 return random.nextInt(8) == 0
                         ? random.nextInt(bytes + 1)
-                        : Fate.super.survive(bytes);
+                        : SurvivalPolicy.super.survive(bytes);
             }
         });
     }
 
-    /** All names, and of the unsynced writes the first so many bytes. */
+    /** Simulates a power loss that keeps all names and the first {@code bytes} unsynced bytes. */
     public CrashableFiles powerLostAfter(int bytes) {
         int[] left = {bytes};
-        return crashed(new Fate() {
+        return crashed(new SurvivalPolicy() {
             @Override
             public boolean survives() {
                 return true;
@@ -212,9 +212,12 @@ public final class CrashableFiles implements Files {
         });
     }
 
-    /** All names, and of each unsynced write the first so many bytes of each sector. */
+    /**
+     * Simulates a power loss that keeps all names and the first {@code bytes} bytes written to each
+     * unsynced sector.
+     */
     public CrashableFiles powerLostEachAfter(int bytes) {
-        return crashed(new Fate() {
+        return crashed(new SurvivalPolicy() {
             @Override
             public boolean survives() {
                 return true;
@@ -228,8 +231,8 @@ public final class CrashableFiles implements Files {
     }
 
     /**
-     * What a failed fsync may do to a file: it is still seen as it was written, and no later fsync
-     * writes it.
+     * Simulates a failed fsync. The file's unsynced data stays visible, but no later fsync writes
+     * it to the disk.
      */
     public void dropUnsynced(String file) throws IOException {
         dropUnsynced(content(file));
@@ -240,32 +243,32 @@ public final class CrashableFiles implements Files {
                 || (c instanceof Resized r && r.file == content));
     }
 
-    /** Bytes written and not fsynced. */
+    /** Returns the number of bytes written but not fsynced. */
     public int unsynced() {
         return changes.stream()
                 .mapToInt(c -> c instanceof Written w ? w.bytes.length : 0)
                 .sum();
     }
 
-    private CrashableFiles crashed(Fate fate) {
+    private CrashableFiles crashed(SurvivalPolicy policy) {
         Map<Content, Content> copies = new HashMap<>();
         Map<String, Content> after = new LinkedHashMap<>();
         List<String> lostDirectories = new ArrayList<>();
-        names.forEach((name, content) -> after.put(name, copy(copies, content)));
+        durableNames.forEach((name, content) -> after.put(name, copy(copies, content)));
         for (Change change : changes) {
             if (change instanceof Written w) {
-                write(copy(copies, w.file), w, fate);
-            } else if (change instanceof Resized r && fate.survives()) {
+                write(copy(copies, w.file), w, policy);
+            } else if (change instanceof Resized r && policy.survives()) {
                 Content file = copy(copies, r.file);
                 file.now = Arrays.copyOf(file.now, r.size);
-            } else if (change instanceof Named n && fate.survives()) {
+            } else if (change instanceof NameChange n && policy.survives()) {
                 n.to.forEach((name, content) -> {
                     after.remove(name);
                     if (content != GONE) {
                         after.put(name, copy(copies, content));
                     }
                 });
-            } else if (change instanceof MadeDirectory d && !fate.survives()) {
+            } else if (change instanceof MadeDirectory d && !policy.survives()) {
                 lostDirectories.add(d.directory);
             }
         }
@@ -276,8 +279,8 @@ public final class CrashableFiles implements Files {
         after.forEach((name, content) -> {
             if (files.directories.contains(directory(name))) {
                 content.durable = content.now;
-                files.seen.put(name, content);
-                files.names.put(name, content);
+                files.visible.put(name, content);
+                files.durableNames.put(name, content);
             }
         });
         return files;
@@ -291,12 +294,12 @@ public final class CrashableFiles implements Files {
         });
     }
 
-    /** Sector by sector, for each has its own fate. */
-    private static void write(Content file, Written w, Fate fate) {
+    /** Replays a write sector by sector, because each sector survives independently. */
+    private static void write(Content file, Written w, SurvivalPolicy policy) {
         for (int from = 0; from < w.bytes.length; ) {
             int at = w.position + from;
             int n = Math.min(w.bytes.length - from, SECTOR - at % SECTOR);
-            int kept = fate.survive(n);
+            int kept = policy.survive(n);
             if (kept > 0) {
                 file.now = put(file.now, at, Arrays.copyOfRange(w.bytes, from, from + kept));
             }
@@ -304,7 +307,7 @@ public final class CrashableFiles implements Files {
         }
     }
 
-    /** A write of nothing, on a full disk, does not make a file longer. */
+    /** Copies bytes into a file. An empty write, as on a full disk, does not extend the file. */
     private static byte[] put(byte[] old, int position, byte[] bytes) {
         byte[] b = bytes.length > 0 && position + bytes.length > old.length
                 ? Arrays.copyOf(old, position + bytes.length)
@@ -323,18 +326,18 @@ public final class CrashableFiles implements Files {
     }
 
     private void name(Map<String, Content> to) {
-        changes.add(new Named(to));
+        changes.add(new NameChange(to));
         to.forEach((name, content) -> {
             if (content == GONE) {
-                seen.remove(name);
+                visible.remove(name);
             } else {
-                seen.put(name, content);
+                visible.put(name, content);
             }
         });
     }
 
     private Content content(String file) throws IOException {
-        Content content = seen.get(file);
+        Content content = visible.get(file);
         if (content == null) {
             throw new NoSuchFileException(file);
         }
@@ -344,7 +347,7 @@ public final class CrashableFiles implements Files {
     @Override
     public List<String> list(String directory) {
         List<String> found = new ArrayList<>();
-        for (String file : seen.keySet()) {
+        for (String file : visible.keySet()) {
             if (directory(file).equals(directory)) {
                 found.add(file.substring(file.lastIndexOf('/') + 1));
             }
@@ -450,13 +453,13 @@ public final class CrashableFiles implements Files {
             throw new NoSuchFileException(directory);
         }
         changed("fsyncDirectory", directory);
-        names.keySet().removeIf(name -> directory(name).equals(directory));
-        seen.forEach((name, content) -> {
+        durableNames.keySet().removeIf(name -> directory(name).equals(directory));
+        visible.forEach((name, content) -> {
             if (directory(name).equals(directory)) {
-                names.put(name, content);
+                durableNames.put(name, content);
             }
         });
-        changes.removeIf(c -> (c instanceof Named n && n.directory().equals(directory))
+        changes.removeIf(c -> (c instanceof NameChange n && n.directory().equals(directory))
                 || (c instanceof MadeDirectory d && directory(d.directory).equals(directory)));
     }
 

@@ -21,15 +21,15 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What was durable and has changed is refused by name, never repaired by forgetting. */
+/**
+ * Corrupts durable data in a data directory. Opening it must then fail with a message that names
+ * the file, and must never silently drop the damaged data.
+ */
 class DamageTest {
     private final TestDirectory d = new TestDirectory();
     private String middle = "";
 
-    /**
-     * Three segments; in the newest two batches, each vouched for, the last one by a mark behind
-     * it.
-     */
+    /** Writes three segments. An fsync mark follows every batch in the newest segment. */
     @BeforeEach
     void fill() {
         d.append(3, 40).append(2, 100).idle().append(2, 29_000).append(1, 20_000);
@@ -51,15 +51,15 @@ class DamageTest {
                     changed(image -> image.bytes(file)[offset] ^= (byte) (1 << offset % 8)));
             assertThat(failure).as("%s offset %d", file, offset).isNotNull();
             assertThat(failure.kind()).as("%s offset %d", file, offset).isEqualTo(Kind.CORRUPT);
-            assertThat(failure).hasMessageContaining(wayOut(file));
+            assertThat(failure).hasMessageContaining(expectedAdvice(file));
         }
     }
 
     /**
-     * A copy is good only of what never changes after it is complete: an older one of anything else
-     * lacks what this node has acknowledged since.
+     * Returns the recovery advice expected for a file. Restoring a copy is advised only for sealed
+     * files, because a copy of any other file may lack acknowledged data.
      */
-    private String wayOut(String file) {
+    private String expectedAdvice(String file) {
         String others = "while the other voters are a quorum, ";
         if (!file.startsWith("log/")) {
             return "; " + others + "move the data directory away, start the node again and run"
@@ -73,7 +73,7 @@ class DamageTest {
 
     @Case("S38")
     @Test
-    void everyByteOfASealedSegment() {
+    void detectsBitFlipAnywhereInSealedSegment() {
         int end = d.files.bytes(FIRST).length;
         int large = d.position(FIRST, d.log.get(6));
         refusedAtEveryByte(FIRST, 0, large + 100, 1);
@@ -83,7 +83,7 @@ class DamageTest {
 
     @Case("S38")
     @Test
-    void everyVouchedByteOfTheNewestSegment() {
+    void detectsBitFlipBeforeLastMarkOfNewestSegment() {
         String file = d.newest();
         int large = d.position(file, d.log.get(10));
         int small = d.position(file, d.log.get(12)) - 100;
@@ -94,7 +94,7 @@ class DamageTest {
     }
 
     @Test
-    void aFlipBehindTheLastRecordLosesNothing() {
+    void bitFlipAfterLastRecordLosesNothing() {
         String file = d.newest();
         int end = d.position(file, d.log.get(15)) + d.log.get(15).length();
         for (int at = end; at < end + 600; at++) {
@@ -105,11 +105,9 @@ class DamageTest {
         }
     }
 
-    /**
-     * The mark behind the records went with the cut; the next batch vouches for those that stay.
-     */
+    /** Truncation removes the mark after the remaining records, so the next batch must add one. */
     @Test
-    void whatWasVouchedForStaysSoWhenTheLogIsCutBehindIt() {
+    void detectsDamageBeforeTruncationPoint() {
         d.storage().persist(TestRecords.write(TestRecords.entries(d.log.get(14), 1, 1, 80)));
         String file = d.newest();
         int from = d.position(file, d.log.get(12));
@@ -117,9 +115,9 @@ class DamageTest {
                 file, from, d.position(file, d.log.get(14)) + d.log.get(14).length(), 1);
     }
 
-    /** A log that is opened gets a mark, behind the one that it ended with. */
+    /** Opening a log writes a new mark after the mark that the log ended with. */
     @Test
-    void everyByteOfAMarkBeforeAnother() {
+    void detectsBitFlipInMarkFollowedByAnotherMark() {
         Opened again = open(d.files);
         again.storage().persist(TestRecords.write(TestRecords.entries(d.log.get(15), 1, 2, 80)));
         String file = d.newest();
@@ -128,9 +126,9 @@ class DamageTest {
         refusedAtEveryByte(file, from, from + FsyncMark.BYTES, 1);
     }
 
-    /** As an idle one does: nothing that it has written looks torn when it has changed since. */
+    /** Without this mark, later damage to the last batch would look like a torn write. */
     @Test
-    void aNodeThatStopsVouchesForItsLastBatch() {
+    void closeWritesMarkAfterLastBatch() {
         d.append(1, 80);
         Entry last = d.log.get(16);
         int from = d.position(d.newest(), last);
@@ -155,7 +153,7 @@ class DamageTest {
     }
 
     @Test
-    void everyByteOfTheIdentity() {
+    void detectsCorruptOrTruncatedIdentity() {
         int end = d.files.bytes(Identity.FILE).length;
         refusedAtEveryByte(Identity.FILE, 0, end, 1);
         for (int size = 0; size < end; size++) {
@@ -168,10 +166,7 @@ class DamageTest {
         }
     }
 
-    /**
-     * The other copy holds the same, so no older vote comes back, and term and vote are never 0 and
-     * none.
-     */
+    /** Both copies hold the same state, so a repair never restores an older or empty vote. */
     @Case("S43")
     @Test
     void hardStateIsRepairedFromTheOtherCopyOrRefused() {
@@ -193,14 +188,14 @@ class DamageTest {
                 f.bytes(HardStateFile.NAME)[HardStateFile.COPY + at] ^= 1;
             }));
             assertThat(refused.kind()).isEqualTo(Kind.CORRUPT);
-            assertThat(refused).hasMessageContaining(HardStateFile.UNSOUND);
+            assertThat(refused).hasMessageContaining(HardStateFile.NO_VALID_COPY);
         }
     }
 
-    /** A crash between the two copies. */
+    /** Simulates a crash between the writes of the two copies. */
     @Case("S43")
     @Test
-    void theNewerCopyOfHardStateCounts() {
+    void usesNewerCopyOfHardState() {
         byte[] old = d.files.bytes(HardStateFile.NAME).clone();
         HardState next = new HardState(7, TestRecords.N2);
         d.storage().persist(TestRecords.write(next, List.of()));
@@ -223,7 +218,7 @@ class DamageTest {
 
     @Case("S43")
     @Test
-    void hardStateMissingShortOrOfAnother() {
+    void detectsMissingTruncatedOrForeignHardState() {
         assertThat(refused(changed(f -> f.remove(HardStateFile.NAME))))
                 .hasMessageStartingWith("hardstate: offset 0: missing: term and vote are lost");
         assertThat(refused(changed(f -> f.put(HardStateFile.NAME, new byte[0]))))
@@ -237,7 +232,7 @@ class DamageTest {
     }
 
     @Test
-    void hardStateOlderThanTheLog() {
+    void rejectsHardStateOlderThanLog() {
         byte[] old = d.files.bytes(HardStateFile.NAME).clone();
         d.storage()
                 .persist(TestRecords.write(
@@ -249,7 +244,7 @@ class DamageTest {
 
     @Case("S43")
     @Test
-    void segmentsMissingOrOverlapping() {
+    void rejectsMissingOrOverlappingSegments() {
         assertThat(refused(changed(f -> f.remove(middle))))
                 .hasMessageStartingWith(d.newest()
                         + ": offset 0: begins with index 11, but indexes from 9 on are missing");
@@ -276,7 +271,7 @@ class DamageTest {
 
     @Case("S43")
     @Test
-    void misplacedFiles() {
+    void rejectsMisnamedOrTruncatedSegments() {
         assertThat(refused(changed(f -> f.put(d.newest(), f.bytes(middle)))))
                 .hasMessageStartingWith(d.newest() + ": offset 0: the header is that of " + middle);
         assertThat(refused(changed(f -> f.put("log/notes.txt", new byte[3]))))
@@ -297,7 +292,7 @@ class DamageTest {
 
     @Case("S43")
     @Test
-    void whatACrashLeavesOfACreationIsRemoved() {
+    void recoversFromInterruptedSegmentCreation() {
         String next = "log/00000000000000000017.log";
         Opened empty = open(changed(f -> f.put(next, new byte[0])));
         assertThat(empty.notes())
@@ -308,16 +303,16 @@ class DamageTest {
         Opened headerOnly = open(changed(f -> f.put(next, header.encode())));
         assertThat(headerOnly.notes()).isEmpty();
         assertThat(all(headerOnly)).isEqualTo(d.log);
-        CrashableFiles aside = changed(f -> f.put(next + ".tmp", new byte[9]));
-        assertThat(open(aside).notes()).hasSize(1);
-        assertThat(aside.list("log")).hasSize(3);
+        CrashableFiles temporary = changed(f -> f.put(next + ".tmp", new byte[9]));
+        assertThat(open(temporary).notes()).hasSize(1);
+        assertThat(temporary.list("log")).hasSize(3);
         assertThat(refused(changed(f -> f.put("log/00000000000000000019.log", new byte[0]))))
                 .hasMessageStartingWith(
                         "log/00000000000000000019.log: offset 0: begins with index 19,"
                                 + " but indexes from 17 on are missing before it");
     }
 
-    /** A valid record at the wrong place: of an old batch, where the last one should be. */
+    /** Overwrites a record with a valid copy of the previous record. */
     @Test
     void aMisdirectedWriteIsDamage() {
         int from = d.position(d.newest(), d.log.get(12));
@@ -331,7 +326,7 @@ class DamageTest {
                         d.newest() + ": offset " + to + ": index 14: record of index 13 ");
     }
 
-    /** Sound by itself, and with the right index, but not what its successor was written behind. */
+    /** The record has a valid checksum and index, but the next record does not chain to it. */
     @Test
     void aRecordOfAnotherHistoryIsDamage() {
         Entry replaced = d.log.get(12);
@@ -344,7 +339,7 @@ class DamageTest {
     }
 
     @Test
-    void aSegmentOfAnotherCluster() {
+    void rejectsSegmentOfAnotherCluster() {
         SegmentHeader header =
                 new SegmentHeader(new UUID(7, 7), 17, d.log.get(15).crc(), 1, false, 5);
         StorageFailure failure = refused(changed(f -> f.put(header.file(), header.encode())));

@@ -33,12 +33,12 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** What a node may rely on when no fault happens, and what it may not ask for. */
+/** Tests opening, writing, reading and inspecting a data directory, and its invariant checks. */
 class DataDirectoryTest {
     private final TestDirectory d = new TestDirectory();
 
     @Test
-    void anEmptyDirectoryGetsADiskIdOfItsOwn() {
+    void emptyDirectoryGetsNewDiskId() {
         CrashableFiles files = new CrashableFiles();
         Opened first = open(files);
         assertThat(first.recovered().cluster()).isNull();
@@ -54,7 +54,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aDirectoryOfAnotherNode() {
+    void rejectsDirectoryOfAnotherNode() {
         StorageFailure failure = catchThrowableOfType(
                 StorageFailure.class,
                 () -> DataDirectory.open(d.files, "n2", TestDirectory.SMALL, TestRecords.ids(1)));
@@ -65,7 +65,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void anIdentityThatIsMissing() {
+    void rejectsDataWithoutIdentity() {
         d.files.remove(Identity.FILE);
         assertThat(refused(d.files).kind()).isEqualTo(Kind.CORRUPT);
         d.files.remove(HardStateFile.NAME);
@@ -76,7 +76,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aBirthThatWasCutShortIsCleared() {
+    void clearsInterruptedBootstrap() {
         CrashableFiles files = new CrashableFiles();
         UUID disk = open(files).recovered().self().disk();
         new TestDirectory(files);
@@ -91,7 +91,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aMemberFindsItsLogAgain() {
+    void logAndHardStateSurvivePowerLoss() {
         d.append(3, 10);
         List<Entry> later = entries(last(d.log), 4, 2, 10);
         d.storage().persist(write(new HardState(5, N2), later));
@@ -130,7 +130,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aLaterWriteReplacesAnEarlierOneOfTheSameJob() {
+    void laterWriteReplacesEarlierWriteInSameBatch() {
         List<Entry> first = entries(GENESIS, 1, 3, 10);
         List<Entry> second = entries(first.get(0), 2, 1, 20);
         List<Entry> third = entries(last(second), 2, 2, 30);
@@ -159,7 +159,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void brokenInvariantsAreNamedWithBothValues() {
+    void invariantErrorsReportBothValues() {
         d.append(3, 10);
         Entry four = last(d.log);
         DataDirectory storage = d.storage();
@@ -167,8 +167,8 @@ class DataDirectoryTest {
         assertThatThrownBy(() -> storage.persist(write(gap)))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("index 6 appended to a log that ends with 4");
-        Entry stranger = entries(d.log.get(2), 1, 1, 99).get(0);
-        assertThatThrownBy(() -> d.storage().persist(write(entries(stranger, 1, 1, 10))))
+        Entry diverged = entries(d.log.get(2), 1, 1, 99).get(0);
+        assertThatThrownBy(() -> d.storage().persist(write(entries(diverged, 1, 1, 10))))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageMatching("index 5 chains to [0-9a-f]{8}, but index 4 is [0-9a-f]{8}");
         assertThatThrownBy(() -> storage.persist(write(List.of(GENESIS))))
@@ -195,7 +195,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void segmentSizesThatMakeNoSense() {
+    void rejectsSegmentSizeOutOfRange() {
         for (long size : new long[] {-1, 0, (64 << 10) - 1, (1L << 30) + 1}) {
             assertThatThrownBy(() -> new Options(size))
                     .isInstanceOf(IllegalArgumentException.class)
@@ -205,7 +205,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void statsNameTheSegments() {
+    void statsListSegments() {
         d.append(2, 30_000).append(1, 30_000).idle();
         LogUsage stats = requireNonNull(d.storage().stats());
         assertThat(stats.sealed()).hasSize(1);
@@ -218,9 +218,9 @@ class DataDirectoryTest {
         assertThat(stats.full()).isFalse();
     }
 
-    /** A second idle writes nothing but zeros ahead, and in the end nothing at all. */
+    /** Repeated idle calls only preallocate space, and stop writing once there is enough. */
     @Test
-    void idleComesToRest() {
+    void repeatedIdleCallsStopWriting() {
         d.append(1, 10).idle().idle().idle().idle().idle();
         int operations = d.files.operations();
         d.idle();
@@ -230,7 +230,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aPersistIsOneWriteAndOneForce() {
+    void persistTakesOneWriteAndOneFsync() {
         d.idle().idle().idle().idle().idle();
         int operations = d.files.operations();
         d.append(100, 100);
@@ -253,7 +253,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void anInspectionGoesOnBehindDefects() {
+    void inspectionContinuesAfterDefects() {
         d.append(2, 20_000).append(2, 20_000).append(1, 5);
         int at = d.position(FIRST, d.log.get(1));
         d.files.bytes(FIRST)[at + 90] ^= 1;
@@ -276,7 +276,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void anInspectionOfWhatIsNoDataDirectory() {
+    void inspectionOfEmptyDirectoryReportsMissingIdentity() {
         Inspection all = new Inspection(new CrashableFiles());
         assertThat(all.inspected).isEqualTo(new Inspected(null, null, List.of()));
         assertThat(all.defects)

@@ -44,7 +44,9 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The port on a real file system. */
+/**
+ * Tests {@link DiskFiles} on a real file system: file operations, fsyncs, locks and permissions.
+ */
 class DiskFilesTest {
     @TempDir
     private Path temp;
@@ -69,7 +71,7 @@ class DiskFilesTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void aLongLogLeavesDescriptorsToConnections() throws IOException {
+    void limitsNumberOfOpenFiles() throws IOException {
         try (DiskFiles files = open(temp)) {
             for (int i = 0; i < 100; i++) {
                 files.create("f" + i);
@@ -104,7 +106,7 @@ class DiskFilesTest {
     }
 
     @Test
-    void filesAndDirectories() throws IOException {
+    void performsBasicFileAndDirectoryOperations() throws IOException {
         try (DiskFiles files = open(temp.resolve("a/b"))) {
             assertThat(files.list("log")).isEmpty();
             files.createDirectory("log");
@@ -135,10 +137,10 @@ class DiskFilesTest {
         }
     }
 
-    /** By the JVM's own record of the fsyncs that reached the system. */
+    /** Uses Java Flight Recorder to observe the fsync system calls. */
     @Case("S40")
     @Test
-    void everyForceReachesTheSystem() throws IOException {
+    void everyFsyncReachesTheKernel() throws IOException {
         Path root = temp.toRealPath();
         Path recorded = root.resolve("fsyncs.jfr");
         try (Recording recording = new Recording()) {
@@ -173,7 +175,7 @@ class DiskFilesTest {
     }
 
     @Test
-    void whatIsNotThere() throws IOException {
+    void operationsOnMissingFilesThrow() throws IOException {
         try (DiskFiles files = open(temp)) {
             assertThatThrownBy(() -> files.size("x")).isInstanceOf(NoSuchFileException.class);
             assertThatThrownBy(() -> files.read("x", 0, ByteBuffer.allocate(1)))
@@ -192,7 +194,7 @@ class DiskFilesTest {
     }
 
     @Test
-    void moreFilesThanAreKeptOpen() throws IOException {
+    void reopensEvictedFiles() throws IOException {
         try (DiskFiles files = open(temp)) {
             for (int i = 0; i < 200; i++) {
                 files.create("f" + i);
@@ -208,7 +210,7 @@ class DiskFilesTest {
     }
 
     @Test
-    void oneUserAtATime() throws IOException {
+    void lockRejectsSecondOpen() throws IOException {
         Path link = java.nio.file.Files.createSymbolicLink(temp.resolve("link"), temp);
         try (DiskFiles files = open(temp)) {
             assertThat(files.list("")).isNotEmpty();
@@ -227,9 +229,9 @@ class DiskFilesTest {
         open(temp).close();
     }
 
-    /** As people do when they are told of a lock. */
+    /** People tend to delete the lock file when they see a lock error. */
     @Test
-    void aDeletedLockFileLetsNobodyIn() throws IOException {
+    void staysLockedAfterLockFileIsDeleted() throws IOException {
         try (DiskFiles files = open(temp)) {
             files.delete(DiskFiles.LOCK);
             assertThat(fromAnotherProcess())
@@ -241,9 +243,9 @@ class DiskFilesTest {
         assertThat(fromAnotherProcess()).isEqualTo("opened");
     }
 
-    /** An earlier version holds one of the two files only. */
+    /** An earlier release locks only one of the two lock files. */
     @Test
-    void aLockOnTheOldFileAloneIsRespected() throws IOException {
+    void respectsLockOfEarlierRelease() throws IOException {
         try (FileChannel earlier = FileChannel.open(temp.resolve(DiskFiles.LOCK), CREATE, WRITE);
                 FileLock held = earlier.lock()) {
             assertThat(held.isValid()).isTrue();
@@ -252,15 +254,16 @@ class DiskFilesTest {
     }
 
     @Test
-    void onlyItsOwnerMayReadIt() throws IOException {
+    void restrictsPermissionsToOwner() throws IOException {
         Path data = temp.resolve("a/data");
         try (DiskFiles files = open(data)) {
             files.createDirectory("log");
             files.create("log/x");
             files.create("identity");
         }
-        assertThat(rights(data, data.resolve("log"))).containsOnly("rwx------");
-        assertThat(rights(data.resolve("log/x"), data.resolve("identity"), data.resolve("lock")))
+        assertThat(permissions(data, data.resolve("log"))).containsOnly("rwx------");
+        assertThat(permissions(
+                        data.resolve("log/x"), data.resolve("identity"), data.resolve("lock")))
                 .containsOnly("rw-------");
 
         List<Path> own = List.of(data, data.resolve("log"), data.resolve("log/x"));
@@ -270,13 +273,13 @@ class DiskFilesTest {
                     path, PosixFilePermissions.fromString("rwxr-xr-x"));
         }
         assertThat(OwnerOnly.tighten(data)).isEmpty();
-        assertThat(rights(own.toArray(Path[]::new))).containsOnly("rwx------");
-        assertThat(rights(lostAndFound)).containsOnly("rwxr-xr-x");
+        assertThat(permissions(own.toArray(Path[]::new))).containsOnly("rwx------");
+        assertThat(permissions(lostAndFound)).containsOnly("rwxr-xr-x");
     }
 
-    /** The log may have a file system of its own, and network file systems leave hidden files. */
+    /** The log directory may be a mount point, and network file systems leave hidden files. */
     @Test
-    void whatTheSystemLeavesInAnyDirectoryIsNotSeen() throws IOException {
+    void ignoresHiddenFilesAndLostAndFound() throws IOException {
         for (String directory : List.of("", "log", "snapshots")) {
             Path path = temp.resolve(directory);
             java.nio.file.Files.createDirectories(path.resolve("lost+found"));
@@ -291,13 +294,13 @@ class DiskFilesTest {
         assertThat(temp.resolve("log/lost+found")).exists();
     }
 
-    private static List<String> rights(Path... paths) throws IOException {
-        List<String> rights = new ArrayList<>();
+    private static List<String> permissions(Path... paths) throws IOException {
+        List<String> permissions = new ArrayList<>();
         for (Path path : paths) {
-            rights.add(PosixFilePermissions.toString(
+            permissions.add(PosixFilePermissions.toString(
                     java.nio.file.Files.getPosixFilePermissions(path)));
         }
-        return rights;
+        return permissions;
     }
 
     private static long pid() {
@@ -317,7 +320,7 @@ class DiskFilesTest {
         return new String(process.getInputStream().readAllBytes(), UTF_8).strip();
     }
 
-    /** Opens a directory in a process of its own and says how that went. */
+    /** Opens a directory in a separate process and prints the outcome. */
     static final class Opener {
         private Opener() {}
 
@@ -331,7 +334,7 @@ class DiskFilesTest {
     }
 
     @Test
-    void aSecondOneForAnotherThreadSharesTheLock() throws IOException {
+    void instanceForAnotherThreadSharesLock() throws IOException {
         DiskFiles files = open(temp);
         Files other = files.forAnotherThread();
         files.createDirectory("snapshots");
@@ -352,7 +355,7 @@ class DiskFilesTest {
     }
 
     @Test
-    void openedToReadChangesNothing() throws IOException {
+    void readOnlyOpenChangesNothing() throws IOException {
         java.nio.file.Files.writeString(temp.resolve("x"), "abc");
         try (DiskFiles files = DiskFiles.openToRead(temp)) {
             assertThat(read(files, "x", 1, 9)).isEqualTo("bc");
@@ -366,9 +369,9 @@ class DiskFilesTest {
         assertThatThrownBy(() -> open(temp.resolve("file"))).isInstanceOf(IOException.class);
     }
 
-    /** T1: the channel is gone, and that is a failure like any other. */
+    /** An interrupt closes the file channel, which counts as an ordinary I/O failure. */
     @Test
-    void anInterruptIsFinal() throws IOException {
+    void interruptFailsStoragePermanently() throws IOException {
         DiskFiles files = open(temp);
         DataDirectory storage = DataDirectory.open(
                         files, "n1", TestDirectory.SMALL, TestRecords.ids(1))
@@ -385,7 +388,7 @@ class DiskFilesTest {
     }
 
     @Test
-    void aNodesLifeOnARealDisk() throws IOException {
+    void logSurvivesRestartsOnRealDisk() throws IOException {
         List<Entry> log = new ArrayList<>(List.of(GENESIS));
         try (DataDirectory storage = directory().storage()) {
             storage.form(CLUSTER, GENESIS);
@@ -407,9 +410,9 @@ class DiskFilesTest {
         assertThat(fsyncs).isNotEmpty();
     }
 
-    /** And closing the storage does not wait for a snapshot that is being written. */
+    /** Also checks that closing the storage aborts a snapshot in progress. */
     @Test
-    void snapshotsBesideALogThatGoesOn() throws Exception {
+    void writesSnapshotConcurrentlyWithAppends() throws Exception {
         DataDirectory storage = directory().storage();
         storage.form(CLUSTER, GENESIS);
         storage.persist(TestRecords.write(new HardState(1, null), List.of()));

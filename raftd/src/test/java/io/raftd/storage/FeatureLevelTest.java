@@ -19,17 +19,20 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The format of a directory rises before anything is in it that an older release can't read. */
+/**
+ * Tests that a data directory's format number is raised durably before the directory stores data
+ * that an older release cannot read.
+ */
 class FeatureLevelTest {
     private static final Configuration FIRST = ConfigurationCodec.decode(GENESIS.payload());
     private static final Configuration SECOND = FIRST.atLevel(2);
 
     private final TestDirectory d = new TestDirectory().append(10, 100);
 
-    /** What a power loss would leave after each change of files. */
+    /** The files that a power loss would leave after each disk operation. */
     private final List<CrashableFiles> images = new ArrayList<>();
 
-    /** The formats that are durable whenever a file is changed whose name begins so. */
+    /** Returns a live list of the durable format at each change to a file with this prefix. */
     private List<Integer> formatsAt(String prefix) {
         List<Integer> formats = new ArrayList<>();
         d.files.watch((operation, file) -> {
@@ -53,7 +56,7 @@ class FeatureLevelTest {
 
     @Case("S33/level")
     @Test
-    void itRisesBeforeTheEntryIsWritten() {
+    void formatIsRaisedBeforeEntryIsWritten() {
         List<Integer> formats = formatsAt("log/");
         d.storage().persist(TestRecords.write(List.of(next(SECOND))));
         assertThat(formats).isNotEmpty().containsOnly(2);
@@ -64,11 +67,11 @@ class FeatureLevelTest {
 
     @Case("S33/level")
     @Test
-    void itRisesBeforeASnapshotBringsTheLevel() throws IOException {
+    void formatIsRaisedBeforeSnapshotIsInstalled() throws IOException {
         Entry entry = last(d.log);
         SnapshotPoint point =
                 new SnapshotPoint(entry.index() + 5, 1, 7, 0, 0, entry.index() + 4, SECOND);
-        PeerSnapshot taken = PeerSnapshot.of(CLUSTER, point, BlobMachine.behind(entry));
+        PeerSnapshot taken = PeerSnapshot.of(CLUSTER, point, BlobMachine.after(entry));
         SnapshotStore snapshots = d.storage().snapshots();
         snapshots.stage(taken.snapshot(), 0, taken.bytes());
         List<Integer> formats = formatsAt("snapshots");
@@ -81,13 +84,13 @@ class FeatureLevelTest {
     }
 
     @Test
-    void itStaysWhileTheLevelDoes() {
+    void formatIsUnchangedAtSameFeatureLevel() {
         d.storage().persist(TestRecords.write(List.of(next(FIRST))));
         assertThat(format(d.files)).isEqualTo(1);
     }
 
     @Test
-    void itStaysWhenTheReplicaIsRetired() {
+    void formatIsKeptWhenReplicaIsRemoved() {
         d.storage().persist(TestRecords.write(List.of(next(SECOND))));
         d.storage().retire();
         assertThat(format(d.files.powerLost())).isEqualTo(2);

@@ -13,7 +13,10 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
-/** The formats to the byte: a change here makes every existing directory unreadable. */
+/**
+ * Pins the exact bytes of the identity, the hard state, the segment header and the fsync mark.
+ * Changing these formats would make existing data directories unreadable.
+ */
 class FormatTest {
     private static final UUID DISK = UUID.fromString("7c9e6679-7425-40de-944b-e07fc1f90ae7");
     private static final UUID CLUSTER = UUID.fromString("00112233-4455-6677-8899-aabbccddeeff");
@@ -29,7 +32,7 @@ class FormatTest {
     }
 
     @Test
-    void identity() {
+    void encodesIdentity() {
         Identity empty = new Identity("n1", DISK, null);
         assertThat(new String(empty.encode(), US_ASCII)).isEqualTo("""
                         raftd data directory, format 1
@@ -58,7 +61,7 @@ class FormatTest {
         assertThat(Identity.decode(member.encode())).isEqualTo(member);
     }
 
-    /** So that the first release refuses the directory, which knows format 1 alone. */
+    /** The first release reads only format 1, so it refuses such a directory. */
     @Test
     void theFormatIsTheFeatureLevel() {
         Identity raised = new Identity("n1", DISK, CLUSTER).ofFormat(2);
@@ -70,7 +73,7 @@ class FormatTest {
     }
 
     @Test
-    void nobodyIsRemovedFromNoCluster() {
+    void rejectsRemovedFlagWithoutCluster() {
         CRC32C crc = new CRC32C();
         String text = "raftd data directory, format 1\nnode n1\ndisk " + DISK
                 + "\ncluster none removed\n";
@@ -82,10 +85,10 @@ class FormatTest {
     }
 
     @Test
-    void identityOfAFoundedDirectory() {
+    void identityEncodesParentCluster() {
         Identity.Parent parent = new Identity.Parent(DISK, 120, 4);
-        Identity founded = new Identity(1, "n1", DISK, CLUSTER, false, false, parent);
-        assertThat(new String(founded.encode(), US_ASCII)).isEqualTo("""
+        Identity restored = new Identity(1, "n1", DISK, CLUSTER, false, false, parent);
+        assertThat(new String(restored.encode(), US_ASCII)).isEqualTo("""
                         raftd data directory, format 1
                         node n1
                         disk 7c9e6679-7425-40de-944b-e07fc1f90ae7
@@ -93,15 +96,15 @@ class FormatTest {
                         parent 7c9e6679-7425-40de-944b-e07fc1f90ae7 index 120 term 4
                         crc32c 9d30589e
                         """);
-        assertThat(Identity.decode(founded.encode())).isEqualTo(founded);
-        assertThat(Identity.decode(founded.retired().encode()))
+        assertThat(Identity.decode(restored.encode())).isEqualTo(restored);
+        assertThat(Identity.decode(restored.retired().encode()))
                 .isEqualTo(new Identity(1, "n1", DISK, CLUSTER, true, false, parent));
         assertThatThrownBy(() -> new Identity(1, "n1", DISK, null, false, false, parent))
                 .hasMessage("founded, but of no cluster");
     }
 
     @Test
-    void identityOfANodeWithoutItsLog() {
+    void identityEncodesRebuildingFlag() {
         Identity identity = new Identity("n1", DISK, CLUSTER).withoutLog();
         String text = new String(identity.encode(), US_ASCII);
         assertThat(text).contains("\ncluster " + CLUSTER + " rebuilding\n");
@@ -113,7 +116,7 @@ class FormatTest {
     }
 
     @Test
-    void identityOfALaterFormat() {
+    void rejectsIdentityOfLaterFormat() {
         byte[] later = "raftd data directory, format 3\nnode n1\n".getBytes(US_ASCII);
         assertThatThrownBy(() -> Identity.decode(later))
                 .isInstanceOf(StorageFailure.class)
@@ -125,7 +128,7 @@ class FormatTest {
     }
 
     @Test
-    void hardState() {
+    void encodesHardState() {
         CrashableFiles files = new CrashableFiles();
         Identity identity = new Identity("n1", DISK, CLUSTER);
         HardStateFile file = HardStateFile.create(new FailStopFiles(files), identity);
@@ -152,7 +155,7 @@ class FormatTest {
     }
 
     @Test
-    void segmentHeader() {
+    void encodesSegmentHeader() {
         SegmentHeader header =
                 new SegmentHeader(CLUSTER, 0x0A0B, 0xCAFEBABE, 0x0304, true, 0x1122334455667788L);
         byte[] bytes = header.encode();
@@ -167,7 +170,7 @@ class FormatTest {
                                 + "00112233445566778899aabbccddeeff" // cluster
                                 + "0000000000000a0b" // first index
                                 + "cafebabe" // chain
-                                + "00000001" // anew
+                                + "00000001" // reset flag
                                 + "1122334455667788" // nonce
                                 + "0000000000000304"); // previous term
         zeros(bytes, 64);
@@ -176,7 +179,7 @@ class FormatTest {
     }
 
     @Test
-    void namesThatAreNoSegments() {
+    void rejectsInvalidSegmentNames() {
         for (String name : new String[] {
             "1.log",
             "00000000000000000001.log.tmp",
@@ -192,7 +195,7 @@ class FormatTest {
     }
 
     @Test
-    void mark() {
+    void encodesFsyncMark() {
         FsyncMark mark = new FsyncMark(0x1122334455667788L, 0x0102, 0xCAFEBABE);
         byte[] bytes = mark.encode(0x1000);
         assertThat(hex(bytes, 0, bytes.length))

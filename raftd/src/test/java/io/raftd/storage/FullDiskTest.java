@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A full disk, and one that fails. */
+/** Tests how the storage handles a full disk, I/O errors and failed fsyncs. */
 class FullDiskTest {
     private final TestDirectory d = new TestDirectory();
 
@@ -26,7 +26,7 @@ class FullDiskTest {
 
     @Case("S42")
     @Test
-    void aFullDiskIsMetSoftlyAndResumesByItself() {
+    void reportsFullDiskAndRecoversWhenSpaceIsFreed() {
         d.append(1, 10).idle();
         d.files.limit(d.files.used());
         assertThat(d.storage().isFull()).isFalse();
@@ -46,7 +46,7 @@ class FullDiskTest {
 
     @Case("S42")
     @Test
-    void aSegmentThatFindsNoRoomIsNotBegun() {
+    void keepsActiveSegmentWhenNewSegmentDoesNotFit() {
         for (int i = 0; i < 11; i++) {
             d.append(1, 5_000).idle();
         }
@@ -63,10 +63,10 @@ class FullDiskTest {
         assertThat(all(open(d.files.powerLost()))).isEqualTo(d.log);
     }
 
-    /** Large batches write no zeros, and so find the disk full by asking for its room. */
+    /** Large batches skip preallocation, so the log must check the free space instead. */
     @Case("S42")
     @Test
-    void largeBatchesAreTurnedAwayWhileSomeStillFit() {
+    void reportsFullWhileLargeBatchStillFits() {
         d.files.limit(d.files.used() + 100_000);
         while (!d.storage().isFull()) {
             d.append(1, 6_000);
@@ -76,10 +76,10 @@ class FullDiskTest {
         assertThat(all(open(d.files.powerLost()))).isEqualTo(d.log);
     }
 
-    /** Where zeros reserve nothing, as on btrfs, room must be left for the writes in hand. */
+    /** On file systems such as btrfs, zeros reserve no space, so pending writes need free space. */
     @Case("S42")
     @Test
-    void withoutReservedRoomTheLogIsFullWhileThereIsSomeLeft() {
+    void reportsFullEarlyOnCopyOnWriteFileSystem() {
         d.files.reserveNothing();
         d.append(1, 10).idle().idle().idle().idle();
         d.files.limit(d.files.used() + 20_000);
@@ -92,7 +92,7 @@ class FullDiskTest {
 
     @Case("S42")
     @Test
-    void noSpaceInAnAppendIsFinalAndCleanOnRestart() {
+    void appendWithoutSpaceFailsUntilRestart() {
         d.idle();
         d.files.limit(d.files.used());
         List<Entry> large = TestRecords.entries(d.log.get(0), 1, 1, 200_000);
@@ -107,7 +107,7 @@ class FullDiskTest {
     }
 
     @Test
-    void noSpaceForABirthIsFinal() {
+    void bootstrapWithoutSpaceFailsAndLeavesNoCluster() {
         CrashableFiles files = new CrashableFiles();
         DataDirectory storage = open(files).storage();
         files.limit(10_000);
@@ -118,13 +118,10 @@ class FullDiskTest {
         assertThat(open(files.killed()).recovered().cluster()).isNull();
     }
 
-    /**
-     * Nothing is tried again, on any file, once anything has failed; a restart finds all that was
-     * acknowledged.
-     */
+    /** After a failure the storage touches no file again. A restart finds the acknowledged data. */
     @Case("S41")
     @Test
-    void theFirstFailureOfAnyChangeIsTheLast() {
+    void everyIoFailureIsPermanent() {
         List<String> failed = new ArrayList<>();
         boolean more = true;
         for (int n = 1; more; n++) {
@@ -169,12 +166,12 @@ class FullDiskTest {
     }
 
     /**
-     * After a failed fsync the page cache may show, as clean, what the disk does not have. What a
-     * restart finds there and counts as recovered must be on the disk.
+     * After a failed fsync, the page cache may hold clean pages that never reached the disk.
+     * Recovery must make such data durable before it relies on the data.
      */
     @Case("S41")
     @Test
-    void whatAFailedForceDroppedIsWrittenAgain() {
+    void recoveryRewritesEntriesAfterFailedFsync() {
         d.idle().idle().idle().idle();
         failFsyncs();
         List<Entry> more = TestRecords.entries(TestRecords.last(d.log), 1, 3, 15_000);
@@ -182,10 +179,10 @@ class FullDiskTest {
         recoversDurably(more);
     }
 
-    /** A batch that follows another one at once begins with a mark, which is written again too. */
+    /** A batch that directly follows another starts with a mark, which must be rewritten too. */
     @Case("S41")
     @Test
-    void theMarkThatAFailedForceDroppedIsWrittenAgain() {
+    void recoveryRewritesBatchMarkAfterFailedFsync() {
         d.append(1, 500);
         failFsyncs();
         List<Entry> more = TestRecords.entries(TestRecords.last(d.log), 1, 3, 500);
@@ -193,10 +190,9 @@ class FullDiskTest {
         recoversDurably(more);
     }
 
-    /** The same of the mark that an idle node leaves. */
     @Case("S41")
     @Test
-    void theMarkOfAnIdleNodeIsWrittenAgain() {
+    void recoveryRewritesIdleMarkAfterFailedFsync() {
         d.append(1, 500);
         failFsyncs();
         assertThat(failure(() -> d.storage().idle())).isNotNull();
@@ -213,8 +209,8 @@ class FullDiskTest {
     }
 
     /**
-     * A restart finds the log with these entries at its end, and so does a later one that comes
-     * after more writes and a power loss.
+     * Checks that a restart finds {@code more} at the end of the log, and that these entries
+     * survive further writes and a power loss.
      */
     private void recoversDurably(List<Entry> more) {
         d.log.addAll(more);
@@ -229,10 +225,10 @@ class FullDiskTest {
         assertThat(all(open(image.powerLost()))).isEqualTo(d.log);
     }
 
-    /** The same of term and vote: what a restart goes by, a power loss must not take back. */
+    /** A power loss must not undo the term and vote that a restarted node has acted on. */
     @Case("S41")
     @Test
-    void aHardStateThatAFailedForceDroppedIsWrittenAgain() {
+    void recoveryRewritesHardStateAfterFailedFsync() {
         failFsyncs();
         HardState next = new HardState(4, TestRecords.N2);
         assertThat(failure(() -> d.storage().persist(TestRecords.write(next, List.of()))))

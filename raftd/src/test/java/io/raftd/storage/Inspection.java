@@ -5,7 +5,7 @@ import io.raftd.storage.DataDirectory.Inspected;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What an inspection of a directory shows. */
+/** Inspects a data directory and collects its segments, marks, entries and defects for tests. */
 final class Inspection implements LogVisitor {
     final List<String> seen = new ArrayList<>();
     final List<Long> indexes = new ArrayList<>();

@@ -28,13 +28,16 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A log beside a snapshot: what goes together, what a crash leaves, and what is damage. */
+/**
+ * Tests how recovery compares the log with the newest snapshot. It must keep a matching log, reset
+ * a log that a crash left obsolete, and reject a damaged log.
+ */
 class LogBeginningTest {
     private static final String SEVENTH = "log/00000000000000000007.log";
 
     private final TestDirectory d = new TestDirectory();
 
-    /** Entries 1 to 13 in segments that begin with 1, 4, 7, 10 and 13. */
+    /** Writes entries 1 to 13 into five segments that start at 1, 4, 7, 10 and 13. */
     @BeforeEach
     void fill() {
         d.append(2, 30_000)
@@ -66,8 +69,8 @@ class LogBeginningTest {
         }
     }
 
-    /** A snapshot whose point is that of an entry, except for some of it. */
-    private static PeerSnapshot behind(long index, long term, int chain, long clusterTimeMs) {
+    /** Returns a snapshot with arbitrary metadata, which need not match any entry. */
+    private static PeerSnapshot after(long index, long term, int chain, long clusterTimeMs) {
         SnapshotPoint genesis = PeerSnapshot.point(GENESIS);
         return PeerSnapshot.of(
                 CLUSTER,
@@ -84,7 +87,7 @@ class LogBeginningTest {
                 .isEqualTo(d.log.subList((int) first - 1, d.log.size()));
     }
 
-    private static void assertBegunAnew(CrashableFiles image, Snapshot snapshot, String note) {
+    private static void assertReset(CrashableFiles image, Snapshot snapshot, String note) {
         Opened opened = open(image);
         assertThat(opened.notes()).containsExactly(note);
         checkEmpty(opened, snapshot);
@@ -108,18 +111,18 @@ class LogBeginningTest {
     }
 
     @Test
-    void aLogThatReachesPastTheSnapshotStays() {
+    void keepsLogThatContainsSnapshotEntry() {
         for (int index = 1; index <= 13; index++) {
-            PeerSnapshot taken = PeerSnapshot.behind(entry(index));
+            PeerSnapshot taken = PeerSnapshot.after(entry(index));
             assertKept(changed(image -> put(image, taken)), 1, taken.snapshot());
         }
     }
 
-    /** It may also begin later, as long as nothing is missing behind the snapshot. */
+    /** The log may start at any index, provided that no entry after the snapshot is missing. */
     @Test
-    void aLogThatBeginsUpToTheSnapshotStays() {
+    void keepsCompactedLogWithoutGap() {
         for (int index = 6; index <= 13; index++) {
-            PeerSnapshot taken = PeerSnapshot.behind(entry(index));
+            PeerSnapshot taken = PeerSnapshot.after(entry(index));
             CrashableFiles image = changed(files -> {
                 put(files, taken);
                 remove(files, 1, 4);
@@ -130,9 +133,9 @@ class LogBeginningTest {
 
     @Case("S43")
     @Test
-    void aLogThatBeginsFurtherOnIsDamaged() {
+    void rejectsGapBetweenSnapshotAndLog() {
         for (int index = 1; index < 6; index++) {
-            PeerSnapshot taken = PeerSnapshot.behind(entry(index));
+            PeerSnapshot taken = PeerSnapshot.after(entry(index));
             StorageFailure failure = refused(changed(image -> {
                 put(image, taken);
                 remove(image, 1, 4);
@@ -150,9 +153,9 @@ class LogBeginningTest {
 
     @Case("S43")
     @Test
-    void segmentsMissingInTheMiddleAreDamageWhereverTheSnapshotStands() {
+    void rejectsMissingMiddleSegmentsForAnySnapshot() {
         for (int index = 1; index <= 13; index++) {
-            PeerSnapshot taken = PeerSnapshot.behind(entry(index));
+            PeerSnapshot taken = PeerSnapshot.after(entry(index));
             assertThat(refused(changed(image -> {
                         put(image, taken);
                         remove(image, 4, 7);
@@ -166,13 +169,13 @@ class LogBeginningTest {
     @Test
     void aLogWithoutASegmentIsDamaged() {
         assertThat(refused(changed(image -> {
-                    put(image, PeerSnapshot.behind(entry(13)));
+                    put(image, PeerSnapshot.after(entry(13)));
                     remove(image, 1, 4, 7, 10, 13);
                 })))
                 .hasMessageStartingWith("log: offset 0: the log has no segment");
     }
 
-    /** Only a node that was admitted later, or took in a snapshot, has ever had an empty log. */
+    /** A log can be empty only on a node that joined later or installed a snapshot. */
     @Case("S43")
     @Test
     void aLogWithoutTheFirstEntryIsDamaged() {
@@ -183,14 +186,14 @@ class LogBeginningTest {
                 .hasMessageStartingWith(FIRST + ": offset 0: the log has no entry, not even");
     }
 
-    /** An installation was cut short, or a snapshot was durable before the entries in it. */
+    /** This follows a crash during an install, or a snapshot fsynced before its entries were. */
     @Case("S25")
     @Test
-    void aLogThatEndsBeforeTheSnapshotBeginsAnew() {
+    void resetsLogThatEndsBeforeSnapshot() {
         List<Entry> ahead = entries(entry(13), 1, 30, 10);
         for (int index : new int[] {14, 15, 43}) {
-            PeerSnapshot taken = PeerSnapshot.behind(ahead.get(index - 14));
-            assertBegunAnew(
+            PeerSnapshot taken = PeerSnapshot.after(ahead.get(index - 14));
+            assertReset(
                     changed(image -> put(image, taken)),
                     taken.snapshot(),
                     "log: ends with index 13, before snapshot (" + index + ",1); begun anew"
@@ -200,12 +203,12 @@ class LogBeginningTest {
 
     @Case("S25")
     @Test
-    void aLogThatHoldsAnotherEntryThereBeginsAnew() {
+    void resetsLogThatConflictsWithSnapshot() {
         for (int index = 2; index <= 13; index++) {
             Entry other = TestRecords.entry(entry(index - 1), 2, new byte[7]);
-            PeerSnapshot taken = PeerSnapshot.behind(other);
+            PeerSnapshot taken = PeerSnapshot.after(other);
             CrashableFiles image = changed(files -> put(files, taken));
-            assertBegunAnew(
+            assertReset(
                     image,
                     taken.snapshot(),
                     "log: has term 1 at snapshot (" + index + ",2); begun anew behind it");
@@ -213,27 +216,25 @@ class LogBeginningTest {
         }
     }
 
-    /**
-     * The snapshot was durable before the term was: in that term nothing was promised to anybody.
-     */
+    /** The snapshot became durable before its term did, so the node never voted in that term. */
     @Case("S25")
     @Test
-    void theStoredTermFollowsTheSnapshot() {
-        PeerSnapshot taken = PeerSnapshot.behind(last(entries(entry(13), 7, 3, 10)));
+    void raisesStoredTermToSnapshotTerm() {
+        PeerSnapshot taken = PeerSnapshot.after(last(entries(entry(13), 7, 3, 10)));
         CrashableFiles image = changed(files -> put(files, taken));
         assertThat(open(image).recovered().hardState()).isEqualTo(new HardState(7, null));
         assertThat(open(image.powerLost()).recovered().hardState())
                 .isEqualTo(new HardState(7, null));
-        PeerSnapshot sameTerm = PeerSnapshot.behind(last(entries(entry(13), 1, 3, 10)));
+        PeerSnapshot sameTerm = PeerSnapshot.after(last(entries(entry(13), 1, 3, 10)));
         assertThat(open(changed(files -> put(files, sameTerm))).recovered().hardState())
                 .isEqualTo(new HardState(1, N1));
     }
 
-    /** The same entry by index and term, but not by its bytes. */
+    /** The snapshot's last entry matches the log by index and term, but not by checksum. */
     @Test
     void aSnapshotOfAnotherHistoryIsDamage() {
         for (int index = 2; index <= 13; index++) {
-            PeerSnapshot taken = behind(index, 1, 0xCAFEBABE, 5);
+            PeerSnapshot taken = after(index, 1, 0xCAFEBABE, 5);
             StorageFailure failure = refused(changed(image -> put(image, taken)));
             assertThat(failure.kind()).isEqualTo(Kind.CORRUPT);
             assertThat(failure)
@@ -245,7 +246,7 @@ class LogBeginningTest {
     @Test
     void aHeaderThatContradictsTheSnapshotIsDamage() {
         int chain = entry(6).crc();
-        for (PeerSnapshot taken : List.of(behind(6, 1, chain + 1, 5), behind(6, 2, chain, 5))) {
+        for (PeerSnapshot taken : List.of(after(6, 1, chain + 1, 5), after(6, 2, chain, 5))) {
             assertThat(refused(changed(image -> {
                         put(image, taken);
                         remove(image, 1, 4);
@@ -255,10 +256,10 @@ class LogBeginningTest {
         }
     }
 
-    /** The header of the oldest segment is believed where nothing can be compared with it. */
+    /** The header's chain cannot be checked here, but its cluster id still must match. */
     @Test
-    void theOldestSegmentOfACompactedLogIsOfItsCluster() {
-        PeerSnapshot taken = PeerSnapshot.behind(entry(9));
+    void rejectsOldestSegmentFromAnotherCluster() {
+        PeerSnapshot taken = PeerSnapshot.after(entry(9));
         SegmentHeader header = new SegmentHeader(new UUID(7, 7), 7, entry(6).crc(), 1, false, 5);
         StorageFailure failure = refused(changed(image -> {
             put(image, taken);
@@ -272,8 +273,8 @@ class LogBeginningTest {
 
     @Case("S38")
     @Test
-    void everyByteOfTheOldestHeaderOfACompactedLog() {
-        PeerSnapshot taken = PeerSnapshot.behind(entry(9));
+    void detectsBitFlipInOldestHeaderOfCompactedLog() {
+        PeerSnapshot taken = PeerSnapshot.after(entry(9));
         CrashableFiles compacted = changed(image -> {
             put(image, taken);
             remove(image, 1, 4);
@@ -285,13 +286,13 @@ class LogBeginningTest {
         }
     }
 
-    /** A segment that begins the log anew is there, and not all before it is gone. */
+    /** Simulates a crash after a reset created its segment but before it deleted the old ones. */
     @Case("S25")
     @Test
-    void whatIsLeftOfTheOldLogIsRemoved() {
+    void removesSegmentsLeftByInterruptedReset() {
         d.storage().persist(TestRecords.write(new HardState(2, null), List.of()));
         Entry other = TestRecords.entry(entry(10), 2, new byte[7]);
-        PeerSnapshot taken = PeerSnapshot.behind(other);
+        PeerSnapshot taken = PeerSnapshot.after(other);
         SegmentHeader header = new SegmentHeader(CLUSTER, 12, other.crc(), 2, true, 5);
         List<int[]> gone = List.of(
                 new int[] {13},
@@ -318,13 +319,13 @@ class LogBeginningTest {
         }
     }
 
-    /** Nothing but such a segment, empty and the newest, makes up for what is missing. */
+    /** A reset flag excuses missing segments only when it is in the newest segment. */
     @Case("S43")
     @Test
-    void aSegmentThatBeginsTheLogInTheMiddleOfItIsDamage() {
+    void resetFlagInMiddleSegmentDoesNotHideGap() {
         SegmentHeader header = new SegmentHeader(CLUSTER, 7, entry(6).crc(), 1, true, 5);
         assertThat(refused(changed(image -> {
-                    put(image, PeerSnapshot.behind(entry(6)));
+                    put(image, PeerSnapshot.after(entry(6)));
                     remove(image, 4);
                     System.arraycopy(
                             header.encode(), 0, image.bytes(SEVENTH), 0, SegmentHeader.BYTES);
@@ -334,7 +335,7 @@ class LogBeginningTest {
     }
 
     @Test
-    void anInspectionOfACompactedLogTellsOfItsSnapshots() throws IOException {
+    void inspectionOfCompactedLogReportsSnapshots() throws IOException {
         Snapshot third =
                 d.storage().snapshots().write(PeerSnapshot.point(entry(3)), BlobMachine.of(3, 10));
         Snapshot ninth =

@@ -34,14 +34,17 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** A damaged log is dropped and begun again, and the replica knows of it until it is whole. */
+/**
+ * Tests {@link LogRebuild}, which deletes a damaged log so that the node can fetch it again. The
+ * replica must stay marked as rebuilding until it has caught up.
+ */
 class LogRebuildTest {
     private static final HardState VOTED = new HardState(1, N1);
     private static final int POWER_LOSSES = 6;
 
     private final TestDirectory d = new TestDirectory();
 
-    /** Three segments, the first of which is damaged. */
+    /** Returns a log of three segments with damage in the first. */
     private CrashableFiles damaged() {
         d.append(3, 40).append(2, 29_000).append(1, 20_000);
         d.append(3, 30_000).append(2, 60).idle();
@@ -77,7 +80,7 @@ class LogRebuildTest {
 
     @Case("S43")
     @Test
-    void theLogIsDroppedAndBegunAgain() {
+    void rebuildDeletesLogAndKeepsIdentityAndVote() {
         CrashableFiles image = damaged();
         assertThat(refused(image)).hasMessageContaining("raftctl log rebuild --data-dir");
         ReplicaId self = open(d.files.powerLost()).recovered().self();
@@ -98,7 +101,7 @@ class LogRebuildTest {
     }
 
     @Test
-    void itIsRebuiltWhenTheCoreSaysSo() {
+    void writeFromCoreClearsRebuildingFlag() {
         CrashableFiles image = damaged();
         rebuild(image);
         Opened opened = open(image);
@@ -109,9 +112,8 @@ class LogRebuildTest {
         assertThat(all(again)).isEqualTo(d.log);
     }
 
-    /** A replica that was removed meanwhile stays so. */
     @Test
-    void whoIsRemovedIsNotRebuilt() {
+    void replicaRemovedDuringRebuildStaysRemoved() {
         CrashableFiles image = damaged();
         rebuild(image);
         Opened opened = open(image);
@@ -121,10 +123,10 @@ class LogRebuildTest {
     }
 
     @Test
-    void soundSnapshotsStay() throws IOException {
+    void keepsIntactSnapshots() throws IOException {
         d.append(9, 100);
-        PeerSnapshot older = PeerSnapshot.behind(d.log.get(4));
-        PeerSnapshot newer = PeerSnapshot.behind(d.log.get(7));
+        PeerSnapshot older = PeerSnapshot.after(d.log.get(4));
+        PeerSnapshot newer = PeerSnapshot.after(d.log.get(7));
         for (PeerSnapshot taken : List.of(older, newer)) {
             d.storage().snapshots().stage(taken.snapshot(), 0, taken.bytes());
             d.storage().snapshots().install(taken.snapshot(), new BlobMachine(new byte[0]));
@@ -141,10 +143,10 @@ class LogRebuildTest {
     }
 
     @Test
-    void anUnsoundSnapshotIsDroppedAndAnOlderOneCounts() throws IOException {
+    void deletesDamagedSnapshotAndUsesOlderSnapshot() throws IOException {
         d.append(9, 100);
-        PeerSnapshot older = PeerSnapshot.behind(d.log.get(4));
-        PeerSnapshot newer = PeerSnapshot.behind(d.log.get(7));
+        PeerSnapshot older = PeerSnapshot.after(d.log.get(4));
+        PeerSnapshot newer = PeerSnapshot.after(d.log.get(7));
         for (PeerSnapshot taken : List.of(older, newer)) {
             d.storage().snapshots().stage(taken.snapshot(), 0, taken.bytes());
             d.storage().snapshots().install(taken.snapshot(), new BlobMachine(new byte[0]));
@@ -164,14 +166,14 @@ class LogRebuildTest {
     }
 
     @Test
-    void aSoundLogIsNotDropped() {
+    void refusesToDeleteIntactLog() {
         verdict(d.append(3, 40).idle().files.powerLost(), Verdict.REFUSED, "nothing is damaged");
         verdict(new TestDirectory().files, Verdict.REFUSED, "nothing is damaged");
     }
 
-    /** Also before the node has started, which may be what is wanted. */
+    /** A second rebuild changes nothing, whether or not the node has started in between. */
     @Test
-    void onceIsEnough() {
+    void rebuildIsIdempotent() {
         CrashableFiles image = damaged();
         rebuild(image);
         verdict(image, Verdict.UNCHANGED, "start the node");
@@ -182,20 +184,20 @@ class LogRebuildTest {
     @Test
     void withoutItsHardStateANodeMustBeReplaced() {
         CrashableFiles missing = damaged();
-        CrashableFiles unsound = missing.powerLost();
-        CrashableFiles nobodys = missing.powerLost();
+        CrashableFiles corrupt = missing.powerLost();
+        CrashableFiles withoutIdentity = missing.powerLost();
         missing.remove(HardStateFile.NAME);
         verdict(missing, Verdict.TOO_MUCH_LOST, "hardstate", "member replace");
-        unsound.bytes(HardStateFile.NAME)[9] ^= 1;
-        unsound.bytes(HardStateFile.NAME)[HardStateFile.COPY + 9] ^= 1;
-        verdict(unsound, Verdict.TOO_MUCH_LOST, "hardstate", "member replace");
-        nobodys.remove(Identity.FILE);
-        verdict(nobodys, Verdict.TOO_MUCH_LOST, "identity", "member replace");
+        corrupt.bytes(HardStateFile.NAME)[9] ^= 1;
+        corrupt.bytes(HardStateFile.NAME)[HardStateFile.COPY + 9] ^= 1;
+        verdict(corrupt, Verdict.TOO_MUCH_LOST, "hardstate", "member replace");
+        withoutIdentity.remove(Identity.FILE);
+        verdict(withoutIdentity, Verdict.TOO_MUCH_LOST, "identity", "member replace");
     }
 
-    /** An old hard state is as good as none: it has forgotten votes. */
+    /** An old hard state counts as lost, because it lacks later votes. */
     @Test
-    void anOldHardStateIsALostOne() {
+    void nodeWithStaleHardStateMustBeReplaced() {
         byte[] old = d.files.bytes(HardStateFile.NAME).clone();
         d.append(3, 400);
         d.storage()
@@ -209,10 +211,10 @@ class LogRebuildTest {
     }
 
     @Test
-    void whatIsNoMembersIsLeftAlone() {
-        CrashableFiles unborn = new CrashableFiles();
-        open(unborn);
-        verdict(unborn, Verdict.REFUSED, "belongs to no cluster");
+    void refusesNodeThatIsNotAMember() {
+        CrashableFiles withoutCluster = new CrashableFiles();
+        open(withoutCluster);
+        verdict(withoutCluster, Verdict.REFUSED, "belongs to no cluster");
         d.storage().retire();
         verdict(damagedAnyway(d.files.powerLost()), Verdict.REFUSED, "was removed");
     }
@@ -231,9 +233,9 @@ class LogRebuildTest {
         verdict(image, Verdict.REFUSED, "of cluster", "move what is not this node's away");
     }
 
-    /** The others must be able to elect a leader while this one does not vote. */
+    /** The other voters must be able to elect a leader while this replica does not vote. */
     @Test
-    void withoutAQuorumOfOthersNobodyGivesItBack() {
+    void refusesWhenOtherVotersLackQuorum() {
         verdict(damagedMember(0), Verdict.REFUSED, "only voter", "snapshot restore");
         verdict(
                 damagedMember(1),
@@ -244,7 +246,7 @@ class LogRebuildTest {
         rebuild(damagedMember(2));
     }
 
-    /** Of a cluster with so many other voters. */
+    /** Returns the damaged directory of a voter whose cluster has {@code others} more voters. */
     private static CrashableFiles damagedMember(int others) {
         CrashableFiles files = new CrashableFiles();
         Opened opened = open(files);
@@ -262,16 +264,16 @@ class LogRebuildTest {
         return image;
     }
 
-    /** Wherever a crash comes, the replica is refused as before, or knows that it lacks its log. */
+    /** After any crash, the directory is either still rejected or marked as rebuilding. */
     @Case("S43")
     @Test
-    void aCrashAtEveryChange() {
+    void crashDuringRebuildNeverHidesLoss() {
         damaged();
         crashAtEveryChange(damaged(d.files.powerLost()));
         crashAtEveryChange(damaged(d.files.powerLost(), d.newest()));
     }
 
-    /** If the newest segment is the damaged one, those before it are a log that looks whole. */
+    /** Deleting a damaged newest segment is the risky case, because the rest then looks intact. */
     private static void crashAtEveryChange(CrashableFiles before) {
         Set<Boolean> outcomes = new HashSet<>();
         for (int n = 1; ; n++) {
@@ -279,7 +281,7 @@ class LogRebuildTest {
             image.crashAt(n);
             boolean crashed = crashes(() -> LogRebuild.find(image).run(image));
             for (CrashableFiles after : afterCrash(image, n)) {
-                outcomes.add(isBegun(after, "change " + n));
+                outcomes.add(rebuildHasStarted(after, "change " + n));
             }
             if (!crashed) {
                 break;
@@ -305,7 +307,7 @@ class LogRebuildTest {
         return after;
     }
 
-    private static boolean isBegun(CrashableFiles image, String when) {
+    private static boolean rebuildHasStarted(CrashableFiles image, String when) {
         Opened opened;
         try {
             opened = open(image);
@@ -321,10 +323,10 @@ class LogRebuildTest {
         return true;
     }
 
-    /** Until its disk says so the replica is not rebuilt, and from then on it has its log. */
+    /** After any crash, the replica is either still marked as rebuilding or has its whole log. */
     @Case("S43")
     @Test
-    void aCrashAtEveryChangeOfTheWayBack() {
+    void crashDuringCatchUpNeverHidesLoss() {
         CrashableFiles before = damaged();
         rebuild(before);
         List<Entry> log = List.copyOf(d.log);
@@ -354,9 +356,8 @@ class LogRebuildTest {
         assertThat(outcomes).containsExactlyInAnyOrder(true, false);
     }
 
-    /** While it is rebuilt, a log that is damaged once more is dropped once more. */
     @Test
-    void anotherDamageIsMendedByTheStart() {
+    void startupDeletesLogDamagedDuringRebuild() {
         CrashableFiles image = damaged();
         rebuild(image);
         Opened opened = open(image);

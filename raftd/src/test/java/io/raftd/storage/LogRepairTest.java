@@ -11,11 +11,11 @@ import io.raftd.storage.DataDirectory.Opened;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** A torn end is cut off, and nothing else is touched. */
+/** Tests that {@link LogRepair} truncates a torn write and changes nothing else. */
 class LogRepairTest {
     private final TestDirectory d = new TestDirectory();
 
-    /** The last of five batches is torn within its second entry. */
+    /** Returns a log whose last batch is torn in its second entry. */
     private CrashableFiles torn() {
         d.append(3, 40).append(2, 100).append(2, 60);
         CrashableFiles image = d.files.powerLost();
@@ -26,7 +26,7 @@ class LogRepairTest {
 
     @Case("S38")
     @Test
-    void aTornEndIsCutOff() {
+    void truncatesTornWrite() {
         CrashableFiles image = torn();
         LogRepair found = LogRepair.find(image);
         assertThat(found.node()).isEqualTo("n1");
@@ -43,7 +43,7 @@ class LogRepairTest {
     }
 
     @Test
-    void aWholeLogIsLeftAsItIs() {
+    void leavesIntactLogUnchanged() {
         CrashableFiles image = d.append(3, 40).files.powerLost();
         int before = image.operations();
         LogRepair found = LogRepair.find(image);
@@ -53,7 +53,7 @@ class LogRepairTest {
     }
 
     @Test
-    void whatElseACrashLeftStays() {
+    void keepsLeftoverTemporaryFiles() {
         CrashableFiles image = torn();
         image.put(FIRST + ".tmp", new byte[9]);
         LogRepair.find(image).run(image);
@@ -61,7 +61,7 @@ class LogRepairTest {
     }
 
     @Test
-    void damageIsNotCutOff() {
+    void doesNotTruncateDamage() {
         d.append(3, 40).append(2, 100).idle();
         CrashableFiles image = d.files.powerLost();
         image.bytes(FIRST)[d.position(FIRST, d.log.get(4)) + 50] ^= 1;

@@ -17,10 +17,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** Tests how much state {@link OfflineReplica} recovers from intact and damaged directories. */
 class OfflineReplicaTest {
     private final TestDirectory d = new TestDirectory();
 
-    /** A snapshot behind an entry of the log, or of another's. */
+    /** Returns a snapshot of the given log up to {@code index}. */
     private static PeerSnapshot snapshot(List<Entry> log, long index) {
         List<Entry> prefix = log.subList(0, (int) index);
         return PeerSnapshot.of(
@@ -34,19 +35,19 @@ class OfflineReplicaTest {
     }
 
     private static StateMachine replayed(CrashableFiles image) {
-        OfflineReplica remains = OfflineReplica.read(image);
-        assertThat(remains.damage()).isEmpty();
-        return remains.replay(image, new ChecksumMachine());
+        OfflineReplica replica = OfflineReplica.read(image);
+        assertThat(replica.damage()).isEmpty();
+        return replica.replay(image, new ChecksumMachine());
     }
 
     @Test
-    void allOfALogIsReplayedCommittedOrNot() {
+    void replaysWholeLogIncludingUncommittedEntries() {
         d.append(3, 200).append(4, 30_000).idle().append(2, 50);
-        OfflineReplica remains = OfflineReplica.read(d.files);
-        assertThat(remains.identity().cluster()).isEqualTo(CLUSTER);
-        assertThat(remains.hardState()).isEqualTo(new HardState(1, TestRecords.N1));
-        assertThat(remains.snapshot()).isNull();
-        assertThat(remains.end()).isEqualTo(PeerSnapshot.point(last(d.log)));
+        OfflineReplica replica = OfflineReplica.read(d.files);
+        assertThat(replica.identity().cluster()).isEqualTo(CLUSTER);
+        assertThat(replica.hardState()).isEqualTo(new HardState(1, TestRecords.N1));
+        assertThat(replica.snapshot()).isNull();
+        assertThat(replica.end()).isEqualTo(PeerSnapshot.point(last(d.log)));
         assertThat(replayed(d.files)).isEqualTo(ChecksumMachine.of(d.log));
     }
 
@@ -59,7 +60,7 @@ class OfflineReplicaTest {
     }
 
     @Test
-    void theLogGoesOnBehindASnapshot() throws IOException {
+    void replaysLogAfterSnapshot() throws IOException {
         d.append(9, 20_000).idle();
         CrashableFiles image = d.files.powerLost();
         put(image, snapshot(d.log, 6));
@@ -67,14 +68,14 @@ class OfflineReplicaTest {
         while (image.list("log").size() > 2) {
             image.remove("log/" + image.list("log").get(0));
         }
-        OfflineReplica remains = OfflineReplica.read(image);
-        assertThat(remains.end()).isEqualTo(PeerSnapshot.point(last(d.log)));
-        assertThat(remains.replay(image, new ChecksumMachine()))
+        OfflineReplica replica = OfflineReplica.read(image);
+        assertThat(replica.end()).isEqualTo(PeerSnapshot.point(last(d.log)));
+        assertThat(replica.replay(image, new ChecksumMachine()))
                 .isEqualTo(ChecksumMachine.of(d.log));
     }
 
     @Test
-    void aSnapshotBehindTheEndOfTheLogIsAllThereIs() {
+    void ignoresLogThatEndsBeforeSnapshot() {
         d.append(3, 200).idle();
         List<Entry> longer = new ArrayList<>(d.log);
         longer.addAll(entries(last(d.log), 1, 5, 100));
@@ -84,9 +85,9 @@ class OfflineReplicaTest {
         assertThat(replayed(image)).isEqualTo(ChecksumMachine.of(longer.subList(0, 7)));
     }
 
-    /** The log has another entry where the snapshot stands: none of it was ever committed. */
+    /** The log has a different entry at the snapshot's index, so that entry was never committed. */
     @Test
-    void aLogThatContradictsASnapshotCountsForNothing() {
+    void ignoresLogThatConflictsWithSnapshot() {
         d.append(9, 200).idle();
         List<Entry> theirs = new ArrayList<>(d.log.subList(0, 2));
         theirs.addAll(entries(d.log.get(1), 3, 4, 100));
@@ -99,22 +100,22 @@ class OfflineReplicaTest {
     }
 
     @Test
-    void anEmptyLogBehindASnapshotNeedsOnlyThat() throws IOException {
+    void recoversSnapshotWithEmptyLog() throws IOException {
         d.append(5, 200).idle();
         CrashableFiles files = new CrashableFiles();
-        RestoredCluster founding = new RestoredCluster(
+        RestoredCluster restored = new RestoredCluster(
                 TestRecords.N1,
                 "127.0.0.1:7001",
                 CLUSTER,
                 CLUSTER,
                 PeerSnapshot.point(last(d.log)));
-        founding.write(files, ChecksumMachine.of(d.log).view(), TestRecords.ids(1));
-        assertThat(OfflineReplica.read(files).end()).isEqualTo(founding.point());
+        restored.write(files, ChecksumMachine.of(d.log).view(), TestRecords.ids(1));
+        assertThat(OfflineReplica.read(files).end()).isEqualTo(restored.point());
         assertThat(replayed(files)).isEqualTo(ChecksumMachine.of(d.log));
     }
 
     @Test
-    void aTornTailIsNoDamage() {
+    void tornWriteIsNotDamage() {
         d.append(3, 200).idle().append(2, 3000);
         CrashableFiles image = d.files.powerLost();
         byte[] bytes = image.bytes(d.newest());
@@ -123,19 +124,18 @@ class OfflineReplicaTest {
     }
 
     @Test
-    void damageEndsWhatIsThere() {
+    void replayStopsAtDamage() {
         d.append(3, 200).append(2, 3000).append(2, 100).idle();
         CrashableFiles image = d.files.powerLost();
         Entry fifth = d.log.get(4);
         image.bytes(d.newest())[d.position(d.newest(), fifth) + 1000] ^= 1;
-        OfflineReplica remains = OfflineReplica.read(image);
-        assertThat(remains.damage()).hasSize(1);
-        assertThat(requireNonNull(remains.end()).index()).isEqualTo(4);
-        assertThat(remains.replay(image, new ChecksumMachine()))
+        OfflineReplica replica = OfflineReplica.read(image);
+        assertThat(replica.damage()).hasSize(1);
+        assertThat(requireNonNull(replica.end()).index()).isEqualTo(4);
+        assertThat(replica.replay(image, new ChecksumMachine()))
                 .isEqualTo(ChecksumMachine.of(d.log.subList(0, 4)));
     }
 
-    /** What a snapshot covers may be damaged: the log goes on from the snapshot all the same. */
     @Test
     void damageBeforeASnapshotLosesNothing() throws IOException {
         d.append(9, 20_000).idle();
@@ -144,15 +144,15 @@ class OfflineReplicaTest {
         put(image, snapshot(d.log, 8));
         String oldest = "log/" + image.list("log").get(0);
         image.bytes(oldest)[d.position(oldest, d.log.get(1)) + 100] ^= 1;
-        OfflineReplica remains = OfflineReplica.read(image);
-        assertThat(remains.damage()).hasSize(1);
-        assertThat(remains.end()).isEqualTo(PeerSnapshot.point(last(d.log)));
-        assertThat(remains.replay(image, new ChecksumMachine()))
+        OfflineReplica replica = OfflineReplica.read(image);
+        assertThat(replica.damage()).hasSize(1);
+        assertThat(replica.end()).isEqualTo(PeerSnapshot.point(last(d.log)));
+        assertThat(replica.replay(image, new ChecksumMachine()))
                 .isEqualTo(ChecksumMachine.of(d.log));
     }
 
     @Test
-    void aLogWithoutItsBeginningNeedsASoundSnapshot() throws IOException {
+    void compactedLogNeedsIntactSnapshot() throws IOException {
         d.append(9, 20_000).idle();
         CrashableFiles image = d.files.powerLost();
         PeerSnapshot taken = snapshot(d.log, 8);
@@ -160,26 +160,26 @@ class OfflineReplicaTest {
         image.remove("log/" + image.list("log").get(0));
         assertThat(OfflineReplica.read(image).end()).isEqualTo(PeerSnapshot.point(last(d.log)));
         image.bytes(taken.file())[taken.bytes().length / 2] ^= 1;
-        OfflineReplica remains = OfflineReplica.read(image);
-        assertThat(remains.damage()).isNotEmpty();
-        assertThat(remains.end()).isNull();
-        assertThatThrownBy(() -> remains.replay(image, new ChecksumMachine()))
+        OfflineReplica replica = OfflineReplica.read(image);
+        assertThat(replica.damage()).isNotEmpty();
+        assertThat(replica.end()).isNull();
+        assertThatThrownBy(() -> replica.replay(image, new ChecksumMachine()))
                 .isInstanceOf(IllegalStateException.class);
     }
 
     @Test
-    void aDamagedHardStateLeavesTheLog() {
+    void recoversLogDespiteDamagedHardState() {
         d.append(3, 200).idle();
         CrashableFiles image = d.files.powerLost();
         image.put("hardstate", new byte[10]);
-        OfflineReplica remains = OfflineReplica.read(image);
-        assertThat(remains.hardState()).isNull();
-        assertThat(remains.damage()).hasSize(1);
-        assertThat(remains.end()).isEqualTo(PeerSnapshot.point(last(d.log)));
+        OfflineReplica replica = OfflineReplica.read(image);
+        assertThat(replica.hardState()).isNull();
+        assertThat(replica.damage()).hasSize(1);
+        assertThat(replica.end()).isEqualTo(PeerSnapshot.point(last(d.log)));
     }
 
     @Test
-    void aChangeSinceItWasReadIsFoundOut() {
+    void replayDetectsChangeSinceRead() {
         d.append(3, 200).idle();
         OfflineReplica before = OfflineReplica.read(d.files);
         d.append(1, 10);
@@ -189,7 +189,7 @@ class OfflineReplicaTest {
     }
 
     @Test
-    void aNodeWithoutAClusterHasNothing() {
+    void rejectsDirectoryWithoutClusterOrValidIdentity() {
         CrashableFiles files = new CrashableFiles();
         TestDirectory.open(files);
         assertThatThrownBy(() -> OfflineReplica.read(files))

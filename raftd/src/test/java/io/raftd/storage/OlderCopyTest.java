@@ -22,13 +22,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Somebody puts an older copy of a file back, and it is sound. As far as the other files show that
- * it forgets what the node has acknowledged, the node does not vote by it.
+ * Tests a data directory in which a file was replaced by an intact but older copy. If the other
+ * files reveal that acknowledged data is missing, the node must not vote.
  */
 class OlderCopyTest {
     private final TestDirectory d = new TestDirectory();
 
-    /** The newest segment, as it was when the log ended with index 5. */
+    /** Copies the segment at index 5, then appends and commits more entries. Returns the copy. */
     private byte[] copy() {
         d.append(4, 100).idle();
         byte[] copy = d.files.bytes(FIRST).clone();
@@ -57,10 +57,10 @@ class OlderCopyTest {
                 .contains("does not vote until it has caught up");
     }
 
-    /** The hint is written anew soon, and tells of less; the identity does not forget. */
+    /** The commit hint is soon overwritten with a lower index, so the identity keeps the flag. */
     @Case("S45")
     @Test
-    void itStaysSoUntilTheCoreSaysThatAllIsHereAgain() {
+    void staysRebuildingUntilCaughtUp() {
         byte[] older = copy();
         CrashableFiles image = d.files.killed();
         image.put(FIRST, older);
@@ -81,7 +81,7 @@ class OlderCopyTest {
 
     @Case("S43")
     @Test
-    void aHardStateOfATermBeforeACommittedEntryIsRefused() {
+    void rejectsHardStateOlderThanCommittedEntry() {
         d.append(4, 100).idle();
         byte[] older = d.files.bytes(HardStateFile.NAME).clone();
         byte[] olderLog = d.files.bytes(FIRST).clone();
@@ -101,23 +101,23 @@ class OlderCopyTest {
                 .hasMessageContaining("raftctl member replace");
     }
 
-    /** Without its vote there never is a leader, so it cannot get back what it lacks. */
+    /** A sole voter cannot rebuild, because no leader can be elected without its vote. */
     @Case("S45")
     @Test
-    void theOnlyVoterIsRefusedUntilItsOperatorTakesTheLoss() {
+    void soleVoterRefusesToStartUntilHintIsDeleted() {
         CrashableFiles files = new CrashableFiles();
-        Opened born = open(files);
-        ReplicaId self = born.recovered().self();
+        Opened initial = open(files);
+        ReplicaId self = initial.recovered().self();
         Entry genesis = Entry.genesis(
                 TestRecords.CLUSTER,
                 Configuration.of(List.of(new Member(self, "127.0.0.1:7001"))),
                 0);
-        born.storage().form(TestRecords.CLUSTER, genesis);
+        initial.storage().form(TestRecords.CLUSTER, genesis);
         byte[] older = files.bytes(FIRST).clone();
         List<Entry> log = new ArrayList<>(TestRecords.entries(genesis, 1, 3, 100));
-        born.storage().persist(TestRecords.write(new HardState(1, self), log));
-        born.storage().committed(log.get(2));
-        born.storage().idle();
+        initial.storage().persist(TestRecords.write(new HardState(1, self), log));
+        initial.storage().committed(log.get(2));
+        initial.storage().idle();
         CrashableFiles image = files.killed();
         image.put(FIRST, older);
 
@@ -132,7 +132,7 @@ class OlderCopyTest {
         assertThat(open(image).recovered().rebuilding()).isFalse();
     }
 
-    /** Somebody deletes all of a node's files but the hint, and the node joins another cluster. */
+    /** An operator deletes every file except the hint, and the node joins another cluster. */
     @Test
     void theHintOfAnEarlierClusterIsForgotten() {
         d.append(9, 100);

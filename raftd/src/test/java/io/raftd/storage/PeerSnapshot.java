@@ -13,11 +13,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.UUID;
 
-/** A snapshot that another node has taken, and the bytes of its file. */
+/** A snapshot for tests as another node would send it: the metadata and the bytes of the file. */
 record PeerSnapshot(Snapshot snapshot, byte[] bytes) {
-    /** Behind an entry, with {@link BlobMachine#behind its state}. */
-    static PeerSnapshot behind(Entry entry) {
-        return of(CLUSTER, point(entry), BlobMachine.behind(entry));
+    /** Returns a snapshot at the entry, with the state from {@link BlobMachine#after}. */
+    static PeerSnapshot after(Entry entry) {
+        return of(CLUSTER, point(entry), BlobMachine.after(entry));
     }
 
     static PeerSnapshot of(UUID cluster, SnapshotPoint point, StateMachine.View state) {
@@ -31,7 +31,7 @@ record PeerSnapshot(Snapshot snapshot, byte[] bytes) {
         }
     }
 
-    /** Where a snapshot behind an entry stands; the configuration is the cluster's first one. */
+    /** Returns the position of a snapshot at the entry, with the cluster's first configuration. */
     static SnapshotPoint point(Entry entry) {
         return new SnapshotPoint(
                 entry.index(),

@@ -28,22 +28,26 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests that {@link RestoredCluster} creates a one-voter cluster from an existing state, and that a
+ * crash or a full disk never leaves a partial directory that a node would start from.
+ */
 class RestoredClusterTest {
     private static final UUID FRESH = new UUID(0xAAAA, 0xBBBB);
     private static final ReplicaId SELF = new ReplicaId("n1", new UUID(9, 9));
     private static final List<Entry> LOG = entries(GENESIS, 4, 12, 60);
     private static final SnapshotPoint FROM = PeerSnapshot.point(last(LOG));
-    private static final RestoredCluster FOUNDING =
+    private static final RestoredCluster RESTORED =
             new RestoredCluster(SELF, "127.0.0.1:7009", FRESH, CLUSTER, FROM);
 
     private static ChecksumMachine state() {
-        ChecksumMachine tape = ChecksumMachine.of(List.of(GENESIS));
-        LOG.forEach(tape::apply);
-        return tape;
+        ChecksumMachine machine = ChecksumMachine.of(List.of(GENESIS));
+        LOG.forEach(machine::apply);
+        return machine;
     }
 
-    private static void found(Files files) throws IOException {
-        FOUNDING.write(files, state().view(), TestRecords.ids(3));
+    private static void restoreInto(Files files) throws IOException {
+        RESTORED.write(files, state().view(), TestRecords.ids(3));
     }
 
     private static Entry next() {
@@ -65,7 +69,7 @@ class RestoredClusterTest {
         assertThat(opened.recovered().hardState()).as(when).isEqualTo(new HardState(4, null));
         assertThat(opened.restore(new ChecksumMachine())).as(when).isEqualTo(state());
         SnapshotPoint point = requireNonNull(opened.recovered().snapshot()).point();
-        assertThat(point).as(when).isEqualTo(FOUNDING.point());
+        assertThat(point).as(when).isEqualTo(RESTORED.point());
         assertThat(opened.recovered().log().firstIndex()).as(when).isEqualTo(14);
         assertThat(opened.recovered().log().lastIndex()).as(when).isEqualTo(13);
         assertThat(opened.recovered().log().lastCrc()).as(when).isEqualTo(Entry.chainSeed(FRESH));
@@ -76,33 +80,33 @@ class RestoredClusterTest {
     }
 
     @Test
-    void theStateGoesOnInAClusterOfOneVoter() throws IOException {
+    void restoresStateIntoSingleVoterCluster() throws IOException {
         CrashableFiles files = new CrashableFiles();
-        found(files);
-        SnapshotPoint point = FOUNDING.point();
+        restoreInto(files);
+        SnapshotPoint point = RESTORED.point();
         assertThat(point.index()).isEqualTo(13);
         assertThat(point.term()).isEqualTo(4);
         assertThat(point.clusterTimeMs()).isEqualTo(FROM.clusterTimeMs());
         assertThat(point.configurationIndex()).isEqualTo(13);
         assertThat(point.configuration())
                 .isEqualTo(Configuration.of(List.of(new Member(SELF, "127.0.0.1:7009"))));
-        checkWhole(files, "founded");
+        checkWhole(files, "restored");
     }
 
     @Test
-    void theParentIsRemembered() throws IOException {
+    void identityRecordsParentCluster() throws IOException {
         CrashableFiles files = new CrashableFiles();
-        found(files);
+        restoreInto(files);
         Inspection inspection = new Inspection(files.powerLost());
         assertThat(inspection.defects).isEmpty();
         assertThat(requireNonNull(inspection.inspected.identity()).parent())
                 .isEqualTo(new Parent(CLUSTER, 13, 4));
     }
 
-    /** Empty for the next start, refused by it, or whole: never half a node. */
+    /** After a crash, the directory must count as empty, be rejected, or be complete. */
     @Case("S40")
     @Test
-    void aCrashAtAnyChangeLeavesNoHalfNode() throws IOException {
+    void crashNeverLeavesPartialNode() throws IOException {
         int n = 1;
         for (boolean crashed = true; crashed; n++) {
             CrashableFiles files = new CrashableFiles();
@@ -116,7 +120,7 @@ class RestoredClusterTest {
                     check(files.powerLost(new Random(seed)), when);
                 }
             } else {
-                checkWhole(files.powerLost(), "power lost behind the end");
+                checkWhole(files.powerLost(), "power lost afterwards");
             }
         }
         assertThat(n).isGreaterThan(20);
@@ -124,7 +128,7 @@ class RestoredClusterTest {
 
     private static boolean crashes(CrashableFiles files) throws IOException {
         try {
-            found(files);
+            restoreInto(files);
             return false;
         } catch (Crash crash) {
             return true;
@@ -147,13 +151,13 @@ class RestoredClusterTest {
     }
 
     @Test
-    void aDiskWithoutRoomHoldsNoHalfNode() throws IOException {
+    void fullDiskNeverLeavesPartialNode() throws IOException {
         CrashableFiles whole = new CrashableFiles();
-        found(whole);
+        restoreInto(whole);
         for (long room = 0; room < whole.used(); room += 997) {
             CrashableFiles files = new CrashableFiles();
             files.limit(room);
-            assertThatThrownBy(() -> found(files))
+            assertThatThrownBy(() -> restoreInto(files))
                     .isInstanceOfAny(IOException.class, StorageFailure.class);
             files.limit(Long.MAX_VALUE);
             check(files, room + " bytes");
@@ -161,23 +165,23 @@ class RestoredClusterTest {
     }
 
     @Test
-    void onlyAnEmptyDirectoryIsFounded() throws IOException {
+    void requiresEmptyDirectory() throws IOException {
         TestDirectory taken = new TestDirectory();
         int before = taken.files.operations();
-        assertThatThrownBy(() -> found(taken.files))
+        assertThatThrownBy(() -> restoreInto(taken.files))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("not empty: hardstate, identity, log, snapshots");
         assertThat(taken.files.operations()).isEqualTo(before);
         CrashableFiles locked = new CrashableFiles();
         locked.put("lock", new byte[0]);
-        found(locked);
+        restoreInto(locked);
         checkWhole(locked, "beside a lock");
     }
 
     @Test
-    void aStateThatCannotBeReadFoundsNothing() {
+    void unreadableStateCreatesNoCluster() {
         CrashableFiles files = new CrashableFiles();
-        assertThatThrownBy(() -> FOUNDING.write(
+        assertThatThrownBy(() -> RESTORED.write(
                         files,
                         out -> {
                             throw new IOException("gone");

@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests that {@link SlowFiles} delays and measures fsyncs, except on the snapshot thread. */
 class SlowFilesTest {
     private static final long DELAY_MS = 20;
 
@@ -19,7 +20,7 @@ class SlowFilesTest {
     Path dir;
 
     @Test
-    void aForceTakesSoMuchLongerAndIsMeasuredWithIt() throws IOException {
+    void measuredFsyncTimeIncludesDelay() throws IOException {
         List<Long> fsynced = new ArrayList<>();
         AtomicLong delay = new AtomicLong();
         try (Files files = new SlowFiles(DiskFiles.open(dir, ns -> {}), delay, fsynced::add)) {

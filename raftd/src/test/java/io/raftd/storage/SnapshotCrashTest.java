@@ -30,47 +30,47 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * A crash at every single change to the disk while snapshots are written and taken in, the log
- * begins anew behind them, and its beginning is given up.
+ * Crashes a workload at each of its disk operations and checks recovery. The workload writes and
+ * installs snapshots, and resets and compacts the log.
  */
 class SnapshotCrashTest {
     private static final BlobMachine NOTHING = new BlobMachine(new byte[0]);
     private static final int POWER_LOSSES = 6;
 
-    /** A node's life on its disk, and what it may rely on. */
-    private static final class Life {
+    /** Drives the storage, and tracks which writes are acknowledged and which are pending. */
+    private static final class Scenario {
         final CrashableFiles files;
         final List<String> notes = new ArrayList<>();
         boolean formed;
         HardState hardState = HardState.NONE;
         HardState nextHardState = HardState.NONE;
 
-        /** The entry before the log, and the log. */
+        /** The entry that precedes {@link #log}. */
         Entry previous = GENESIS;
 
         List<Entry> log = List.of();
 
-        /** What is being written; its first entry replaces all of the log from there on. */
+        /** The pending entries. They replace the log from their first index on. */
         List<Entry> next = List.of();
 
-        /** With which index the log may begin, at most. */
+        /** The highest index at which the log may start. */
         long compactedTo = 1;
 
-        /** The entries behind which snapshots stand: the newest, and one that is being kept. */
+        /** The last entry of the newest snapshot. {@link #pending} is that of an unfinished one. */
         @Nullable
         Entry newest;
 
         @Nullable
-        Entry coming;
+        Entry pending;
 
-        /** Behind it the log is beginning anew. */
+        /** The last entry of the snapshot for a reset in progress, or null. */
         @Nullable
-        Entry beginning;
+        Entry resettingTo;
 
         boolean retiring;
         private @Nullable DataDirectory open;
 
-        Life(CrashableFiles files) {
+        Scenario(CrashableFiles files) {
             this.files = files;
         }
 
@@ -104,7 +104,7 @@ class SnapshotCrashTest {
             return List.of(new Write(1, nextHardState, null, List.of()));
         }
 
-        /** Entries behind the last one, or in the place of some of the last. */
+        /** Appends entries, replacing any stored entries from their first index on. */
         void append(List<Entry> entries) {
             List<Write> writes = new ArrayList<>(raise(last(entries).term()));
             writes.add(new Write(2, null, null, entries));
@@ -124,52 +124,52 @@ class SnapshotCrashTest {
 
         void write(long index) throws IOException {
             Entry entry = at(index);
-            coming = entry;
-            storage().snapshots().write(PeerSnapshot.point(entry), BlobMachine.behind(entry));
+            pending = entry;
+            storage().snapshots().write(PeerSnapshot.point(entry), BlobMachine.after(entry));
             newest = entry;
-            coming = null;
+            pending = null;
         }
 
         private Entry at(long index) {
             return log.get((int) (index - log.get(0).index()));
         }
 
-        void stage(Entry behind, int from, int to) throws IOException {
-            PeerSnapshot taken = PeerSnapshot.behind(behind);
+        void stage(Entry lastIncluded, int from, int to) throws IOException {
+            PeerSnapshot taken = PeerSnapshot.after(lastIncluded);
             int end = Math.min(to, taken.bytes().length);
             storage()
                     .snapshots()
                     .stage(taken.snapshot(), from, Arrays.copyOfRange(taken.bytes(), from, end));
         }
 
-        void install(Entry behind) throws IOException {
-            stage(behind, 0, 200);
-            stage(behind, 200, 1 << 20);
-            coming = behind;
-            Snapshot snapshot = PeerSnapshot.behind(behind).snapshot();
+        void install(Entry lastIncluded) throws IOException {
+            stage(lastIncluded, 0, 200);
+            stage(lastIncluded, 200, 1 << 20);
+            pending = lastIncluded;
+            Snapshot snapshot = PeerSnapshot.after(lastIncluded).snapshot();
             assertThat(storage().snapshots().install(snapshot, NOTHING))
-                    .isEqualTo(BlobMachine.behind(behind));
-            newest = behind;
-            coming = null;
+                    .isEqualTo(BlobMachine.after(lastIncluded));
+            newest = lastIncluded;
+            pending = null;
         }
 
-        /** {@code obsolete}: entries of an earlier write of the same job. */
-        void beginAnew(Entry behind, List<Entry> obsolete, List<Entry> entries) {
-            List<Write> writes = new ArrayList<>(raise(behind.term()));
-            Snapshot snapshot = PeerSnapshot.behind(behind).snapshot();
+        /** Resets the log. {@code obsolete} holds entries written earlier in the same batch. */
+        void reset(Entry lastIncluded, List<Entry> obsolete, List<Entry> entries) {
+            List<Write> writes = new ArrayList<>(raise(lastIncluded.term()));
+            Snapshot snapshot = PeerSnapshot.after(lastIncluded).snapshot();
             if (!obsolete.isEmpty()) {
                 writes.add(new Write(2, null, null, obsolete));
             }
             writes.add(new Write(3, null, snapshot, entries));
-            beginning = behind;
+            resettingTo = lastIncluded;
             next = entries;
             storage().persist(writes);
             hardState = nextHardState;
-            previous = behind;
+            previous = lastIncluded;
             log = entries;
             next = List.of();
-            compactedTo = behind.index() + 1;
-            beginning = null;
+            compactedTo = lastIncluded.index() + 1;
+            resettingTo = null;
         }
 
         void compact(long first) {
@@ -180,67 +180,70 @@ class SnapshotCrashTest {
         void retain(@Nullable Entry... some) throws IOException {
             List<Snapshot> snapshots = new ArrayList<>();
             for (Entry e : some) {
-                snapshots.add(PeerSnapshot.behind(e).snapshot());
+                snapshots.add(PeerSnapshot.after(e).snapshot());
             }
             storage().snapshots().retain(snapshots);
         }
     }
 
-    private static void live(Life life) throws IOException {
-        life.form();
-        life.append(1, 2, 30_000);
-        life.append(1, 3, 20_000);
-        life.write(4);
-        life.append(1, 3, 20_000);
-        life.storage().idle();
-        life.write(7);
-        life.compact(8);
-        life.retain();
-        List<Entry> theirs = entries(last(life.log), 2, 40, 90);
-        life.stage(theirs.get(5), 0, 300);
-        life.restart();
-        life.stage(theirs.get(19), 0, 100);
-        life.install(theirs.get(19));
-        life.beginAnew(theirs.get(19), entries(last(life.log), 1, 2, 50), theirs.subList(20, 22));
-        life.append(theirs.subList(22, 40));
-        life.append(2, 4, 20_000);
-        life.write(45);
-        life.retain(theirs.get(19));
-        life.compact(46);
-        life.storage().idle();
-        life.append(2, 5, 25_000);
-        conflict(life, 52, List.of());
-        life.append(5, 6, 30_000);
-        life.write(60);
-        life.retain();
-        life.compact(61);
-        conflict(life, 63, entries(last(life.log), 5, 1, 10));
-        life.restart();
-        life.append(7, 2, 100);
-        life.retiring = true;
-        life.storage().retire();
+    private static void runWorkload(Scenario scenario) throws IOException {
+        scenario.form();
+        scenario.append(1, 2, 30_000);
+        scenario.append(1, 3, 20_000);
+        scenario.write(4);
+        scenario.append(1, 3, 20_000);
+        scenario.storage().idle();
+        scenario.write(7);
+        scenario.compact(8);
+        scenario.retain();
+        List<Entry> theirs = entries(last(scenario.log), 2, 40, 90);
+        scenario.stage(theirs.get(5), 0, 300);
+        scenario.restart();
+        scenario.stage(theirs.get(19), 0, 100);
+        scenario.install(theirs.get(19));
+        scenario.reset(
+                theirs.get(19), entries(last(scenario.log), 1, 2, 50), theirs.subList(20, 22));
+        scenario.append(theirs.subList(22, 40));
+        scenario.append(2, 4, 20_000);
+        scenario.write(45);
+        scenario.retain(theirs.get(19));
+        scenario.compact(46);
+        scenario.storage().idle();
+        scenario.append(2, 5, 25_000);
+        conflict(scenario, 52, List.of());
+        scenario.append(5, 6, 30_000);
+        scenario.write(60);
+        scenario.retain();
+        scenario.compact(61);
+        conflict(scenario, 63, entries(last(scenario.log), 5, 1, 10));
+        scenario.restart();
+        scenario.append(7, 2, 100);
+        scenario.retiring = true;
+        scenario.storage().retire();
     }
 
-    /** The log holds other entries than a snapshot from an index on, and goes on behind it. */
-    private static void conflict(Life life, long index, List<Entry> obsolete) throws IOException {
-        long term = last(life.log).term() + 1;
-        List<Entry> theirs = entries(life.at(index - 1), term + 1, 6, 150);
-        life.append(entries(life.at(index - 1), term, 9, 12_000));
-        Entry behind = theirs.get(3);
-        life.install(behind);
-        life.beginAnew(behind, obsolete, obsolete.isEmpty() ? List.of() : theirs.subList(4, 6));
+    /** Makes the log diverge at {@code index}, installs a conflicting snapshot and appends more. */
+    private static void conflict(Scenario scenario, long index, List<Entry> obsolete)
+            throws IOException {
+        long term = last(scenario.log).term() + 1;
+        List<Entry> theirs = entries(scenario.at(index - 1), term + 1, 6, 150);
+        scenario.append(entries(scenario.at(index - 1), term, 9, 12_000));
+        Entry lastIncluded = theirs.get(3);
+        scenario.install(lastIncluded);
+        scenario.reset(
+                lastIncluded, obsolete, obsolete.isEmpty() ? List.of() : theirs.subList(4, 6));
         if (obsolete.isEmpty()) {
-            life.append(theirs.subList(4, 6));
+            scenario.append(theirs.subList(4, 6));
         }
-        life.retain();
+        scenario.retain();
     }
 
-    /** Whether the log that was acknowledged holds the entry of a snapshot. */
-    private static boolean holds(Life life, Entry snapshot) {
-        return life.previous.equals(snapshot) || life.log.contains(snapshot);
+    /** Returns whether the acknowledged log contains or directly follows the snapshot's entry. */
+    private static boolean holds(Scenario scenario, Entry snapshot) {
+        return scenario.previous.equals(snapshot) || scenario.log.contains(snapshot);
     }
 
-    private static void check(CrashableFiles image, Life life, String when) {
+    private static void check(CrashableFiles image, Scenario scenario, String when) {
         Opened opened;
         try {
             opened = TestDirectory.open(image);
@@ -248,55 +251,61 @@ class SnapshotCrashTest {
             assertThat(failure.kind())
                     .as("%s: %s", when, failure)
                     .isEqualTo(StorageFailure.Kind.REMOVED);
-            assertThat(life.retiring).as(when).isTrue();
+            assertThat(scenario.retiring).as(when).isTrue();
             return;
         }
         if (opened.recovered().cluster() == null) {
-            assertThat(life.formed).as("%s: no cluster", when).isFalse();
+            assertThat(scenario.formed).as("%s: no cluster", when).isFalse();
             return;
         }
-        @Nullable Entry snapshot = snapshot(opened, life, when);
+        @Nullable Entry snapshot = snapshot(opened, scenario, when);
         List<Entry> found = log(opened);
-        if (snapshot == null || holds(life, snapshot)) {
-            checkOld(opened.recovered().log(), found, life, when);
+        if (snapshot == null || holds(scenario, snapshot)) {
+            checkOld(opened.recovered().log(), found, scenario, when);
         } else {
             assertThat(opened.recovered().log().firstIndex())
                     .as(when)
                     .isEqualTo(snapshot.index() + 1);
-            assertThat(found).as("%s: behind the snapshot", when).isIn(prefixes(begun(life)));
+            assertThat(found)
+                    .as("%s: after the snapshot", when)
+                    .isIn(prefixes(entriesAfterReset(scenario)));
         }
-        checkHardState(opened.recovered().hardState(), snapshot, life, when);
+        checkHardState(opened.recovered().hardState(), snapshot, scenario, when);
         Opened again = TestDirectory.open(image.powerLost());
         assertThat(again.recovered()).as("%s: and power lost", when).isEqualTo(opened.recovered());
         assertThat(again.notes()).as("%s: and power lost", when).isEmpty();
-        goOn(opened, image, found.isEmpty() ? requireNonNull(snapshot) : last(found), when);
+        checkStillUsable(
+                opened, image, found.isEmpty() ? requireNonNull(snapshot) : last(found), when);
     }
 
-    /** The one that was stored last, or the term of a snapshot that it had not followed yet. */
+    /** Expects the acknowledged state, the pending state, or a newer term from the snapshot. */
     private static void checkHardState(
-            HardState found, @Nullable Entry snapshot, Life life, String when) {
-        Set<HardState> possible = new HashSet<>(Set.of(life.hardState));
-        possible.add(life.nextHardState);
-        if (snapshot != null && snapshot.term() > life.hardState.term()) {
+            HardState found, @Nullable Entry snapshot, Scenario scenario, String when) {
+        Set<HardState> possible = new HashSet<>(Set.of(scenario.hardState));
+        possible.add(scenario.nextHardState);
+        if (snapshot != null && snapshot.term() > scenario.hardState.term()) {
             possible.add(new HardState(snapshot.term(), null));
         }
         assertThat(found).as(when).isIn(possible);
     }
 
-    private static @Nullable Entry snapshot(Opened opened, Life life, String when) {
+    private static @Nullable Entry snapshot(Opened opened, Scenario scenario, String when) {
         Snapshot found = opened.recovered().snapshot();
         if (found == null) {
-            assertThat(life.newest).as(when).isNull();
+            assertThat(scenario.newest).as(when).isNull();
             return null;
         }
-        for (Entry behind : Arrays.asList(life.newest, life.coming)) {
-            if (behind != null && found.equals(PeerSnapshot.behind(behind).snapshot())) {
-                assertThat(opened.restore(NOTHING)).as(when).isEqualTo(BlobMachine.behind(behind));
-                return behind;
+        for (Entry lastIncluded : Arrays.asList(scenario.newest, scenario.pending)) {
+            if (lastIncluded != null
+                    && found.equals(PeerSnapshot.after(lastIncluded).snapshot())) {
+                assertThat(opened.restore(NOTHING))
+                        .as(when)
+                        .isEqualTo(BlobMachine.after(lastIncluded));
+                return lastIncluded;
             }
         }
-        throw new AssertionError(when + ": " + found + " is neither behind " + life.newest
-                + " nor behind " + life.coming);
+        throw new AssertionError(when + ": " + found + " is neither at " + scenario.newest
+                + " nor at " + scenario.pending);
     }
 
     private static List<Entry> log(Opened opened) {
@@ -306,8 +315,8 @@ class SnapshotCrashTest {
                 : opened.storage().read(log.firstIndex(), Integer.MAX_VALUE);
     }
 
-    private static List<Entry> begun(Life life) {
-        return life.beginning == null ? List.of() : life.next;
+    private static List<Entry> entriesAfterReset(Scenario scenario) {
+        return scenario.resettingTo == null ? List.of() : scenario.next;
     }
 
     private static Set<List<Entry>> prefixes(List<Entry> entries) {
@@ -318,15 +327,17 @@ class SnapshotCrashTest {
         return prefixes;
     }
 
-    /** All that was acknowledged is there, but for what was being replaced or given up. */
-    private static void checkOld(LogSummary summary, List<Entry> found, Life life, String when) {
-        List<Entry> acknowledged = life.formed ? life.log : List.of(GENESIS);
+    /** Checks that all acknowledged entries remain, except those being replaced or compacted. */
+    private static void checkOld(
+            LogSummary summary, List<Entry> found, Scenario scenario, String when) {
+        List<Entry> acknowledged = scenario.formed ? scenario.log : List.of(GENESIS);
         long first = summary.firstIndex();
         long earliest = acknowledged.isEmpty()
-                ? life.previous.index() + 1
+                ? scenario.previous.index() + 1
                 : acknowledged.get(0).index();
-        assertThat(first).as(when).isBetween(earliest, Math.max(life.compactedTo, earliest));
-        long replaced = life.next.isEmpty() ? Long.MAX_VALUE : life.next.get(0).index();
+        assertThat(first).as(when).isBetween(earliest, Math.max(scenario.compactedTo, earliest));
+        long replaced =
+                scenario.next.isEmpty() ? Long.MAX_VALUE : scenario.next.get(0).index();
         List<Entry> agreed = acknowledged.stream()
                 .filter(e -> e.index() >= first && e.index() < replaced)
                 .toList();
@@ -335,7 +346,7 @@ class SnapshotCrashTest {
         List<Entry> rest =
                 acknowledged.stream().filter(e -> e.index() >= replaced).toList();
         Set<List<Entry>> tails = prefixes(rest);
-        tails.addAll(prefixes(life.next));
+        tails.addAll(prefixes(scenario.next));
         assertThat(found.subList(agreed.size(), found.size())).as(when).isIn(tails);
         if (first > 1) {
             assertThat(summary.previousTerm())
@@ -343,20 +354,21 @@ class SnapshotCrashTest {
                     .isEqualTo(acknowledged.stream()
                             .filter(e -> e.index() == first - 1)
                             .findFirst()
-                            .orElse(life.previous)
+                            .orElse(scenario.previous)
                             .term());
         }
     }
 
-    /** The node appends, takes a snapshot, gives up what is before it, and crashes again. */
-    private static void goOn(Opened opened, CrashableFiles image, Entry last, String when) {
+    /** Checks that the recovered node can append, take a snapshot, compact and recover again. */
+    private static void checkStillUsable(
+            Opened opened, CrashableFiles image, Entry last, String when) {
         DataDirectory storage = opened.storage();
         long term = Math.max(20, opened.recovered().hardState().term());
         List<Entry> more = entries(last, term, 2, 50);
         storage.persist(TestRecords.write(new HardState(term, null), more));
         try {
             storage.snapshots()
-                    .write(PeerSnapshot.point(more.get(0)), BlobMachine.behind(more.get(0)));
+                    .write(PeerSnapshot.point(more.get(0)), BlobMachine.after(more.get(0)));
             storage.snapshots().retain(List.of());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -369,21 +381,21 @@ class SnapshotCrashTest {
                 .hasSize(1);
         Opened reopened = TestDirectory.open(later);
         assertThat(reopened.notes()).as(when).isEmpty();
-        assertThat(reopened.restore(NOTHING)).as(when).isEqualTo(BlobMachine.behind(more.get(0)));
+        assertThat(reopened.restore(NOTHING)).as(when).isEqualTo(BlobMachine.after(more.get(0)));
         assertThat(reopened.storage().read(more.get(0).index(), 1 << 20))
                 .as(when)
                 .isEqualTo(more);
     }
 
-    /** Lives until the n-th change, at which the process ends; null when the life ends before. */
-    private static @Nullable Life crashed(int n) throws IOException {
-        Life life = new Life(new CrashableFiles());
-        life.files.crashAt(n);
+    /** Runs the workload and crashes at the n-th disk operation. Returns null if it has fewer. */
+    private static @Nullable Scenario crashed(int n) throws IOException {
+        Scenario scenario = new Scenario(new CrashableFiles());
+        scenario.files.crashAt(n);
         try {
-            live(life);
+            runWorkload(scenario);
             return null;
         } catch (Crash crash) {
-            return life;
+            return scenario;
         }
     }
 
@@ -391,14 +403,14 @@ class SnapshotCrashTest {
     @Test
     void aCrashAtAnyChangeLeavesTheOldStateOrTheNew() throws IOException {
         int n = 1;
-        for (Life life = crashed(n); life != null; life = crashed(++n)) {
+        for (Scenario scenario = crashed(n); scenario != null; scenario = crashed(++n)) {
             String when = "change " + n;
-            check(life.files.killed(), life, when + ", killed");
-            check(life.files.powerLost(), life, when + ", power lost");
+            check(scenario.files.killed(), scenario, when + ", killed");
+            check(scenario.files.powerLost(), scenario, when + ", power lost");
             for (int seed = 0; seed < POWER_LOSSES; seed++) {
                 check(
-                        life.files.powerLost(new Random(seed)),
-                        life,
+                        scenario.files.powerLost(new Random(seed)),
+                        scenario,
                         when + ", power lost with seed " + seed);
             }
         }
@@ -407,24 +419,24 @@ class SnapshotCrashTest {
 
     @Case("S25")
     @Test
-    void aCrashDuringRecoveryLeavesTheOldStateOrTheNewToo() throws IOException {
+    void crashDuringRecoveryLeavesOldOrNewState() throws IOException {
         int n = 1;
-        for (Life life = crashed(n); life != null; life = crashed(++n)) {
-            recoverTwice(life, life.files.powerLost(new Random(n)), n);
-            recoverTwice(life, life.files.killed(), n);
+        for (Scenario scenario = crashed(n); scenario != null; scenario = crashed(++n)) {
+            recoverTwice(scenario, scenario.files.powerLost(new Random(n)), n);
+            recoverTwice(scenario, scenario.files.killed(), n);
         }
     }
 
     /**
-     * Crashes at every change of a recovery that begins the log anew, here and there of any other.
+     * Crashes the recovery at every operation if it resets the log, and otherwise at every 40th.
      */
-    private static void recoverTwice(Life life, CrashableFiles image, int n) {
+    private static void recoverTwice(Scenario scenario, CrashableFiles image, int n) {
         CrashableFiles whole = image.killed();
         boolean all;
         try {
             all = TestDirectory.open(whole).notes().stream().anyMatch(s -> s.contains("anew"));
         } catch (StorageFailure removed) {
-            assertThat(life.retiring).isTrue();
+            assertThat(scenario.retiring).isTrue();
             return;
         }
         for (int at = all ? 1 : 1 + n % 40; at <= whole.operations(); at += all ? 1 : 40) {
@@ -432,20 +444,20 @@ class SnapshotCrashTest {
             broken.crashAt(at);
             assertThatThrownBy(() -> TestDirectory.open(broken)).isInstanceOf(Crash.class);
             String when = "change " + n + ", then change " + at + " of the recovery";
-            check(broken.killed(), life, when + ", killed");
-            check(broken.powerLost(), life, when + ", power lost");
-            check(broken.powerLost(new Random(1)), life, when + ", power lost with a seed");
+            check(broken.killed(), scenario, when + ", killed");
+            check(broken.powerLost(), scenario, when + ", power lost");
+            check(broken.powerLost(new Random(1)), scenario, when + ", power lost with a seed");
         }
     }
 
-    /** A log that reaches past the snapshot may be shorter for a moment, never without it. */
+    /** An interrupted reset may shorten the log, but never to before the snapshot's index. */
     @Case("S25")
     @Test
-    void aLogThatHoldsTheSnapshotBeginsAnewToo() throws IOException {
+    void resetOfLogThatContainsSnapshotSurvivesCrash() throws IOException {
         boolean crashed = true;
         for (int n = 1; crashed; n++) {
             TestDirectory d = new TestDirectory().append(2, 30_000).append(9, 20_000);
-            PeerSnapshot taken = PeerSnapshot.behind(d.log.get(5));
+            PeerSnapshot taken = PeerSnapshot.after(d.log.get(5));
             d.storage().snapshots().stage(taken.snapshot(), 0, taken.bytes());
             d.storage().snapshots().install(taken.snapshot(), NOTHING);
             d.files.crashAt(n);
@@ -470,10 +482,9 @@ class SnapshotCrashTest {
         }
     }
 
-    /** A node that is admitted later has an empty log, or no cluster yet. */
     @Case("S25")
     @Test
-    void aBirthWithoutTheFirstEntry() {
+    void crashWhileJoiningLeavesEmptyLogOrNoCluster() {
         boolean crashed = true;
         for (int n = 1; crashed; n++) {
             CrashableFiles files = new CrashableFiles();
@@ -496,14 +507,14 @@ class SnapshotCrashTest {
         }
     }
 
-    /** And changes the disk in all the ways at which the others crash. */
+    /** Also checks that the workload includes every operation that the crash tests should cover. */
     @Test
-    void aLifeWithoutCrashNeedsNoMending() throws IOException {
-        Life life = new Life(new CrashableFiles());
+    void workloadWithoutCrashNeedsNoRepair() throws IOException {
+        Scenario scenario = new Scenario(new CrashableFiles());
         Set<String> changes = new HashSet<>();
-        life.files.watch((operation, file) -> changes.add(
+        scenario.files.watch((operation, file) -> changes.add(
                 operation + " " + file.replaceAll("\\d{20}(-\\d+)?(-[0-9a-f]{16})?", "N")));
-        live(life);
+        runWorkload(scenario);
         assertThat(changes)
                 .contains(
                         "write snapshots/N.part",
@@ -522,9 +533,9 @@ class SnapshotCrashTest {
                         "fsync hardstate",
                         "fsync identity.tmp",
                         "rename identity");
-        assertThat(life.notes).isEmpty();
-        assertThat(life.files.list("snapshots")).hasSize(1);
-        assertThat(life.storage().read(life.log.get(0).index(), Integer.MAX_VALUE))
-                .isEqualTo(life.log);
+        assertThat(scenario.notes).isEmpty();
+        assertThat(scenario.files.list("snapshots")).hasSize(1);
+        assertThat(scenario.storage().read(scenario.log.get(0).index(), Integer.MAX_VALUE))
+                .isEqualTo(scenario.log);
     }
 }

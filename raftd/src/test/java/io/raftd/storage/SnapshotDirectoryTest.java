@@ -29,7 +29,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Snapshots that are written, sent, taken in and given up, beside a log that goes on. */
+/** Tests writing, reading, receiving and deleting snapshots, including under disk faults. */
 class SnapshotDirectoryTest {
     private static final BlobMachine NOTHING = new BlobMachine(new byte[0]);
 
@@ -41,11 +41,11 @@ class SnapshotDirectoryTest {
     }
 
     private Snapshot write(long index) throws IOException {
-        return snapshots.write(PeerSnapshot.point(entry(index)), BlobMachine.behind(entry(index)));
+        return snapshots.write(PeerSnapshot.point(entry(index)), BlobMachine.after(entry(index)));
     }
 
     private PeerSnapshot taken(long index) {
-        return PeerSnapshot.behind(entry(index));
+        return PeerSnapshot.after(entry(index));
     }
 
     private void stageAll(PeerSnapshot taken) throws IOException {
@@ -58,7 +58,7 @@ class SnapshotDirectoryTest {
     }
 
     @Test
-    void whatIsWrittenIsWhatAnyOtherNodeWrites() throws IOException {
+    void allNodesWriteIdenticalSnapshots() throws IOException {
         Snapshot snapshot = write(7);
         PeerSnapshot other = taken(7);
         assertThat(snapshot).isEqualTo(other.snapshot());
@@ -67,12 +67,12 @@ class SnapshotDirectoryTest {
     }
 
     @Test
-    void aRestartFindsTheNewest() throws IOException {
+    void restartLoadsNewestSnapshot() throws IOException {
         write(3);
         Snapshot newest = write(7);
         Opened opened = open(d.files.powerLost());
         assertThat(opened.recovered().snapshot()).isEqualTo(newest);
-        assertThat(opened.restore(NOTHING)).isEqualTo(BlobMachine.behind(entry(7)));
+        assertThat(opened.restore(NOTHING)).isEqualTo(BlobMachine.after(entry(7)));
         assertThat(opened.notes()).isEmpty();
         assertThat(opened.recovered().log())
                 .isEqualTo(open(new TestDirectory().append(10, 100).files)
@@ -88,7 +88,7 @@ class SnapshotDirectoryTest {
     }
 
     @Test
-    void theSamePointAgainCostsNothing() throws IOException {
+    void repeatedSnapshotWritesNothing() throws IOException {
         Snapshot snapshot = write(7);
         int operations = d.files.operations();
         assertThat(write(7)).isEqualTo(snapshot);
@@ -96,7 +96,7 @@ class SnapshotDirectoryTest {
     }
 
     @Test
-    void largeOnesAreForcedInSteps() throws IOException {
+    void largeSnapshotIsFsyncedInSteps() throws IOException {
         List<String> fsyncs = new ArrayList<>();
         d.files.watch((operation, file) -> {
             if (operation.startsWith("fsync")) {
@@ -109,7 +109,7 @@ class SnapshotDirectoryTest {
     }
 
     @Test
-    void readsInPieces() throws IOException {
+    void readsInChunks() throws IOException {
         Snapshot snapshot = write(7);
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         for (long at = 0; at < snapshot.bytes(); ) {
@@ -129,7 +129,7 @@ class SnapshotDirectoryTest {
     }
 
     @Test
-    void anIncomingOneIsStagedAndInstalled() throws IOException {
+    void stagesAndInstallsReceivedSnapshot() throws IOException {
         PeerSnapshot taken = taken(9);
         byte[] bytes = taken.bytes();
         assertThat(snapshots.staged(taken.snapshot())).isZero();
@@ -143,15 +143,15 @@ class SnapshotDirectoryTest {
         assertThat(snapshots.staged(taken.snapshot())).isEqualTo(300);
         snapshots.stage(taken.snapshot(), 300, Arrays.copyOfRange(bytes, 300, bytes.length));
         assertThat(snapshots.install(taken.snapshot(), NOTHING))
-                .isEqualTo(BlobMachine.behind(entry(9)));
+                .isEqualTo(BlobMachine.after(entry(9)));
         assertThat(names()).containsExactly("00000000000000000009-1.snap");
         Opened opened = open(d.files.powerLost());
         assertThat(opened.recovered().snapshot()).isEqualTo(taken.snapshot());
-        assertThat(opened.restore(NOTHING)).isEqualTo(BlobMachine.behind(entry(9)));
+        assertThat(opened.restore(NOTHING)).isEqualTo(BlobMachine.after(entry(9)));
     }
 
     @Test
-    void aTransferGoesOnAfterARestart() throws IOException {
+    void transferResumesAfterRestart() throws IOException {
         PeerSnapshot taken = taken(9);
         byte[] bytes = taken.bytes();
         snapshots.stage(taken.snapshot(), 0, Arrays.copyOf(bytes, 200));
@@ -160,13 +160,12 @@ class SnapshotDirectoryTest {
         SnapshotStore again = opened.storage().snapshots();
         assertThat(again.staged(taken.snapshot())).isEqualTo(200);
         again.stage(taken.snapshot(), 200, Arrays.copyOfRange(bytes, 200, bytes.length));
-        assertThat(again.install(taken.snapshot(), NOTHING))
-                .isEqualTo(BlobMachine.behind(entry(9)));
+        assertThat(again.install(taken.snapshot(), NOTHING)).isEqualTo(BlobMachine.after(entry(9)));
     }
 
-    /** The size of a file may survive a power loss that its bytes do not. */
+    /** A power loss can keep a file's size and still lose its contents. */
     @Test
-    void whatAPowerLossLeftOfATransferIsFoundOut() throws IOException {
+    void detectsTransferCorruptedByPowerLoss() throws IOException {
         PeerSnapshot taken = taken(9);
         byte[] zeros = new byte[taken.bytes().length];
         System.arraycopy(taken.bytes(), 300, zeros, 300, zeros.length - 300);
@@ -197,7 +196,7 @@ class SnapshotDirectoryTest {
     }
 
     @Test
-    void piecesThatDoNotFit() throws IOException {
+    void rejectsChunkWithInvalidRangeOrDigest() throws IOException {
         Snapshot snapshot = taken(9).snapshot();
         snapshots.stage(snapshot, 0, new byte[10]);
         for (long offset : new long[] {-1, 11, Long.MAX_VALUE, Long.MIN_VALUE}) {
@@ -218,7 +217,7 @@ class SnapshotDirectoryTest {
     }
 
     @Test
-    void whatIsNotTheSnapshotThatWasAnnouncedIsDropped() throws IOException {
+    void dropsFileThatDiffersFromAnnouncedSnapshot() throws IOException {
         PeerSnapshot taken = taken(9);
         Snapshot right = taken.snapshot();
         Snapshot otherPoint =
@@ -227,7 +226,7 @@ class SnapshotDirectoryTest {
         PeerSnapshot otherState =
                 PeerSnapshot.of(CLUSTER, PeerSnapshot.point(entry(9)), BlobMachine.of(4, 300));
         PeerSnapshot foreign = PeerSnapshot.of(
-                new UUID(7, 7), PeerSnapshot.point(entry(9)), BlobMachine.behind(entry(9)));
+                new UUID(7, 7), PeerSnapshot.point(entry(9)), BlobMachine.after(entry(9)));
         record Wrong(Snapshot announced, byte[] bytes) {}
         for (Wrong wrong : List.of(
                 new Wrong(otherPoint, taken.bytes()),
@@ -243,12 +242,12 @@ class SnapshotDirectoryTest {
             assertThat(names()).isEmpty();
         }
         stageAll(taken);
-        assertThat(snapshots.install(right, NOTHING)).isEqualTo(BlobMachine.behind(entry(9)));
+        assertThat(snapshots.install(right, NOTHING)).isEqualTo(BlobMachine.after(entry(9)));
     }
 
-    /** The bytes are right, so another transfer would not help. */
+    /** The bytes match the digest, so transferring them again would not help. */
     @Test
-    void aStateThatItsMachineCannotReadStaysStaged() throws IOException {
+    void unparsableSnapshotStaysStaged() throws IOException {
         PeerSnapshot strange = PeerSnapshot.of(
                 CLUSTER, PeerSnapshot.point(entry(9)), out -> out.write(new byte[] {0, 0}));
         stageAll(strange);
@@ -260,7 +259,7 @@ class SnapshotDirectoryTest {
     }
 
     @Test
-    void theNewestAndThoseInUseAreRetained() throws IOException {
+    void retainsNewestAndPinnedSnapshots() throws IOException {
         Snapshot second = write(2);
         write(3);
         Snapshot fourth = write(4);
@@ -289,7 +288,7 @@ class SnapshotDirectoryTest {
     }
 
     @Test
-    void nothingIsRetainedWhereNothingIs() throws IOException {
+    void retainKeepsTransferWhenNoSnapshotExists() throws IOException {
         snapshots.stage(taken(10).snapshot(), 0, new byte[5]);
         snapshots.retain(List.of());
         assertThat(names()).hasSize(1);
@@ -297,7 +296,7 @@ class SnapshotDirectoryTest {
 
     @Case("S42/snapshot")
     @Test
-    void aFullDiskEndsTheAttemptAndNothingElse() throws IOException {
+    void fullDiskFailsOnlyTheSnapshot() throws IOException {
         Snapshot before = write(4);
         d.idle().idle().idle().idle();
         d.files.limit(d.files.used() + 2000);
@@ -316,10 +315,10 @@ class SnapshotDirectoryTest {
         assertThat(open(d.files.powerLost()).recovered().snapshot()).isEqualTo(after);
     }
 
-    /** The log needs what room is left more than a snapshot that does not fit in it. */
+    /** The remaining space goes to the log instead of to a snapshot that does not fit. */
     @Case("S42/snapshot")
     @Test
-    void aFullDiskDropsWhatIsStaged() throws IOException {
+    void fullDiskDropsStagedFile() throws IOException {
         PeerSnapshot taken =
                 PeerSnapshot.of(CLUSTER, PeerSnapshot.point(entry(9)), BlobMachine.of(1, 300_000));
         byte[] bytes = taken.bytes();
@@ -339,7 +338,7 @@ class SnapshotDirectoryTest {
         d.append(2, 100).idle();
     }
 
-    /** From now on an operation fails; a failed fsync has lost what was to be fsynced. */
+    /** Makes an operation fail from now on. A failed fsync also drops the unsynced data. */
     private void fail(String failing) {
         d.files.watch((operation, file) -> {
             if (operation.equals(failing)) {
@@ -356,7 +355,7 @@ class SnapshotDirectoryTest {
     }
 
     @Test
-    void aFailureIsNeverFinal() throws IOException {
+    void snapshotCanBeRetriedAfterIoFailure() throws IOException {
         Snapshot third = write(3);
         for (String failing : List.of("create", "write", "fsync", "rename")) {
             fail(failing);
@@ -368,16 +367,16 @@ class SnapshotDirectoryTest {
         Snapshot eighth = write(8);
         Opened opened = open(d.files.powerLost());
         assertThat(opened.recovered().snapshot()).isEqualTo(eighth);
-        assertThat(opened.restore(NOTHING)).isEqualTo(BlobMachine.behind(entry(8)));
+        assertThat(opened.restore(NOTHING)).isEqualTo(BlobMachine.after(entry(8)));
     }
 
     /**
-     * The next fsync may succeed although the data is gone: so it comes in again, even when the
-     * process ends before the file could be deleted.
+     * A second fsync may succeed even though the data is lost. The snapshot must therefore be
+     * transferred again, even if the process dies before it can delete the file.
      */
     @Case("S41")
     @Test
-    void whatAFailedForceMayHaveLostIsNotInstalled() throws IOException {
+    void failedFsyncRestartsTransfer() throws IOException {
         PeerSnapshot taken = taken(9);
         stageAll(taken);
         fail("fsync");
@@ -398,9 +397,9 @@ class SnapshotDirectoryTest {
         assertThat(again.staged(taken.snapshot())).isZero();
     }
 
-    /** It may be gone after a power loss, so no older one is given up for it. */
+    /** The new snapshot may vanish in a power loss, so the older snapshot must stay. */
     @Test
-    void aNameThatIsNotDurableDoesNotCount() throws IOException {
+    void ignoresSnapshotUntilDirectoryIsFsynced() throws IOException {
         Snapshot third = write(3);
         fail("fsyncDirectory");
         assertThatThrownBy(() -> write(8)).hasMessage("Input/output error");
@@ -413,7 +412,7 @@ class SnapshotDirectoryTest {
     }
 
     @Test
-    void whatACrashLeftOfAWritingIsRemoved() {
+    void startupRemovesUnfinishedSnapshot() {
         d.files.put("snapshots/00000000000000000009-1.snap.tmp", new byte[100]);
         CrashableFiles image = d.files.killed();
         Opened opened = open(image);
@@ -430,9 +429,9 @@ class SnapshotDirectoryTest {
         return refused(image);
     }
 
-    /** Never an older one in its place, for the log may begin behind the newest. */
+    /** An older snapshot is no fallback, because the log may start after the newest snapshot. */
     @Test
-    void everyFlippedByteOfTheNewestIsRefused() throws IOException {
+    void rejectsAnyDamageInNewestSnapshot() throws IOException {
         write(3);
         String file = taken(7).file();
         byte[] bytes = taken(7).bytes();
@@ -451,19 +450,19 @@ class SnapshotDirectoryTest {
     }
 
     @Test
-    void anOlderOneMayBeDamaged() throws IOException {
+    void toleratesDamageInOlderSnapshot() throws IOException {
         write(3);
         Snapshot seventh = write(7);
         d.files.bytes(taken(3).file())[99] ^= 1;
         Opened opened = open(d.files.powerLost());
         assertThat(opened.recovered().snapshot()).isEqualTo(seventh);
-        assertThat(opened.restore(NOTHING)).isEqualTo(BlobMachine.behind(entry(7)));
+        assertThat(opened.restore(NOTHING)).isEqualTo(BlobMachine.after(entry(7)));
     }
 
     @Test
-    void snapshotsThatDoNotBelongHere() {
+    void rejectsForeignMisnamedOrOrphanedSnapshot() {
         PeerSnapshot foreign = PeerSnapshot.of(
-                new UUID(7, 7), PeerSnapshot.point(entry(9)), BlobMachine.behind(entry(9)));
+                new UUID(7, 7), PeerSnapshot.point(entry(9)), BlobMachine.after(entry(9)));
         StorageFailure failure = refusedWith(image -> image.put(foreign.file(), foreign.bytes()));
         assertThat(failure.kind()).isEqualTo(Kind.FOREIGN);
         assertThat(failure)
@@ -499,7 +498,7 @@ class SnapshotDirectoryTest {
     }
 
     @Test
-    void aStateThatChangesBetweenVerificationAndUse() throws IOException {
+    void detectsChangeBetweenVerifyAndLoad() throws IOException {
         write(7);
         CrashableFiles image = d.files.powerLost();
         Opened opened = open(image);
@@ -520,7 +519,7 @@ class SnapshotDirectoryTest {
     }
 
     @Test
-    void aSnapshotThatChangesLaterIsFoundUnsound() throws IOException {
+    void verifyDetectsLaterDamage() throws IOException {
         Snapshot seventh = write(7);
         snapshots.verify(seventh);
         String file = taken(7).file();
@@ -538,7 +537,7 @@ class SnapshotDirectoryTest {
     }
 
     @Test
-    void whatNoMachineReadsIsRefused() {
+    void restoreRejectsUnparsableState() {
         PeerSnapshot strange = PeerSnapshot.of(
                 CLUSTER, PeerSnapshot.point(entry(9)), out -> out.write(new byte[] {0, 0}));
         CrashableFiles image = d.files.powerLost();
@@ -553,14 +552,14 @@ class SnapshotDirectoryTest {
     }
 
     @Test
-    void noSnapshotBeforeThereIsACluster() {
-        SnapshotStore unborn = open(new CrashableFiles()).storage().snapshots();
-        assertThatThrownBy(() -> unborn.write(PeerSnapshot.point(entry(2)), NOTHING))
+    void rejectsSnapshotBeforeClusterIsFormed() {
+        SnapshotStore withoutCluster = open(new CrashableFiles()).storage().snapshots();
+        assertThatThrownBy(() -> withoutCluster.write(PeerSnapshot.point(entry(2)), NOTHING))
                 .isInstanceOf(IllegalStateException.class);
     }
 
     @Test
-    void aClosedStorageTakesNoMore() throws IOException {
+    void closedStorageRejectsOperations() throws IOException {
         Snapshot seventh = write(7);
         d.storage().close();
         assertThatThrownBy(() -> write(8)).hasMessage("the storage is closed");

@@ -31,12 +31,12 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The format of snapshots to the byte, and what is made of a file that is not in it. */
+/** Pins the exact bytes of the snapshot format, and tests that the reader detects invalid files. */
 class SnapshotFormatTest {
     private static final UUID OTHER = UUID.fromString("00112233-4455-6677-8899-aabbccddeeff");
     private static final int BLOCK = SnapshotWriter.BLOCK;
     private static final Entry ENTRY = entries(GENESIS, 3, 1, 10).get(0);
-    private static final PeerSnapshot SMALL = PeerSnapshot.behind(ENTRY);
+    private static final PeerSnapshot SMALL = PeerSnapshot.after(ENTRY);
 
     private static InputStream in(byte[] bytes) {
         return new ByteArrayInputStream(bytes);
@@ -51,7 +51,7 @@ class SnapshotFormatTest {
         return HexFormat.of().formatHex(bytes, from, to);
     }
 
-    /** CRC32C of bytes that are written in hexadecimal. */
+    /** Returns the CRC32C of hex-encoded bytes, in hex. */
     private static String crc(String hex) {
         CRC32C crc = new CRC32C();
         crc.update(HexFormat.of().parseHex(hex));
@@ -65,7 +65,7 @@ class SnapshotFormatTest {
     }
 
     @Test
-    void format() throws Exception {
+    void encodesHeaderBlocksAndTrailer() throws Exception {
         Configuration configuration = Configuration.of(List.of(new Member(N1, "h:1")));
         SnapshotPoint point =
                 new SnapshotPoint(0x0102, 0x0304, 0xCAFEBABE, 0x0506, 0x0708, 0x09, configuration);
@@ -99,8 +99,8 @@ class SnapshotFormatTest {
                                 + "616263");
         assertThat(hex(bytes, header + 11, bytes.length))
                 .isEqualTo(
-                        "00000000" // no more
-                                + "0000000000000003" // bytes in all
+                        "00000000" // end of the blocks
+                                + "0000000000000003" // total state bytes
                                 + hex(sha(bytes, 0, bytes.length - 32), 0, 32));
         assertThat(snapshot)
                 .isEqualTo(
@@ -112,7 +112,7 @@ class SnapshotFormatTest {
     }
 
     @Test
-    void names() {
+    void parsesFileNames() {
         assertThat(SnapshotHeader.name("00000000000000000258-772.snap"))
                 .isEqualTo(new SnapshotHeader.Name(258, 772));
         assertThat(SnapshotHeader.name("09223372036854775807-9223372036854775807.snap"))
@@ -134,7 +134,7 @@ class SnapshotFormatTest {
     }
 
     @Test
-    void statesOfAnySizeAreReadAsTheyWereWritten() throws IOException {
+    void roundTripsStatesOfAnySize() throws IOException {
         for (int size : new int[] {
             0, 1, BLOCK - 5, BLOCK - 4, BLOCK - 3, 2 * BLOCK - 4, 3 * BLOCK, 1_000_003
         }) {
@@ -150,9 +150,8 @@ class SnapshotFormatTest {
         }
     }
 
-    /** Also when the state comes in pieces of another size. */
     @Test
-    void equalStatesAreEqualBytes() {
+    void outputIsIndependentOfWriteSizes() {
         BlobMachine blob = BlobMachine.of(1, 3 * BLOCK + 17);
         PeerSnapshot whole = PeerSnapshot.of(CLUSTER, PeerSnapshot.point(ENTRY), blob);
         PeerSnapshot pieces = PeerSnapshot.of(CLUSTER, PeerSnapshot.point(ENTRY), out -> {
@@ -185,7 +184,7 @@ class SnapshotFormatTest {
     }
 
     @Test
-    void everyCutIsFound() {
+    void detectsTruncationAndTrailingBytes() {
         for (int size = 0; size < SMALL.bytes().length; size++) {
             DamagedSnapshotException damage = damage(Arrays.copyOf(SMALL.bytes(), size));
             assertThat(damage).as("%d bytes", size).hasMessageContaining("is cut off after");
@@ -197,7 +196,7 @@ class SnapshotFormatTest {
     }
 
     @Test
-    void blocksInAnotherOrderOrOfAnotherSnapshot() {
+    void detectsReorderedForeignOrMissingBlocks() {
         PeerSnapshot taken =
                 PeerSnapshot.of(CLUSTER, PeerSnapshot.point(ENTRY), BlobMachine.of(1, 3 * BLOCK));
         PeerSnapshot other =
@@ -220,9 +219,9 @@ class SnapshotFormatTest {
                 .hasMessageStartingWith("offset " + (header + block) + ": block checksum");
     }
 
-    /** Sound block by block, but some are missing at the end. */
+    /** Every remaining block is valid, so only the trailer reveals the missing block. */
     @Test
-    void aTrailerThatCountsMore() {
+    void detectsMissingLastBlock() {
         PeerSnapshot taken = PeerSnapshot.of(
                 CLUSTER, PeerSnapshot.point(ENTRY), BlobMachine.of(1, 2 * BLOCK - 4));
         int header = ByteBuffer.wrap(taken.bytes()).getInt(16);
@@ -236,7 +235,7 @@ class SnapshotFormatTest {
     }
 
     @Test
-    void whatIsNoSnapshot() {
+    void rejectsInvalidHeader() {
         assertThat(damage(new byte[200])).hasMessage("offset 0: not a snapshot");
         assertThat(damage(new byte[] {'h', 'i', '\n'})).hasMessage("offset 0: not a snapshot");
         assertThat(damage(new byte[] {'r', 'a', 'f', 't', 'x'}))
@@ -254,28 +253,27 @@ class SnapshotFormatTest {
     }
 
     @Test
-    void theStateMustBeAllThatItsMachineReads() throws IOException {
+    void machineMustConsumeExactlyTheState() throws IOException {
         PeerSnapshot more = PeerSnapshot.of(CLUSTER, PeerSnapshot.point(ENTRY), out -> {
             BlobMachine.of(1, 10).writeTo(out);
             out.write(0);
         });
-        SnapshotReader goesOn = new SnapshotReader(in(more.bytes()));
-        assertThatThrownBy(() -> goesOn.load(new BlobMachine(new byte[0])))
+        SnapshotReader tooLong = new SnapshotReader(in(more.bytes()));
+        assertThatThrownBy(() -> tooLong.load(new BlobMachine(new byte[0])))
                 .isInstanceOf(DamagedSnapshotException.class)
                 .hasMessageEndingWith("the state goes on behind what its machine has read");
         PeerSnapshot less = PeerSnapshot.of(
                 CLUSTER, PeerSnapshot.point(ENTRY), out -> out.write(new byte[] {0, 0, 1}));
-        SnapshotReader ends = new SnapshotReader(in(less.bytes()));
-        assertThatThrownBy(() -> ends.load(new BlobMachine(new byte[0])))
+        SnapshotReader tooShort = new SnapshotReader(in(less.bytes()));
+        assertThatThrownBy(() -> tooShort.load(new BlobMachine(new byte[0])))
                 .isInstanceOf(DamagedSnapshotException.class)
                 .hasMessageContaining("the state cannot be read")
                 .hasCauseInstanceOf(EOFException.class);
         assertThat(SnapshotReader.verify(in(less.bytes()))).isEqualTo(less.snapshot());
     }
 
-    /** An input that fails is not a snapshot that is damaged. */
     @Test
-    void aFailureOfTheInputIsToldAsItIs() throws IOException {
+    void ioErrorIsNotReportedAsDamage() throws IOException {
         PeerSnapshot taken =
                 PeerSnapshot.of(CLUSTER, PeerSnapshot.point(ENTRY), BlobMachine.of(1, 10 * BLOCK));
         IOException failure = new IOException("Input/output error");
@@ -292,7 +290,7 @@ class SnapshotFormatTest {
     }
 
     @Test
-    void aFileAnywhere(@TempDir Path directory) throws IOException {
+    void readsSnapshotOutsideDataDirectory(@TempDir Path directory) throws IOException {
         Path file = directory.resolve("saved");
         Files.write(file, SMALL.bytes());
         try (InputStream in = Files.newInputStream(file)) {

@@ -14,7 +14,7 @@ import io.raftd.storage.DataDirectory.Options;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A data directory in memory with small segments, and the entries that were written to it. */
+/** An in-memory data directory with small segments, for tests. It tracks the appended entries. */
 final class TestDirectory {
     static final Options SMALL = new Options(64 << 10);
     static final String FIRST = "log/00000000000000000001.log";
@@ -23,7 +23,7 @@ final class TestDirectory {
     final List<Entry> log = new ArrayList<>();
     private final DataDirectory storage;
 
-    /** A node of a cluster, in term 1. */
+    /** Creates the directory of a cluster member in term 1. */
     TestDirectory() {
         this(new CrashableFiles());
     }
@@ -40,7 +40,7 @@ final class TestDirectory {
         return DataDirectory.open(files, "n1", SMALL, TestRecords.ids(files.operations()));
     }
 
-    /** The refusal to open. */
+    /** Tries to open the directory and returns the resulting failure. */
     static StorageFailure refused(CrashableFiles files) {
         return catchThrowableOfType(StorageFailure.class, () -> open(files));
     }
@@ -53,7 +53,7 @@ final class TestDirectory {
         return storage;
     }
 
-    /** Appends entries with payloads of so many bytes in one batch. */
+    /** Appends {@code count} entries in one batch, each with a payload of {@code bytes} bytes. */
     TestDirectory append(int count, int bytes) {
         List<Entry> more = entries(last(log), 1, count, bytes);
         storage.persist(TestRecords.write(more));
@@ -66,13 +66,13 @@ final class TestDirectory {
         return this;
     }
 
-    /** Of the segment that is appended to. */
+    /** Returns the file name of the newest segment. */
     String newest() {
         List<String> names = files.list("log");
         return "log/" + names.get(names.size() - 1);
     }
 
-    /** Where the bytes of an entry begin in a file. */
+    /** Returns the offset of an entry in a file. */
     int position(String file, Entry entry) {
         byte[] bytes = files.bytes(file);
         for (int at = SegmentHeader.BYTES; ; at++) {

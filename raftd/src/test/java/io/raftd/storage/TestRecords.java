@@ -16,7 +16,10 @@ import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** Entries and writes for the tests, encoded here by the letter of the format. */
+/**
+ * Builds log entries and writes for storage tests. It encodes entries directly from the format's
+ * specification, without the production encoder.
+ */
 final class TestRecords {
     static final UUID CLUSTER = new UUID(0x1111222233334444L, 0x8555666677778888L);
     static final ReplicaId N1 = new ReplicaId("n1", new UUID(1, 1));
@@ -26,7 +29,7 @@ final class TestRecords {
 
     private TestRecords() {}
 
-    /** Random ids, the same in every run. */
+    /** Returns a repeatable sequence of random ids. */
     static Supplier<UUID> ids(long seed) {
         Random random = new Random(seed);
         return () -> new UUID(random.nextLong(), random.nextLong());
@@ -53,8 +56,8 @@ final class TestRecords {
     }
 
     /**
-     * So many entries behind {@code previous}, with payloads of {@code bytes} that are all
-     * different.
+     * Returns {@code count} entries that follow {@code previous}, each with a different payload of
+     * {@code bytes} bytes.
      */
     static List<Entry> entries(Entry previous, long term, int count, int bytes) {
         List<Entry> entries = new ArrayList<>();

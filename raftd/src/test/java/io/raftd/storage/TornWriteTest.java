@@ -19,10 +19,11 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * The last, unsynced batch torn in every way; what was fsynced before stays, and the rest is cut.
+ * Simulates every way in which a crash can tear the last, unsynced write. Recovery must keep all
+ * fsynced entries and truncate the torn part.
  */
 class TornWriteTest {
-    /** A directory whose last batch of some 2 KiB, entries 6 to 10, was written and not fsynced. */
+    /** Returns a directory whose last batch (entries 6 to 10, about 2 KiB) was never fsynced. */
     private static TestDirectory torn(boolean idleBefore) {
         TestDirectory d = new TestDirectory().idle().idle().idle().idle().append(4, 300);
         assertThat(d.files.unsynced()).isZero();
@@ -52,7 +53,7 @@ class TornWriteTest {
 
     @Case("S38")
     @Test
-    void cutAtEveryByte() {
+    void recoversFromWriteTornAtAnyByte() {
         for (boolean idleBefore : new boolean[] {false, true}) {
             TestDirectory d = torn(idleBefore);
             int written = d.files.unsynced();
@@ -72,7 +73,7 @@ class TornWriteTest {
 
     @Case("S38")
     @Test
-    void anyOfTheSectors() {
+    void recoversFromRandomSectorLoss() {
         TestDirectory d = torn(false);
         for (int seed = 0; seed < 500; seed++) {
             checkPrefix(d, d.files.powerLost(new Random(seed)), 5, "seed " + seed);
@@ -81,7 +82,7 @@ class TornWriteTest {
 
     @Case("S38")
     @Test
-    void everySetOfTheSectors() {
+    void recoversFromEverySubsetOfSectors() {
         TestDirectory d = torn(false);
         CrashableFiles fsynced = d.files.powerLost();
         byte[] whole = d.files.killed().bytes(d.newest());
@@ -101,10 +102,10 @@ class TornWriteTest {
         }
     }
 
-    /** Zeros from any byte to the end of its sector. */
+    /** Zeroes the range from each byte of the batch to the end of its sector. */
     @Case("S38")
     @Test
-    void everyPartOfASectorZero() {
+    void recoversFromPartlyZeroedSector() {
         TestDirectory d = torn(false);
         CrashableFiles whole = d.files.killed();
         int from = d.position(d.newest(), d.log.get(5)) - FsyncMark.BYTES;
@@ -119,7 +120,7 @@ class TornWriteTest {
 
     @Case("S38")
     @Test
-    void everyByteOfTheUnforcedBatchLost() {
+    void recoversFromBitFlipInUnsyncedBatch() {
         TestDirectory d = torn(false);
         CrashableFiles whole = d.files.killed();
         int from = d.position(d.newest(), d.log.get(5)) - FsyncMark.BYTES;
@@ -133,7 +134,7 @@ class TornWriteTest {
 
     @Case("S38")
     @Test
-    void aTornBatchIsCutAndSaidSo() {
+    void truncatesAndReportsTornBatch() {
         TestDirectory d = torn(false);
         int at = d.position(d.newest(), d.log.get(7));
         CrashableFiles image = d.files.killed();
@@ -148,9 +149,9 @@ class TornWriteTest {
                 .endsWith("; removed");
     }
 
-    /** A mark that vouches for less than what is torn is part of the torn batch itself. */
+    /** The mark at the start of the torn batch proves only that earlier batches were durable. */
     @Test
-    void theMarkOfTheTornBatchDoesNotMakeItDamage() {
+    void tornBatchWithIntactLeadingMarkIsNotDamage() {
         TestDirectory d = torn(false);
         int mark = d.position(d.newest(), d.log.get(5)) - FsyncMark.BYTES;
         CrashableFiles image = d.files.killed();
@@ -162,9 +163,9 @@ class TornWriteTest {
         assertThat(all(open(image))).isEqualTo(d.log.subList(0, 5));
     }
 
-    /** A client knows the format and may guess the place, but not the nonce. */
+    /** A client may know the format and guess the offset, but it cannot know the nonce. */
     @Test
-    void aMarkInsideAValueVouchesForNothing() {
+    void ignoresMarkForgedInsideValue() {
         TestDirectory d = torn(false);
         Entry sixth = d.log.get(5);
         int value = d.position(d.newest(), sixth) + Entry.HEADER;

@@ -43,31 +43,36 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A node that leads, and has only its disk to find older entries on. */
+/**
+ * Tests a leader that must read old entries from disk for a lagging follower. If the read fails,
+ * the leader must stop without sending entries.
+ */
 class UnreadableLogTest {
     private static final long ELECTION_TIMEOUT = 1_000_000_000;
     private static final ReplicaId N3 = new ReplicaId("n3", new UUID(3, 3));
 
     private final CrashableFiles files = new CrashableFiles();
-    private final ReplicaId self = bear();
+    private final ReplicaId self = bootstrap();
     private final List<Message> sent = new ArrayList<>();
     private final List<Input> completed = new ArrayList<>();
     private final Node node = start();
 
-    /** A member of three with entries 2 to 21 of term 1. */
-    private ReplicaId bear() {
-        Opened born = TestDirectory.open(files);
-        ReplicaId replica = born.recovered().self();
+    /**
+     * Stores a three-node cluster with entries 2 to 21 in term 1, and returns this replica's id.
+     */
+    private ReplicaId bootstrap() {
+        Opened initial = TestDirectory.open(files);
+        ReplicaId replica = initial.recovered().self();
         Configuration three = Configuration.of(List.of(
                 new Member(replica, "n1:7000"),
                 new Member(N2, "n2:7000"),
                 new Member(N3, "n3:7000")));
         Entry genesis = Entry.genesis(CLUSTER, three, 0);
-        born.storage().form(CLUSTER, genesis);
-        born.storage()
+        initial.storage().form(CLUSTER, genesis);
+        initial.storage()
                 .persist(TestRecords.write(
                         new HardState(1, null), TestRecords.entries(genesis, 1, 20, 100)));
-        born.storage().close();
+        initial.storage().close();
         return replica;
     }
 
@@ -76,7 +81,7 @@ class UnreadableLogTest {
         Ports ports = new Ports(
                 opened.storage(),
                 new NoSnapshots(),
-                new Wire(),
+                new RecordingTransport(),
                 new KeyValueStore(),
                 Runnable::run,
                 Runnable::run,
@@ -94,7 +99,7 @@ class UnreadableLogTest {
         return new Node(opened.recovered(), options, bound -> 0, ports, 0);
     }
 
-    private final class Wire implements Transport {
+    private final class RecordingTransport implements Transport {
         @Override
         public void connect(List<Member> peers) {}
 
@@ -110,7 +115,7 @@ class UnreadableLogTest {
         public void flush() {}
     }
 
-    /** Turns of the node until its disk has nothing more to tell. */
+    /** Delivers a message and runs the node until all of its disk operations have completed. */
     private void turn(Message message) {
         node.offer(new Input.Received(message));
         do {
@@ -127,11 +132,11 @@ class UnreadableLogTest {
         assertThat(node.status().role()).isEqualTo(RoleName.LEADER);
     }
 
-    /** The follower's log ends with entry 5, and no call of the disk brings the next one. */
+    /** The follower's log ends at entry 5, and the leader's segment is missing or corrupt. */
     @Case("S21")
     @ParameterizedTest
     @EnumSource(names = {"FAILED", "CORRUPT"})
-    void aLeaderThatCannotReadItsLogSendsNothingOfItAndStops(Kind kind) {
+    void leaderWithUnreadableLogStopsWithoutSendingEntries(Kind kind) {
         lead();
         turn(new AppendRejected(N2, self, 2, 21, 5, 1, 0));
         if (kind == Kind.FAILED) {
@@ -149,9 +154,9 @@ class UnreadableLogTest {
                 .allMatch(m -> ((AppendEntries) m).entries().isEmpty());
     }
 
-    /** So that what is not sent above would have been. */
+    /** The control for the test above. With a readable log, the leader does send the entries. */
     @Test
-    void aLeaderReadsForAFollowerThatIsBehind() {
+    void leaderReadsLogForLaggingFollower() {
         lead();
         turn(new AppendRejected(N2, self, 2, 21, 5, 1, 0));
         sent.clear();

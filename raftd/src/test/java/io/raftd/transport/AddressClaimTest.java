@@ -24,9 +24,9 @@ class AddressClaimTest {
     @Test
     void clientsAreRefusedOnceTheClaimLasts() {
         assertThat(claim.heard(call(), alone, 0)).isFalse();
-        assertThat(claim.heard(call(), alone, AddressClaim.LASTING - 1)).isFalse();
+        assertThat(claim.heard(call(), alone, AddressClaim.MIN_DURATION - 1)).isFalse();
         assertThat(claim.refusal()).isNull();
-        assertThat(claim.heard(call(), alone, AddressClaim.LASTING)).isTrue();
+        assertThat(claim.heard(call(), alone, AddressClaim.MIN_DURATION)).isTrue();
         assertThat(claim.refusal())
                 .contains("n1 is a member of cluster " + OTHER, "--join 127.0.0.1:7002")
                 .contains("--cluster " + SampleMessages.CLUSTER);
@@ -35,15 +35,16 @@ class AddressClaimTest {
     @Test
     void clientsThatWereTurnedAwayAreTurnedAwayOnlyOnce() {
         claim.heard(call(), alone, 0);
-        assertThat(claim.heard(call(), alone, AddressClaim.LASTING)).isTrue();
-        assertThat(claim.heard(call(), alone, AddressClaim.LASTING + SECOND)).isFalse();
+        assertThat(claim.heard(call(), alone, AddressClaim.MIN_DURATION)).isTrue();
+        assertThat(claim.heard(call(), alone, AddressClaim.MIN_DURATION + SECOND))
+                .isFalse();
         assertThat(claim.refusal()).isNotNull();
     }
 
     @Test
     void aCallNowAndThenIsNoClaim() {
         for (int i = 0; i < 10; i++) {
-            long now = i * (AddressClaim.FORGOTTEN + 1);
+            long now = i * (AddressClaim.EXPIRY + 1);
             assertThat(claim.heard(call(), alone, now)).isFalse();
         }
     }

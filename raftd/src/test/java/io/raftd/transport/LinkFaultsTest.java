@@ -98,7 +98,7 @@ class LinkFaultsTest {
         List<Object> heard = new ArrayList<>();
         LinkFaults faults = new LinkFaults();
         EmbeddedChannel channel =
-                new EmbeddedChannel(faults.passage("n2"), new ChannelInboundHandlerAdapter() {
+                new EmbeddedChannel(faults.handlerFor("n2"), new ChannelInboundHandlerAdapter() {
                     @Override
                     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
                         heard.add(event);

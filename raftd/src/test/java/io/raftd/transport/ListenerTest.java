@@ -199,7 +199,7 @@ class ListenerTest {
         TestClient peer = peer(h -> h);
         assertThat(peer.frame().kind()).isEqualTo(FrameKind.WELCOME);
         peer.send(FrameKind.MESSAGE, 0, Frame.EMPTY);
-        assertThat(FrameBuffers.isSignOfLife(peer.frame())).isTrue();
+        assertThat(FrameBuffers.isKeepalive(peer.frame())).isTrue();
         assertThatThrownBy(peer::frame).isInstanceOf(EOFException.class);
     }
 
@@ -217,7 +217,7 @@ class ListenerTest {
         });
         assertThat(node.receiving).containsOnly(SampleMessages.N1);
         for (int i = 0; i < 3; i++) {
-            assertThat(FrameBuffers.isSignOfLife(peer.frame())).isTrue();
+            assertThat(FrameBuffers.isKeepalive(peer.frame())).isTrue();
         }
         assertThat(node.received).isEmpty();
         peer.send(next(message, message.remaining()));

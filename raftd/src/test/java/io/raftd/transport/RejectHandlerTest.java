@@ -28,13 +28,13 @@ class RejectHandlerTest {
 
     @Test
     void theRefusalIsEncryptedLikeAllElse() {
-        RejectHandler farewell = new RejectHandler();
+        RejectHandler rejectHandler = new RejectHandler();
         EmbeddedChannel channel = new EmbeddedChannel(
                 new Cipher(),
                 new FrameDecoder(FrameLimits.PEER, new ByteBudget(1 << 20)),
                 new FrameEncoder(),
-                farewell);
-        farewell.refuse(channel, ErrorCode.INVALID, "no");
+                rejectHandler);
+        rejectHandler.refuse(channel, ErrorCode.INVALID, "no");
         ByteBuf sent = channel.readOutbound();
         assertThat(~sent.getInt(0)).isEqualTo(prefixOf(FrameKind.REFUSED));
         sent.release();

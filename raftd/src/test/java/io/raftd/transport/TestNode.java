@@ -79,8 +79,8 @@ final class TestNode implements AutoCloseable {
             }
 
             @Override
-            public void met(ReplicaId peer, PeerCapabilities traits) {
-                met.add(new Input.Met(peer, traits));
+            public void met(ReplicaId peer, PeerCapabilities capabilities) {
+                met.add(new Input.Met(peer, capabilities));
             }
         };
     }

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Which names in a data directory are the node's own. */
+/** Distinguishes a node's own files from other files in its data directory. */
 public final class DirectoryLayout {
-    /** A node has it from its first start on. */
+    /** This file exists from the node's first start on. */
     private static final String IDENTITY = "identity";
 
     private static final Set<String> OWN = Set.of(
@@ -23,18 +23,18 @@ public final class DirectoryLayout {
             "events",
             "native");
 
-    /** Ends the name of a file that is written before it takes the place of another. */
-    private static final String ASIDE = ".tmp";
+    /** The suffix of a temporary file that will be renamed into place. */
+    private static final String TEMP_SUFFIX = ".tmp";
 
     private DirectoryLayout() {}
 
     static boolean isOwn(String name) {
-        return OWN.contains(name) || name.endsWith(ASIDE);
+        return OWN.contains(name) || name.endsWith(TEMP_SUFFIX);
     }
 
     /**
-     * The names in a directory, sorted. Left out is what the system and its tools put into any
-     * directory: hidden files, and the lost+found at the top of a file system.
+     * Returns the sorted names in a directory. Omits hidden files and {@code lost+found}, because
+     * the system and its tools can create them anywhere.
      */
     public static List<String> names(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
@@ -46,8 +46,8 @@ public final class DirectoryLayout {
     }
 
     /**
-     * What others have put into a directory that is not a node's yet, and so was perhaps named by
-     * mistake; nothing once it has an identity.
+     * Returns the files that raftd did not create, which suggest that the directory was chosen by
+     * mistake. Returns an empty list once the directory has an identity file.
      */
     public static List<String> foreign(Path directory) throws IOException {
         if (!Files.exists(directory)) {

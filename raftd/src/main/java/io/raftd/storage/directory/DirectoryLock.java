@@ -18,21 +18,21 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Keeps other processes out of a data directory. It locks two files, because people delete a file
- * that is called {@code lock} when they are told of a lock, and a lock on a deleted file keeps
- * nobody out. Each file holds the id of the process.
+ * Locks a data directory against other processes. It locks two files, because people tend to delete
+ * a file named {@code lock} when they see a lock error. A lock on a deleted file protects nothing.
+ * Each file contains the owner's process id.
  */
 public final class DirectoryLock implements Closeable {
     public static final String FILE = "lock";
 
-    /** The file that nobody deletes: no list and no wildcard shows it. */
+    /** The second lock file. Listings and wildcards omit it, so it is unlikely to be deleted. */
     static final String HIDDEN = ".raftd";
 
     private final List<FileChannel> held = new ArrayList<>();
 
     private DirectoryLock() {}
 
-    /** Takes the directory for this process. Throws StorageFailure when another one has it. */
+    /** Locks the directory exclusively. Throws StorageFailure if another process has locked it. */
     public static DirectoryLock exclusive(Path root) throws IOException {
         DirectoryLock lock = new DirectoryLock();
         try {
@@ -54,8 +54,8 @@ public final class DirectoryLock implements Closeable {
     }
 
     /**
-     * Keeps the directory as it is while it is read; creates nothing. A directory without these
-     * files is no running node's.
+     * Takes a shared lock, so that no node changes the directory while it is read. Does not create
+     * missing lock files, because their absence means that no node is running.
      */
     public static DirectoryLock shared(Path root) throws IOException {
         DirectoryLock lock = new DirectoryLock();
@@ -81,7 +81,7 @@ public final class DirectoryLock implements Closeable {
         }
     }
 
-    /** The refusal of a directory that {@code by} has. */
+    /** Returns the failure that reports the directory as in use by {@code by}. */
     public static StorageFailure inUse(Path root, String by) {
         return new StorageFailure(
                 Kind.IN_USE, root + ": the data directory is in use by " + by + "; stop it first");

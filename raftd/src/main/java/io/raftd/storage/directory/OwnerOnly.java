@@ -18,23 +18,23 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Permissions that let only the owner of a data directory read what is in it. */
+/** Restricts the permissions of a data directory and its files to their owner. */
 public final class OwnerOnly {
     private static final Set<PosixFilePermission> OWNER =
             EnumSet.of(OWNER_READ, OWNER_WRITE, OWNER_EXECUTE);
 
-    /** Of a new directory: 0700. */
+    /** The permissions of a new directory, 0700. */
     public static final FileAttribute<?> DIRECTORY = PosixFilePermissions.asFileAttribute(OWNER);
 
-    /** Of a new file: 0600. */
+    /** The permissions of a new file, 0600. */
     public static final FileAttribute<?> FILE =
             PosixFilePermissions.asFileAttribute(EnumSet.of(OWNER_READ, OWNER_WRITE));
 
     private OwnerOnly() {}
 
     /**
-     * Takes all permissions of other users away from an existing data directory and from the node's
-     * files in it. Returns what others still may read, because it belongs to another user.
+     * Removes the group and other permissions from an existing data directory and from the node's
+     * files in it. Returns the paths that could not be changed because another user owns them.
      */
     public static List<Path> tighten(Path directory) throws IOException {
         List<Path> refused = new ArrayList<>();

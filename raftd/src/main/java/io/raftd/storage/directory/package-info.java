@@ -1,8 +1,8 @@
 /**
- * The data directory as such: whose it is, what is in it, and who may use it.
+ * The file names, locking and permissions of a node's data directory.
  *
  * <pre>
- *   DirectoryLayout   which names are the node's own
+ *   DirectoryLayout   recognizes the node's own files
  *   DirectoryLock     keeps other processes out
  *   OwnerOnly         keeps other users out
  * </pre>

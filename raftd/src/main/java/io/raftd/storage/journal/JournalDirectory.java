@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The journal in a node's data directory. It is looked at when it is first used, and again after
- * every failure, so that it goes on from what is really there.
+ * Stores a node's event journal as rotating files in its data directory. It reads the newest file
+ * on first use and after every failure, so appends continue from the actual end of the file.
  */
 public final class JournalDirectory implements Journal {
     private final Files files;
@@ -21,10 +21,10 @@ public final class JournalDirectory implements Journal {
     private final List<String> complaints = new ArrayList<>();
     private long nextSeq = 1;
 
-    /** The newest file, null while it must be looked at. */
+    /** The end of the newest file, or null if the file must be read before the next append. */
     private @Nullable Tail tail;
 
-    /** How much is kept: of each file, and how many. */
+    /** The maximum size of each file and the maximum number of files. */
     public record Limits(int fileBytes, int files) {
         public static final Limits DEFAULT = new Limits(1 << 20, 8);
 
@@ -38,7 +38,7 @@ public final class JournalDirectory implements Journal {
 
     private record Tail(String file, int end) {}
 
-    /** Uses {@code files} from the thread of its callers, and owns them. */
+    /** Takes ownership of {@code files}. All I/O runs on the calling thread. */
     public JournalDirectory(Files files, Limits limits) {
         this.files = files;
         this.reader = new JournalReader(files);
@@ -89,7 +89,7 @@ public final class JournalDirectory implements Journal {
         return new Tail(file, contents.end());
     }
 
-    /** Begins another file, in the place of the oldest when there are as many as may be. */
+    /** Starts a new file, after deleting the oldest file if the limit is reached. */
     private Tail begin() throws IOException {
         List<Long> all = reader.firstSeqs();
         for (int i = 0; i <= all.size() - limits.files; i++) {

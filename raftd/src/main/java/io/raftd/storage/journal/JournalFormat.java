@@ -9,21 +9,21 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes of a journal's file.
+ * Encodes and decodes the files of the event journal. A file is a header followed by records.
  *
  * <pre>
  *   header: offset  bytes  field (big-endian)
  *                0      4  magic, "RJRN"
  *                4      4  format version, 1
  *                8      8  sequence number of the first record
- *               16      4  CRC32C of all before
+ *               16      4  CRC32C of the preceding bytes
  *
  *   record: offset  bytes  field
  *                0      4  magic, "REVT"
  *                4      4  length of the whole record, at most {@link #MAX_RECORD}
- *                8      4  CRC32C of the magic, the length and all behind this field
+ *                8      4  CRC32C of the whole record except this field
  *               12      4  record version, 1
- *               16      8  sequence number, greater than that of any record before it
+ *               16      8  sequence number, greater than that of every earlier record
  *               24         payload
  * </pre>
  */
@@ -41,16 +41,17 @@ final class JournalFormat {
     private JournalFormat() {}
 
     /**
-     * What a file holds.
+     * The decoded contents of a file.
      *
-     * @param lastSeq of the last sound record; one less than the first one's when there is none
-     * @param end behind the last sound record, or the header; 0 when the header is not sound
-     * @param size of the file; what lies between {@code end} and there is not sound
-     * @param skipped bytes before {@code end} that are not sound
-     * @param unknown sound records of a version that is not known
+     * @param lastSeq the sequence number of the last valid record, or the file's first number minus
+     *     one if no record is valid
+     * @param end the offset at which the valid data ends, or 0 if the header is invalid
+     * @param size the file size
+     * @param skipped the number of invalid bytes before {@code end}
+     * @param unknown the number of valid records with an unknown version
      */
     record Contents(List<Item> items, long lastSeq, int end, int size, int skipped, int unknown) {
-        /** The highest number that anything in the file, sound or not, may have had. */
+        /** Returns an upper bound for the file's sequence numbers, including unreadable records. */
         long highestSeq() {
             return lastSeq + (size - end + RECORD_HEADER - 1) / RECORD_HEADER;
         }
@@ -60,7 +61,7 @@ final class JournalFormat {
         return String.format(Locale.ROOT, "%0" + DIGITS + "d%s", firstSeq, SUFFIX);
     }
 
-    /** The number of the first record by the file's name; null: not a journal's file. */
+    /** Parses the first sequence number from a file name. Returns null for other files. */
     static @Nullable Long firstSeq(String name) {
         if (name.length() != DIGITS + SUFFIX.length() || !name.endsWith(SUFFIX)) {
             return null;
@@ -111,7 +112,7 @@ final class JournalFormat {
         return (int) crc.getValue();
     }
 
-    /** Reads the first {@code size} bytes of {@code file}, whose name says {@code firstSeq}. */
+    /** Decodes the first {@code size} bytes of a file. {@code firstSeq} comes from its name. */
     static Contents read(byte[] file, int size, long firstSeq) {
         List<Item> items = new ArrayList<>();
         long last = firstSeq - 1;
@@ -124,7 +125,7 @@ final class JournalFormat {
         int unknown = 0;
         int at = HEADER;
         while (at <= size - RECORD_HEADER) {
-            int length = soundLength(b, at);
+            int length = validLength(b, at);
             if (length == 0 || b.getLong(at + 16) <= last) {
                 at++;
                 continue;
@@ -144,15 +145,15 @@ final class JournalFormat {
         return new Contents(items, last, end, size, skipped, unknown);
     }
 
-    /** Of the sound record that begins there; 0: none does. */
-    private static int soundLength(ByteBuffer b, int at) {
+    /** Returns the length of the record at the offset, or 0 if no valid record starts there. */
+    private static int validLength(ByteBuffer b, int at) {
         if (b.getInt(at) != RECORD_MAGIC) {
             return 0;
         }
         int length = b.getInt(at + 4);
-        boolean sound = length >= RECORD_HEADER
+        boolean valid = length >= RECORD_HEADER
                 && length <= Math.min(MAX_RECORD, b.limit() - at)
                 && b.getInt(at + 8) == recordCrc(b, at, length);
-        return sound ? length : 0;
+        return valid ? length : 0;
     }
 }

@@ -4,7 +4,6 @@ import io.raftd.node.journal.JournalPage;
 import io.raftd.node.journal.JournalPage.Item;
 import io.raftd.storage.Files;
 import io.raftd.storage.journal.JournalFormat.Contents;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -12,12 +11,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Reads a journal that may be written meanwhile, and whatever is sound of a damaged one. */
+/**
+ * Reads a node's event journal in pages. It skips damaged records, and works while the node is
+ * appending.
+ */
 public final class JournalReader {
-    /** Where the journal lies in a data directory. */
+    /** The journal's subdirectory in a data directory. */
     public static final String DIRECTORY = "events";
 
-    /** No file of a journal is anywhere near as large. */
+    /** A limit on the bytes read from one file, far above the size of any real journal file. */
     private static final int MAX_FILE = 64 << 20;
 
     private final Files files;
@@ -27,8 +29,9 @@ public final class JournalReader {
     }
 
     /**
-     * The events behind number {@code after}. What is unsound in a file is told with the page that
-     * reads it from its beginning; of the newest one's end it is not, for it may be under way.
+     * Returns the events with sequence numbers above {@code after}. The page that starts a file
+     * also reports that file's damage. An incomplete record at the end of the newest file is not
+     * reported, because its write may be in progress.
      */
     public JournalPage page(long after, int maxBytes) throws IOException {
         List<Long> all = firstSeqs();
@@ -43,7 +46,7 @@ public final class JournalReader {
             }
             Contents contents = contents(all.get(i));
             if (after < all.get(i)) {
-                complain(all.get(i), contents, newest, flaws);
+                reportDamage(all.get(i), contents, newest, flaws);
             }
             last = Math.max(last, contents.lastSeq());
             for (Item item : contents.items()) {
@@ -60,23 +63,23 @@ public final class JournalReader {
         return new JournalPage(items, false, last, flaws);
     }
 
-    private static void complain(
+    private static void reportDamage(
             long firstSeq, Contents contents, boolean newest, List<String> flaws) {
         String file = name(firstSeq);
-        int unsound = contents.skipped() + (newest ? 0 : contents.size() - contents.end());
+        int damaged = contents.skipped() + (newest ? 0 : contents.size() - contents.end());
         if (contents.end() == 0) {
             if (contents.size() >= JournalFormat.HEADER || !newest && contents.size() > 0) {
                 flaws.add(file + " has no header that is known to this version");
             }
-        } else if (unsound > 0) {
-            flaws.add(unsound + " bytes of " + file + " are damaged");
+        } else if (damaged > 0) {
+            flaws.add(damaged + " bytes of " + file + " are damaged");
         }
         if (contents.unknown() > 0) {
             flaws.add(contents.unknown() + " events in " + file + " are of a later version");
         }
     }
 
-    /** The files, the oldest first, by the numbers in their names. */
+    /** Returns the first sequence number of each file, oldest first. */
     List<Long> firstSeqs() throws IOException {
         return files.list(DIRECTORY).stream()
                 .map(JournalFormat::firstSeq)
@@ -89,7 +92,7 @@ public final class JournalReader {
         return DIRECTORY + "/" + JournalFormat.name(firstSeq);
     }
 
-    /** Of one file; one that is gone is empty. */
+    /** Reads one file. A file that has been deleted reads as empty. */
     Contents contents(long firstSeq) throws IOException {
         String file = name(firstSeq);
         try {

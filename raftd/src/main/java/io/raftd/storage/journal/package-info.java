@@ -1,29 +1,31 @@
 /**
- * The journal of a node: what it decided and why, on its disk, for people who ask later. Nothing of
- * the node depends on it: it is never fsynced, and what goes wrong with it is told and got over.
+ * The event journal, which records a node's decisions and their reasons on disk for operators. The
+ * node does not depend on the journal. It never fsyncs the journal, and it reports journal errors
+ * and keeps running.
  *
  * <pre>
- *   DIR/events/00000000000000000001.events     at most eight files of 1 MiB, each named by the
- *   DIR/events/00000000000000004711.events     sequence number that its first record has
+ *   DIR/events/00000000000000000001.events     at most eight files of 1 MiB, each named after the
+ *   DIR/events/00000000000000004711.events     sequence number of its first record
  * </pre>
  *
- * A file is a header, {@link io.raftd.storage.journal.JournalFormat}, and records behind it, each
- * with its sequence number, a checksum, and a magic number by which the next sound one is found
- * behind one that is not. Records are written one behind the other into the newest file; when that
- * is full another is begun, and the oldest deleted as a whole when there are eight.
+ * A file is a header followed by records (see {@link io.raftd.storage.journal.JournalFormat}). Each
+ * record has a sequence number, a checksum and a magic number. The magic number lets a reader find
+ * the next valid record after damage. Records are appended to the newest file. When that file is
+ * full, the writer starts a new file, and deletes the oldest if there are already eight.
  *
  * <ul>
- *   <li>Sequence numbers only grow, also over restarts: a record that can no longer be read keeps
- *       the number that it may have had. Only a power loss, which may take away the end of a file
- *       or a whole file, may let numbers be given again.
- *   <li>A process that is killed loses nothing that was written.
- *   <li>A torn end, as a crash leaves it, is cut off by the next process that writes. What is
- *       damaged in the middle stays, and is passed over.
- *   <li>When a write fails, as on a full disk, what it left is cut off before the next one.
+ *   <li>Sequence numbers only grow, even across restarts. Numbers that unreadable records may have
+ *       had are skipped. Numbers can be reused only after a power loss, which may lose the end of a
+ *       file or a whole file.
+ *   <li>Killing the process loses no written record.
+ *   <li>The next writer truncates a torn record that a crash left at the end. Damage in the middle
+ *       of a file stays and is skipped.
+ *   <li>If a write fails, for example on a full disk, the partial record is truncated before the
+ *       next write.
  * </ul>
  *
- * What a record holds is not known here. A reader may read while a writer in another process
- * writes: it sees a whole record or the end, and a file that is deleted meanwhile is left out.
+ * <p>This package does not interpret the payload of a record. One process may read while another
+ * writes. The reader sees only complete records, and skips a file that is deleted meanwhile.
  */
 @NullMarked
 package io.raftd.storage.journal;

@@ -18,9 +18,9 @@ import java.util.Random;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
-/** A journal through restarts, crashes, full disks and damage. */
+/** Tests the on-disk event journal under restarts, crashes, full disks and damage. */
 class JournalTest {
-    /** Room for four records of nine bytes each. */
+    /** Three files, each with space for four nine-byte events. */
     private static final Limits SMALL = new Limits(20 + 4 * 33 + 5, 3);
 
     private CrashableFiles files = new CrashableFiles();
@@ -41,16 +41,16 @@ class JournalTest {
         }
     }
 
-    private static List<String> words(JournalPage page) {
-        return page.items().stream().map(JournalTest::word).toList();
+    private static List<String> lines(JournalPage page) {
+        return page.items().stream().map(JournalTest::line).toList();
     }
 
-    private static String word(Item item) {
+    private static String line(Item item) {
         return item.seq() + " " + new String(item.event(), UTF_8);
     }
 
     private List<String> all() throws IOException {
-        return words(new JournalReader(files).page(0, 1 << 20));
+        return lines(new JournalReader(files).page(0, 1 << 20));
     }
 
     private String newest() {
@@ -59,7 +59,7 @@ class JournalTest {
     }
 
     @Test
-    void eventsAreNumberedAndFoundAgain() throws IOException {
+    void numberingContinuesAfterRestart() throws IOException {
         append(1, 2);
         restart();
         append(3, 3);
@@ -68,7 +68,7 @@ class JournalTest {
     }
 
     @Test
-    void thereAreOnlySoManyFilesAndTheOldestGoAsAWhole() throws IOException {
+    void rotationDeletesOldestFile() throws IOException {
         for (int number = 1; number <= 99; number++) {
             append(number, number);
             assertThat(files.list("events")).hasSizeLessThanOrEqualTo(3);
@@ -81,17 +81,17 @@ class JournalTest {
     }
 
     @Test
-    void pagesAreBoundedByBytesAndHoldOneEventAtLeast() throws IOException {
+    void pageIsLimitedByBytesButHoldsAtLeastOneEvent() throws IOException {
         append(1, 9);
         List<String> read = new ArrayList<>();
         JournalPage page = journal.read(0, 20);
         while (page.more()) {
             assertThat(page.items()).hasSize(2);
             assertThat(page.lastSeq()).isBetween(4L, 9L);
-            read.addAll(words(page));
+            read.addAll(lines(page));
             page = journal.read(page.items().get(1).seq(), 20);
         }
-        read.addAll(words(page));
+        read.addAll(lines(page));
         assertThat(read).hasSize(9).isEqualTo(all());
         assertThat(journal.read(8, 1).items()).hasSize(1);
         assertThat(journal.read(9, 1)).isEqualTo(new JournalPage(List.of(), false, 9, List.of()));
@@ -104,7 +104,9 @@ class JournalTest {
         assertThat(journal.read(0, 100)).isEqualTo(new JournalPage(List.of(), false, 0, List.of()));
     }
 
-    /** At each change to the disk, the process or the power goes. */
+    /**
+     * Simulates a kill and a power loss at each disk operation. Only the latter may lose events.
+     */
     @Test
     void aCrashLosesNothingThatWasWritten() throws IOException {
         Random random = new Random(1);
@@ -121,7 +123,7 @@ class JournalTest {
             } catch (Crash crash) {
                 assertThat(done).as("before change %d", change).isLessThan(30);
             }
-            checkGoesOn(files.powerLost(random), change);
+            checkAppendable(files.powerLost(random), change);
             restart();
             List<String> found = all();
             int kept = Math.min(done, 4);
@@ -132,12 +134,14 @@ class JournalTest {
             if (done > 0) {
                 assertThat(String.join(" ", found)).contains(done + " event %03d".formatted(done));
             }
-            checkGoesOn(files, change);
+            checkAppendable(files, change);
         }
     }
 
-    /** Whatever is there, the next event is written, and has a number of its own. */
-    private static void checkGoesOn(CrashableFiles left, int change) throws IOException {
+    /**
+     * Checks that a new event can be appended and gets a higher number than all existing events.
+     */
+    private static void checkAppendable(CrashableFiles left, int change) throws IOException {
         List<Item> before = new JournalReader(left).page(0, 1 << 20).items();
         JournalDirectory next = new JournalDirectory(left, SMALL);
         next.append(event(999));
@@ -149,7 +153,7 @@ class JournalTest {
     }
 
     @Test
-    void aTornEndIsCutOffAndSaidOnce() throws IOException {
+    void tornRecordIsTruncatedAndReportedOnce() throws IOException {
         append(1, 2);
         byte[] whole = files.bytes(newest());
         for (int size = 20 + 33 + 1; size < whole.length; size++) {
@@ -169,7 +173,7 @@ class JournalTest {
     }
 
     @Test
-    void zerosOfALostWriteAreCutOff() throws IOException {
+    void truncatesZerosLeftByLostWrite() throws IOException {
         append(1, 1);
         byte[] whole = files.bytes(newest());
         files.put(newest(), Arrays.copyOf(whole, whole.length + 60));
@@ -180,9 +184,9 @@ class JournalTest {
         assertThat(found.get(1)).endsWith("event 002");
     }
 
-    /** One flip costs one event at most, or a file when it is in its header; never the start. */
+    /** A bit flip loses one event, or one file if it is in the header. Reading never fails. */
     @Test
-    void damageIsPassedOverAndSaid() throws IOException {
+    void skipsAndReportsDamage() throws IOException {
         append(1, 10);
         restart();
         List<String> names = files.list("events");
@@ -203,7 +207,7 @@ class JournalTest {
     }
 
     @Test
-    void aDamagedNewestFileIsGoneOnWith() throws IOException {
+    void appendsDespiteDamageInNewestFile() throws IOException {
         append(1, 3);
         byte[] bytes = files.bytes(newest());
         for (int at = 0; at < bytes.length; at++) {
@@ -223,7 +227,7 @@ class JournalTest {
     }
 
     @Test
-    void whatIsNoJournalIsLeftAlone() throws IOException {
+    void ignoresUnrelatedFiles() throws IOException {
         files.createDirectory("events");
         files.put("events/notes.txt", new byte[100]);
         files.put("events/1.events", new byte[100]);
@@ -248,13 +252,13 @@ class JournalTest {
         restart();
         append(4, 4);
         JournalPage page = new JournalReader(files).page(0, 1 << 20);
-        assertThat(words(page)).containsExactly("1 event 001", "2 event 002", "4 event 004");
+        assertThat(lines(page)).containsExactly("1 event 001", "2 event 002", "4 event 004");
         assertThat(page.flaws()).hasSize(1);
         assertThat(page.flaws().get(0)).contains("1 events").contains("later version");
     }
 
     @Test
-    void aFullDiskCostsTheEventAndNothingElse() throws IOException {
+    void fullDiskLosesOnlyTheNewEvent() throws IOException {
         append(1, 2);
         long used = files.used();
         for (int room = 0; room < 33; room++) {
@@ -269,7 +273,7 @@ class JournalTest {
     }
 
     @Test
-    void whatIsTooLargeIsRefused() throws IOException {
+    void rejectsOversizedEvent() throws IOException {
         append(1, 1);
         assertThatThrownBy(() -> journal.append(new byte[200]))
                 .isInstanceOf(IOException.class)
