@@ -5,6 +5,7 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.dashboard.model.DashboardOptions;
+import io.raftctl.dashboard.model.Poll;
 import io.raftd.protocol.ErrorCode;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -156,10 +157,10 @@ public final class DashboardCommand implements Verb, Callable<Integer> {
     }
 
     private int still(DashboardRunner showing) {
-        List<ProbeResult> seen = new ArrayList<>();
+        List<Poll> seen = new ArrayList<>();
         try (DashboardProbe observer = new DashboardProbe(globals)) {
             seen.add(observer.look(globals.timeout(Globals.REQUEST_TIMEOUT)));
-            boolean answered = seen.get(0).glimpse().cluster().isAnswered();
+            boolean answered = seen.get(0).cluster().isAnswered();
             if (answered) {
                 globals.pause(BETWEEN);
                 seen.add(observer.look());
@@ -190,8 +191,8 @@ public final class DashboardCommand implements Verb, Callable<Integer> {
 
     /** The last look, with those before it from which it is drawn. */
     private void stillOf(RecordingReader recording, DashboardRunner showing) {
-        Deque<ProbeResult> seen = new ArrayDeque<>();
-        for (ProbeResult next = recording.next(); next != null; next = recording.next()) {
+        Deque<Poll> seen = new ArrayDeque<>();
+        for (Poll next = recording.next(); next != null; next = recording.next()) {
             seen.add(next);
             if (seen.size() > HISTORY) {
                 seen.remove();

@@ -2,6 +2,7 @@ package io.raftctl.dashboard;
 
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.dashboard.model.Poll;
 import io.raftctl.events.JournalTail;
 import io.raftctl.log.LogTail;
 import io.raftctl.log.LogTailReader;
@@ -35,12 +36,12 @@ final class DashboardProbe implements Closeable {
     }
 
     /** One look; fails when interrupted. */
-    ProbeResult look() {
+    Poll look() {
         return look(PATIENCE);
     }
 
     /** One look, for which nodes may take so long to say how they are; fails when interrupted. */
-    ProbeResult look(Duration patience) {
+    Poll look(Duration patience) {
         List<Sighting> sightings = lookout.sight(patience);
         long timeMs = System.currentTimeMillis();
         ClusterView view = ClusterView.of(sightings, ClusterProbe.MAX_LAG);
@@ -49,16 +50,16 @@ final class DashboardProbe implements Closeable {
                 .map(NodeView::address)
                 .toList();
         Long readUs = null;
-        String unserved = null;
+        String readError = null;
         if (view.leaderNode() != null) {
             long begin = System.nanoTime();
             Outcome outcome = lookout.read(PATIENCE);
             readUs = outcome.ok() ? TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - begin) : null;
-            unserved = outcome.ok() ? null : outcome.message();
+            readError = outcome.ok() ? null : outcome.message();
         }
         var events = news.next(answering);
         Map<String, LogTail> logs = tails.read(view);
-        return new ProbeResult(timeMs, sightings, events, logs, readUs, unserved);
+        return Poll.of(timeMs, sightings, events, logs, readUs, readError);
     }
 
     @Override

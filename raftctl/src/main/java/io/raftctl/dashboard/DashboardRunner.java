@@ -6,9 +6,9 @@ import io.raftctl.cli.Globals;
 import io.raftctl.dashboard.model.Action;
 import io.raftctl.dashboard.model.ActionRunner;
 import io.raftctl.dashboard.model.DashboardOptions;
+import io.raftctl.dashboard.model.Poll;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.dashboard.terminal.DashboardTerminal;
-import io.raftctl.dashboard.terminal.KeyDecoder;
 import io.raftctl.dashboard.terminal.TextRenderer;
 import io.raftctl.dashboard.terminal.UiEventQueue;
 import io.raftctl.dashboard.ui.Dashboard;
@@ -42,7 +42,7 @@ final class DashboardRunner {
                 DashboardTerminal stage =
                         DashboardTerminal.open(console.in(), console.out(), occasions)) {
             Dashboard dashboard = dashboard(manner.readonly() ? new NoDeeds() : deeds);
-            looks.begin(occasions);
+            looks.start(occasions);
             DashboardTerminal.End end =
                     stage.play(dashboard, looks::nowMs, Math.min(TICK_MS, manner.refreshMs()));
             return switch (end) {
@@ -59,16 +59,16 @@ final class DashboardRunner {
     }
 
     /** As text of that size to standard output. */
-    void still(List<ProbeResult> seen, int columns, int rows) {
+    void still(List<Poll> seen, int columns, int rows) {
         Dashboard dashboard = dashboard(new NoDeeds());
-        seen.forEach(each -> dashboard.on(new UiEvent.Looked(each.glimpse())));
+        seen.forEach(each -> dashboard.on(new UiEvent.Looked(each)));
         globals.output().write(TextRenderer.of(dashboard, columns, rows, manner.color()));
         globals.output().flush();
     }
 
     private Dashboard dashboard(ActionRunner deeds) {
         Dashboard dashboard = new Dashboard(manner, deeds);
-        dashboard.on(KeyDecoder.of((char) ('0' + view)));
+        dashboard.show(view - 1);
         return dashboard;
     }
 

@@ -2,16 +2,59 @@ package io.raftctl.dashboard;
 
 import io.raftctl.dashboard.terminal.UiEventQueue;
 import java.io.Closeable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
-/** Where a dashboard's looks come from, one after the other, on a thread of their own. */
-interface PollSource extends Closeable {
-    /** Begins; each look is put there. */
-    void begin(UiEventQueue to);
+/** Feeds polls to the dashboard from a background thread, either live or from a recording. */
+abstract class PollSource implements Closeable {
+    private static final long JOIN_TIMEOUT_MS = 2000;
 
-    /** The time that is shown, in ms since 1970. */
-    long nowMs();
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private @Nullable Thread thread;
 
-    /** Ends, whether or not it has begun. */
+    /** Returns the time that the dashboard treats as the present, in ms since the epoch. */
+    abstract long nowMs();
+
+    /** Puts polls into the queue until none is left or the source is closed. */
+    abstract void produce(UiEventQueue queue) throws InterruptedException;
+
+    /** Starts the background thread. */
+    final void start(UiEventQueue queue) {
+        thread = new Thread(() -> run(queue), "poller");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private void run(UiEventQueue queue) {
+        try {
+            produce(queue);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException e) {
+            // After close(), the exception is only a result of the interrupt.
+            if (closed.getCount() > 0) {
+                queue.fail(e);
+            }
+        }
+    }
+
+    /** Waits at most the given time for the source to be closed, and returns true if it is. */
+    final boolean awaitClose(long timeout, TimeUnit unit) throws InterruptedException {
+        return closed.await(timeout, unit);
+    }
+
+    /** Stops the background thread, if it was started. */
     @Override
-    void close();
+    public final void close() {
+        closed.countDown();
+        if (thread != null) {
+            thread.interrupt();
+            try {
+                thread.join(JOIN_TIMEOUT_MS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
 }

@@ -1,6 +1,7 @@
 package io.raftctl.dashboard;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.raftctl.dashboard.model.Poll;
 import io.raftctl.events.EventDecoder;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.log.LogTail;
@@ -28,12 +29,12 @@ final class RecordingCodec {
     private Map<String, LogTail> before = Map.of();
 
     /** The next line, without its end. */
-    String write(ProbeResult seen) {
+    String write(Poll seen) {
         Map<String, LogTail> old = before;
         before = seen.logs();
         return Json.object(json -> json.put("timeMs", seen.timeMs())
                 .put("readUs", seen.readUs())
-                .put("unserved", seen.unserved())
+                .put("unserved", seen.readError())
                 .array("nodes", seen.sightings(), RecordingCodec::sighting)
                 .strings(
                         "events",
@@ -84,7 +85,7 @@ final class RecordingCodec {
     }
 
     /** What the next line says; IllegalArgumentException when it is none. */
-    ProbeResult read(String line) {
+    Poll read(String line) {
         JsonFields seen = JsonFields.of(line);
         List<Sighting> sightings = new ArrayList<>();
         for (JsonFields node : seen.objects("nodes")) {
@@ -103,7 +104,7 @@ final class RecordingCodec {
             logs.put(log.string("node"), log(log));
         }
         before = logs;
-        return new ProbeResult(
+        return Poll.of(
                 seen.number("timeMs"),
                 sightings,
                 events,

@@ -1,6 +1,7 @@
 package io.raftctl.dashboard;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.dashboard.model.Poll;
 import io.raftctl.output.JsonFields;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
@@ -95,7 +96,7 @@ final class RecordingReader implements Closeable {
 
     /** The next look; null at the end, which may be one before its time: see {@link #flaw}. */
     @Nullable
-    ProbeResult next() {
+    Poll next() {
         try {
             String line = flaw == null ? line() : null;
             return line == null ? null : lines.read(line);

@@ -2,6 +2,7 @@ package io.raftctl.dashboard;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.VersionCommand;
+import io.raftctl.dashboard.model.Poll;
 import io.raftctl.output.Json;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
@@ -68,7 +69,7 @@ final class RecordingWriter implements Closeable {
     }
 
     /** Writes one look, unless the recording has ended. */
-    void add(ProbeResult seen) {
+    void add(Poll seen) {
         if (trouble != null) {
             return;
         }

@@ -40,12 +40,7 @@ public record CollectedEvents(
                 flaws.computeIfAbsent(parts[0], node -> new ArrayList<>())
                         .add(parts[parts.length - 1]);
             }
-            return new CollectedEvents(
-                    look.found(),
-                    look.unread().stream()
-                            .map(unread -> new Unread(unread.whose(), unread.cause()))
-                            .toList(),
-                    flaws);
+            return new CollectedEvents(look.found(), look.unread(), flaws);
         }
     }
 }

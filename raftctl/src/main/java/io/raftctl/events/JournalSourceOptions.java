@@ -3,6 +3,7 @@ package io.raftctl.events;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
+import io.raftctl.events.CollectedEvents.Unread;
 import io.raftd.protocol.ErrorCode;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,7 +58,7 @@ final class JournalSourceOptions {
 
     /** Names what could not be read, once until it can be again. */
     Journals.Look tell(Globals globals, Journals.Look look) {
-        for (Journals.Unread unread : look.unread()) {
+        for (Unread unread : look.unread()) {
             if (told.add(unread.whose())) {
                 globals.say("not read: the journal of " + unread.whose() + ": " + unread.cause());
             }

@@ -1,5 +1,6 @@
 package io.raftctl.events;
 
+import io.raftctl.events.CollectedEvents.Unread;
 import io.raftctl.events.timeline.NodeEvent;
 import java.io.Closeable;
 import java.util.List;
@@ -15,9 +16,6 @@ interface Journals extends Closeable {
      * @param flaws what of those read could not be
      */
     record Look(List<NodeEvent> found, int read, List<Unread> unread, List<String> flaws) {}
-
-    /** A journal that was not read; {@code whose} is its node's address, or a directory. */
-    record Unread(String whose, String cause) {}
 
     Look next();
 

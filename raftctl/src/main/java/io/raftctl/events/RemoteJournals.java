@@ -1,6 +1,7 @@
 package io.raftctl.events;
 
 import io.raftctl.cli.Globals;
+import io.raftctl.events.CollectedEvents.Unread;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.NodeReply;

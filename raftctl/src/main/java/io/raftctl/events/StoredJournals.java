@@ -1,5 +1,6 @@
 package io.raftctl.events;
 
+import io.raftctl.events.CollectedEvents.Unread;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.offline.DamageException;
 import io.raftctl.offline.DirectoryException;

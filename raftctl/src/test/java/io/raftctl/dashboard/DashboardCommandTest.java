@@ -6,6 +6,7 @@ import io.raftctl.cli.Cli;
 import io.raftctl.cli.Cli.Result;
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode.Answer;
+import io.raftctl.dashboard.model.Poll;
 import io.raftd.protocol.wire.EventsPage;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
@@ -51,8 +52,8 @@ class DashboardCommandTest {
     private Path recording() {
         Path file = directory.resolve("recording");
         try (RecordingWriter recorder = RecordingWriter.create(file, Duration.ofSeconds(1))) {
-            recorder.add(new ProbeResult(5, List.of(), List.of(), Map.of(), null, null));
-            recorder.add(new ProbeResult(6, List.of(), List.of(), Map.of(), null, null));
+            recorder.add(Poll.of(5, List.of(), List.of(), Map.of(), null, null));
+            recorder.add(Poll.of(6, List.of(), List.of(), Map.of(), null, null));
         }
         return file;
     }

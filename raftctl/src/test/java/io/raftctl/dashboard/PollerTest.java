@@ -64,7 +64,7 @@ class PollerTest {
     @Test
     void looksGoOnWhenNodesDie() throws InterruptedException {
         try (Poller poller = poller()) {
-            poller.begin(occasions);
+            poller.start(occasions);
             Poll whole = await(glimpse -> glimpse.readUs() != null);
             assertThat(whole.cluster().leader()).isEqualTo("n1");
             assertThat(whole.cluster().reasons()).isEmpty();
@@ -85,7 +85,7 @@ class PollerTest {
                 OpCase.BARRIER,
                 (node, request, body) -> Answer.failed(ErrorCode.FAILED, "the disk is stalled"));
         try (Poller poller = poller()) {
-            poller.begin(occasions);
+            poller.start(occasions);
             Poll glimpse = await(each -> each.cluster().leader() != null);
             assertThat(glimpse.readUs()).isNull();
             assertThat(glimpse.cluster().reasons())
@@ -100,7 +100,7 @@ class PollerTest {
                 OpCase.EVENTS_READ,
                 (node, request, body) -> Answer.failed(ErrorCode.FAILED, "no journal"));
         try (Poller poller = poller()) {
-            poller.begin(occasions);
+            poller.start(occasions);
             Poll glimpse = await(each -> each.cluster().isAnswered());
             assertThat(glimpse.events()).isEmpty();
             assertThat(glimpse.logs()).isEmpty();
@@ -113,17 +113,17 @@ class PollerTest {
         Poll glimpse;
         try (RecordingWriter recorder = RecordingWriter.create(file, REFRESH);
                 Poller poller = new Poller(cluster.cli().globals(), REFRESH, recorder)) {
-            poller.begin(occasions);
+            poller.start(occasions);
             glimpse = await(each -> each.readUs() != null);
         }
         assertThat(Files.exists(file)).isTrue();
         try (RecordingReader recording = RecordingReader.open(file)) {
-            ProbeResult seen = recording.next();
+            Poll seen = recording.next();
             while (seen != null && seen.timeMs() < glimpse.timeMs()) {
                 seen = recording.next();
             }
             assertThat(seen).isNotNull();
-            assertThat(seen.glimpse()).isEqualTo(glimpse);
+            assertThat(seen).isEqualTo(glimpse);
         }
     }
 }

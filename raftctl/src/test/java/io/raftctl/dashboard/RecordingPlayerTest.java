@@ -2,6 +2,7 @@ package io.raftctl.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftctl.dashboard.model.Poll;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.dashboard.terminal.UiEventQueue;
 import java.nio.file.Path;
@@ -24,8 +25,7 @@ class RecordingPlayerTest {
         Path file = directory.resolve("recording");
         try (RecordingWriter recorder = RecordingWriter.create(file, Duration.ofSeconds(1))) {
             for (long time : times) {
-                recorder.add(
-                        new ProbeResult(FIRST + time, List.of(), List.of(), Map.of(), null, null));
+                recorder.add(Poll.of(FIRST + time, List.of(), List.of(), Map.of(), null, null));
             }
         }
         return RecordingReader.open(file);
@@ -33,7 +33,7 @@ class RecordingPlayerTest {
 
     private static List<UiEvent> play(RecordingPlayer player) throws InterruptedException {
         UiEventQueue occasions = new UiEventQueue();
-        player.begin(occasions);
+        player.start(occasions);
         List<UiEvent> played = new ArrayList<>();
         while (played.isEmpty() || !(played.get(played.size() - 1) instanceof UiEvent.Ended)) {
             List<UiEvent> next = occasions.next(10_000);
@@ -72,7 +72,7 @@ class RecordingPlayerTest {
         try (RecordingReader recording = recording(0, 50_000)) {
             RecordingPlayer player = new RecordingPlayer(recording);
             UiEventQueue occasions = new UiEventQueue();
-            player.begin(occasions);
+            player.start(occasions);
             assertThat(occasions.next(10_000)).hasSize(1);
             long begin = System.nanoTime();
             player.close();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
+import io.raftctl.dashboard.model.Poll;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.log.LogTail;
 import io.raftctl.log.LogTail.Line;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RecordingTest {
     private static final Duration REFRESH = Duration.ofMillis(250);
 
-    private static final List<ProbeResult> LOOKS = List.of(
+    private static final List<Poll> LOOKS = List.of(
             look(1, Map.of(), null),
             look(2, Map.of("n1", tail(1, 3, 0), "n2", tail(1, 2, 0)), null),
             look(3, Map.of("n1", tail(1, 5, 0)), "no quorum"),
@@ -42,8 +43,7 @@ class RecordingTest {
     @TempDir
     private Path directory;
 
-    private static ProbeResult look(
-            long number, Map<String, LogTail> logs, @Nullable String unserved) {
+    private static Poll look(long number, Map<String, LogTail> logs, @Nullable String readError) {
         Status status = Status.newBuilder()
                 .setNode("n1")
                 .setDisk(ByteString.copyFromUtf8("0123456789abcdef"))
@@ -55,15 +55,15 @@ class RecordingTest {
         fields.put("granted", true);
         fields.put("votes", List.of("n1", "n2"));
         fields.put("reason", null);
-        return new ProbeResult(
+        return Poll.of(
                 1_700_000_000_000L + 40 * number,
                 List.of(
                         Sighting.answered("127.0.0.1:1", status, -number),
                         Sighting.failed("127.0.0.1:2", "connection \"refused\"")),
                 List.of(new NodeEvent(number, "n1", number, "leader_elected", 3, fields)),
                 logs,
-                unserved == null ? 100 + number : null,
-                unserved);
+                readError == null ? 100 + number : null,
+                readError);
     }
 
     /** {@code salt}: of its entries, which differ from those of another. */
@@ -85,9 +85,9 @@ class RecordingTest {
         return file;
     }
 
-    private static List<ProbeResult> all(RecordingReader recording) {
-        List<ProbeResult> all = new ArrayList<>();
-        for (ProbeResult next = recording.next(); next != null; next = recording.next()) {
+    private static List<Poll> all(RecordingReader recording) {
+        List<Poll> all = new ArrayList<>();
+        for (Poll next = recording.next(); next != null; next = recording.next()) {
             all.add(next);
         }
         return all;

@@ -8,16 +8,16 @@ import java.util.List;
 public final class Canvas {
     private final TextGraphics graphics;
     private final boolean ascii;
-    private final Palette palette;
+    private final boolean color;
     private final Area area;
 
     /** Columns and rows from the upper left corner of the screen on. */
     private record Area(int left, int top, int columns, int rows) {}
 
-    private Canvas(TextGraphics graphics, boolean ascii, Palette palette, Area area) {
+    private Canvas(TextGraphics graphics, boolean ascii, boolean color, Area area) {
         this.graphics = graphics;
         this.ascii = ascii;
-        this.palette = palette;
+        this.color = color;
         this.area = area;
     }
 
@@ -25,10 +25,7 @@ public final class Canvas {
     public static Canvas of(TextGraphics graphics, boolean ascii, boolean color) {
         var size = graphics.getSize();
         return new Canvas(
-                graphics,
-                ascii,
-                color ? Palette.COLORS : Palette.NO_COLORS,
-                new Area(0, 0, size.getColumns(), size.getRows()));
+                graphics, ascii, color, new Area(0, 0, size.getColumns(), size.getRows()));
     }
 
     public int columns() {
@@ -46,7 +43,7 @@ public final class Canvas {
         return new Canvas(
                 graphics,
                 ascii,
-                palette,
+                color,
                 new Area(
                         area.left + l,
                         area.top + t,
@@ -98,7 +95,7 @@ public final class Canvas {
         if (row < 0 || row >= area.rows || column < 0 || room <= 0) {
             return;
         }
-        TextCharacter sample = palette.sample(tone);
+        TextCharacter sample = tone.blank(color);
         String line = TextWidth.fit(TextWidth.clean(text, ascii), room, glyph(Glyph.DOTS));
         int at = area.left + column;
         for (int i = 0; i < line.length(); i = line.offsetByCodePoints(i, 1)) {

@@ -1,15 +1,39 @@
 package io.raftctl.dashboard.canvas;
 
-/** What a text is; it says so itself, too. */
+import com.googlecode.lanterna.SGR;
+import com.googlecode.lanterna.TextCharacter;
+import com.googlecode.lanterna.TextColor.ANSI;
+
+/**
+ * The colour and emphasis of text on the dashboard, named by meaning. A style only reinforces the
+ * text: the words must convey the same meaning without it.
+ */
 public enum CellStyle {
-    PLAIN,
+    PLAIN(ANSI.DEFAULT),
     /** A heading. */
-    STRONG,
-    /** Not of now, or beside the point. */
-    FAINT,
-    GOOD,
-    WARNING,
-    BAD,
-    /** What a key would act on. */
-    SELECTED
+    STRONG(ANSI.DEFAULT),
+    /** Stale or secondary information. */
+    FAINT(ANSI.BLACK_BRIGHT),
+    GOOD(ANSI.GREEN),
+    WARNING(ANSI.YELLOW),
+    BAD(ANSI.RED),
+    /** The item that the next key acts on. */
+    SELECTED(ANSI.DEFAULT);
+
+    private final ANSI color;
+
+    CellStyle(ANSI color) {
+        this.color = color;
+    }
+
+    /** Returns a blank cell in this style. Without colours, only bold and reverse video remain. */
+    TextCharacter blank(boolean colored) {
+        TextCharacter cell =
+                TextCharacter.DEFAULT_CHARACTER.withForegroundColor(colored ? color : ANSI.DEFAULT);
+        return switch (this) {
+            case STRONG, WARNING, BAD -> cell.withModifier(SGR.BOLD);
+            case SELECTED -> cell.withModifier(SGR.REVERSE);
+            case PLAIN, FAINT, GOOD -> cell;
+        };
+    }
 }

@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record DashboardState(
         long nowMs,
-        @Nullable Long firstMs,
+
         @Nullable Long lookedMs,
-        @Nullable Long answeredMs,
+        long answeredMs,
         @Nullable ClusterView looked,
         @Nullable ClusterView answered,
         List<NodeState> nodes,
@@ -44,7 +44,7 @@ public record DashboardState(
     public static final int SAMPLES = 512;
 
     public static final DashboardState NOTHING = new DashboardState(
-            0, null, null, null, null, null, List.of(), List.of(), List.of(), List.of(), Map.of());
+            0, null, 0, null, null, List.of(), List.of(), List.of(), List.of(), Map.of());
 
     public DashboardState {
         nodes = List.copyOf(nodes);
@@ -58,7 +58,6 @@ public record DashboardState(
     public DashboardState at(long timeMs) {
         return new DashboardState(
                 timeMs,
-                firstMs,
                 lookedMs,
                 answeredMs,
                 looked,
@@ -77,9 +76,8 @@ public record DashboardState(
         List<NodeEvent> all = last(events, look.events(), EVENTS);
         return new DashboardState(
                 look.timeMs(),
-                firstMs == null ? (Long) look.timeMs() : firstMs,
                 look.timeMs(),
-                speaks ? (Long) look.timeMs() : answeredMs,
+                speaks || looked == null ? look.timeMs() : answeredMs,
                 cluster,
                 speaks ? cluster : answered,
                 NodeState.next(nodes, cluster.nodes(), look.timeMs()),
@@ -121,7 +119,6 @@ public record DashboardState(
 
     /** For how long nothing has answered, in ms; 0 while something does. */
     public long silentMs() {
-        Long since = answeredMs == null ? firstMs : answeredMs;
-        return isSilent() && since != null ? Math.max(0, nowMs - since) : 0;
+        return isSilent() ? Math.max(0, nowMs - answeredMs) : 0;
     }
 }

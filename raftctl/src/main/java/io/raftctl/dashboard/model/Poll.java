@@ -1,30 +1,50 @@
 package io.raftctl.dashboard.model;
 
+import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.log.LogTail;
 import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.Sighting;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one look at a cluster shows.
+ * The result of polling every node of a cluster once.
  *
- * @param timeMs when it was taken, since 1970
- * @param events that came in since the look before, of all nodes, in order; the first look has the
- *     latest that there are
- * @param logs by node id, the end of the log of each node that answered; empty where logs are not
- *     looked at
- * @param readUs how long a linearizable read took; null when none was served
+ * @param timeMs the time of the poll, in ms since the epoch
+ * @param sightings each node's status as received; recordings store these instead of the view
+ * @param cluster the judged view, derived from {@code sightings} and {@code readError}
+ * @param events the journal events of all nodes since the previous poll, in order; the first poll
+ *     has each journal's most recent events
+ * @param logs the log tail of each node that answered, by node id
+ * @param readUs the latency of a linearizable read, or null if no read was served
+ * @param readError why the read failed, or null if it succeeded or was not tried
  */
 public record Poll(
         long timeMs,
+        List<Sighting> sightings,
         ClusterView cluster,
         List<NodeEvent> events,
         Map<String, LogTail> logs,
-        @Nullable Long readUs) {
+        @Nullable Long readUs,
+        @Nullable String readError) {
     public Poll {
+        sightings = List.copyOf(sightings);
         events = List.copyOf(events);
         logs = Map.copyOf(logs);
+    }
+
+    /** Creates a poll and derives its cluster view. */
+    public static Poll of(
+            long timeMs,
+            List<Sighting> sightings,
+            List<NodeEvent> events,
+            Map<String, LogTail> logs,
+            @Nullable Long readUs,
+            @Nullable String readError) {
+        ClusterView view = ClusterView.of(sightings, ClusterProbe.MAX_LAG);
+        ClusterView cluster = readError == null ? view : ClusterProbe.unserved(view, readError);
+        return new Poll(timeMs, sightings, cluster, events, logs, readUs, readError);
     }
 }

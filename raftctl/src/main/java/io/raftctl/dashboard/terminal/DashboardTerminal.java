@@ -2,6 +2,7 @@ package io.raftctl.dashboard.terminal;
 
 import com.googlecode.lanterna.TerminalSize;
 import com.googlecode.lanterna.input.KeyStroke;
+import com.googlecode.lanterna.input.KeyType;
 import com.googlecode.lanterna.screen.Screen.RefreshType;
 import com.googlecode.lanterna.screen.TerminalScreen;
 import io.raftctl.cli.SystemTerminal;
@@ -13,6 +14,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.jline.terminal.Attributes;
@@ -120,22 +122,21 @@ public final class DashboardTerminal implements Closeable {
 
     private void read() {
         try {
-            UiEvent key;
+            KeyStroke key;
             do {
                 key = key();
-                occasions.put(key);
-            } while (!KeyDecoder.isEnd(key));
+                occasions.put(new UiEvent.Pressed(key));
+            } while (key.getKeyType() != KeyType.EOF);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private UiEvent key() {
+    private KeyStroke key() {
         try {
-            KeyStroke key = terminal.readInput();
-            return new UiEvent.Pressed(key);
+            return terminal.readInput();
         } catch (IOException gone) {
-            return KeyDecoder.end();
+            return new KeyStroke(KeyType.EOF);
         }
     }
 
@@ -179,11 +180,14 @@ public final class DashboardTerminal implements Closeable {
                 return End.INTERRUPTED;
             }
             for (UiEvent occasion : next) {
-                if (KeyDecoder.isEnd(occasion)) {
-                    return End.CUT_OFF;
-                }
-                if (KeyDecoder.isInterrupt(occasion)) {
-                    return End.INTERRUPTED;
+                if (occasion instanceof UiEvent.Pressed pressed) {
+                    KeyStroke key = pressed.key();
+                    if (key.getKeyType() == KeyType.EOF) {
+                        return End.CUT_OFF;
+                    }
+                    if (key.isCtrlDown() && Objects.equals(key.getCharacter(), 'c')) {
+                        return End.INTERRUPTED;
+                    }
                 }
                 dashboard.on(occasion);
             }

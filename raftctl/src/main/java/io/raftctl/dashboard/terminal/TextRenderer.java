@@ -1,6 +1,5 @@
 package io.raftctl.dashboard.terminal;
 
-import com.googlecode.lanterna.SGR;
 import com.googlecode.lanterna.TerminalSize;
 import com.googlecode.lanterna.TextCharacter;
 import com.googlecode.lanterna.TextColor;
@@ -71,34 +70,12 @@ public final class TextRenderer {
 
     /** Further parameters of the sequence that begins it. */
     private static String style(TextCharacter character) {
-        StringBuilder style = new StringBuilder();
-        for (SGR weight : character.getModifiers()) {
-            style.append(code(weight));
-        }
+        String style = (character.isBold() ? ";1" : "") + (character.isReversed() ? ";7" : "");
         TextColor foreground = character.getForegroundColor();
-        if (!foreground.equals(TextColor.ANSI.DEFAULT)) {
-            style.append(';').append(ascii(foreground.getForegroundSGRSequence()));
+        if (foreground.equals(TextColor.ANSI.DEFAULT)) {
+            return style;
         }
-        TextColor background = character.getBackgroundColor();
-        if (!background.equals(TextColor.ANSI.DEFAULT)) {
-            style.append(';').append(ascii(background.getBackgroundSGRSequence()));
-        }
-        return style.toString();
-    }
-
-    private static String code(SGR weight) {
-        return switch (weight) {
-            case BOLD -> ";1";
-            case ITALIC -> ";3";
-            case UNDERLINE -> ";4";
-            case BLINK -> ";5";
-            case REVERSE -> ";7";
-            case CROSSED_OUT -> ";9";
-            default -> "";
-        };
-    }
-
-    private static String ascii(byte[] sequence) {
-        return new String(sequence, StandardCharsets.US_ASCII);
+        byte[] sequence = foreground.getForegroundSGRSequence();
+        return style + ";" + new String(sequence, StandardCharsets.US_ASCII);
     }
 }

@@ -18,7 +18,7 @@ import io.raftctl.dashboard.popup.HelpPopup;
 import io.raftctl.dashboard.popup.Popup;
 import io.raftctl.dashboard.view.Details.Field;
 import io.raftctl.dashboard.view.Pane;
-import io.raftctl.dashboard.view.Selection;
+import io.raftctl.dashboard.view.ViewItem;
 import io.raftd.client.view.NodeView.Membership;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ public final class Dashboard {
 
     private final DashboardOptions manner;
     private final ActionRunner deeds;
-    private final List<Pane> panes = Pane.all();
+    private final List<Pane<?>> panes = Pane.all();
     /** All that is known. */
     private DashboardState latest = DashboardState.NOTHING;
     /** What is shown: the latest, or what was when the picture was held. */
@@ -49,7 +49,7 @@ public final class Dashboard {
     private String message = "";
     private @Nullable Popup popup;
     /** What the popup tells all of; null when it is another popup, or there is none. */
-    private @Nullable Selection told;
+    private @Nullable ViewItem told;
     /** A deed that was begun, and has not been answered yet. */
     private @Nullable Action underWay;
 
@@ -86,8 +86,7 @@ public final class Dashboard {
         if (!paused) {
             shown = seen;
             if (told != null && popup instanceof DetailsPopup sheet) {
-                Selection now = pane().again(told, shown, columns);
-                sheet.show(now == null ? told.details() : now.details());
+                sheet.show(pane().updated(told, shown, columns).details());
             }
         }
     }
@@ -116,7 +115,7 @@ public final class Dashboard {
         return "remove " + ((Action.Remove) deed).id();
     }
 
-    private Pane pane() {
+    private Pane<?> pane() {
         return panes.get(current);
     }
 
@@ -178,7 +177,8 @@ public final class Dashboard {
         return !manner.readonly() && !manner.replayed();
     }
 
-    void show(int view) {
+    /** Switches to a view, counting from 0. */
+    public void show(int view) {
         current = view;
     }
 
@@ -274,7 +274,7 @@ public final class Dashboard {
 
     /** How a verb is to call the member that the selection is about; null: there is none. */
     private @Nullable String selectedNode() {
-        Selection selection = pane().selected(shown, columns);
+        ViewItem selection = pane().selected(shown, columns);
         if (selection == null || selection.node() == null) {
             return null;
         }

@@ -83,7 +83,7 @@ final class ScreenFrame {
                     new Piece(
                             known.leader() == null
                                     ? ""
-                                    : "led by " + known.leader() + " when" + " seen last",
+                                    : "led by " + known.leader() + " when seen last",
                             CellStyle.FAINT));
         }
         String name = looked.leader() == null ? "no leader" : "leader " + looked.leader();
@@ -138,7 +138,7 @@ final class ScreenFrame {
     }
 
     /** The second line: the views, and at its right end what is unusual about the picture. */
-    void drawViews(List<Pane> panes, int current, String tags) {
+    void drawViews(List<Pane<?>> panes, int current, String tags) {
         Canvas left = canvas.part(0, 1, canvas.columns() - tags.length() - 1, 1);
         int column = 0;
         for (int i = 0; i < panes.size(); i++) {

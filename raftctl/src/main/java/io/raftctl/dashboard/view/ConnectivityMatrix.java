@@ -7,6 +7,7 @@ import io.raftctl.dashboard.canvas.Grid;
 import io.raftctl.dashboard.canvas.GridColumn;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.NodeState;
+import io.raftctl.events.timeline.LeaderChangeText;
 import io.raftctl.output.Text;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
@@ -28,16 +29,6 @@ final class ConnectivityMatrix implements View<NodeItem> {
         static final Cell SELF = new Cell(Glyph.NONE, "self", CellStyle.FAINT);
         static final Cell LINKED = new Cell(Glyph.COMMITTED, "link", CellStyle.GOOD);
         static final Cell LOST = new Cell(Glyph.DOWN, "lost", CellStyle.BAD);
-    }
-
-    @Override
-    public String name() {
-        return "Matrix";
-    }
-
-    @Override
-    public String things() {
-        return "nodes";
     }
 
     @Override
@@ -78,9 +69,7 @@ final class ConnectivityMatrix implements View<NodeItem> {
 
     private static List<GridColumn<NodeItem>> columns(Canvas canvas, DashboardState seen) {
         List<GridColumn<NodeItem>> columns = new ArrayList<>();
-        columns.add(GridColumn.<NodeItem>left(
-                        "NODE", 0, item -> canvas.glyph(item.glyph()) + " " + item.name())
-                .toned(NodeItem::tone));
+        columns.add(NodeItem.nameColumn(canvas));
         columns.add(GridColumn.<NodeItem>left("SAYS", 0, ConnectivityMatrix::claim)
                 .toned(NodeItem::age));
         columns.add(
@@ -151,7 +140,7 @@ final class ConnectivityMatrix implements View<NodeItem> {
         List<String> lines = new ArrayList<>();
         claims.forEach((claim, nodes) -> lines.add(claim + ", say"
                 + (nodes.size() == 1 ? "s " : " ")
-                + ShortText.list(nodes.stream().map(NodeState::name).toList())
+                + LeaderChangeText.list(nodes.stream().map(NodeState::name).toList())
                 + quorum(seen, nodes)));
         return lines.isEmpty() ? List.of("nothing answers") : lines;
     }

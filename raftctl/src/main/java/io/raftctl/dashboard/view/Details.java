@@ -24,8 +24,7 @@ public record Details(String title, List<Field> fields) {
 
         /** Shown as {@code -} when it is null or empty. */
         Builder put(String name, @Nullable Object value) {
-            String text = value == null ? "" : value.toString();
-            fields.add(new Field(name, text.isEmpty() ? "-" : text));
+            fields.add(new Field(name, ShortText.orNone(value)));
             return this;
         }
 

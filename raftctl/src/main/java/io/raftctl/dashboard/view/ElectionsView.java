@@ -25,21 +25,6 @@ final class ElectionsView implements View<EventLine> {
     /** Columns that the words of a line do not have. */
     private static final int BESIDE = 34;
 
-    @Override
-    public String name() {
-        return "Elections";
-    }
-
-    @Override
-    public String things() {
-        return "lines";
-    }
-
-    @Override
-    public boolean followsEnd() {
-        return true;
-    }
-
     /** A change is told of after the event that says of it first. */
     @Override
     public List<EventLine> items(DashboardState seen, int columns) {

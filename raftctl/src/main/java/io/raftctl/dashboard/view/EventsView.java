@@ -9,20 +9,6 @@ import java.util.List;
 
 /** Everything that the nodes' journals tell. */
 final class EventsView implements View<EventLine> {
-    @Override
-    public String name() {
-        return "Events";
-    }
-
-    @Override
-    public String things() {
-        return "events";
-    }
-
-    @Override
-    public boolean followsEnd() {
-        return true;
-    }
 
     @Override
     public List<EventLine> items(DashboardState seen, int columns) {

@@ -19,21 +19,6 @@ final class LogsView implements View<LogRow> {
     private static final Place NOTHING = new Place(Kind.UNKNOWN, null);
 
     @Override
-    public String name() {
-        return "Log";
-    }
-
-    @Override
-    public String things() {
-        return "entries";
-    }
-
-    @Override
-    public boolean followsEnd() {
-        return true;
-    }
-
-    @Override
     public List<LogRow> items(DashboardState seen, int columns) {
         return LogRow.all(seen);
     }

@@ -54,12 +54,12 @@ final class NodeCards {
         String mark = selected ? card.glyph(Glyph.SELECTED) + " " : "";
         Canvas inner =
                 card.box("", item.age() == CellStyle.FAINT ? CellStyle.FAINT : CellStyle.PLAIN);
-        String title = " " + mark + card.glyph(item.glyph()) + " " + item.name() + " ";
+        String title = " " + mark + item.label(card) + " ";
         card.put(2, 0, card.columns() - 4, title, selected ? CellStyle.SELECTED : item.tone());
         inner.put(0, 0, item.role(), item.age());
         inner.putRight(15, 0, item.sight().view().address(), CellStyle.FAINT);
         String note = item.note();
-        inner.put(0, 1, item.state() + (note.isEmpty() ? "" : ": " + note), stateTone(item));
+        inner.put(0, 1, item.state() + (note.isEmpty() ? "" : ": " + note), item.stateTone());
         int half = inner.columns() / 2;
         Canvas left = inner.part(0, 2, half - 1, 5);
         Canvas right = inner.part(half, 2, inner.columns() - half, 5);
@@ -73,19 +73,13 @@ final class NodeCards {
         put(right, 3, "disk", item.disk(), item);
         put(left, 4, "force", item.force(), item);
         put(right, 4, "ops", item.say(s -> ShortText.rate((Double) s.getOpsPerSecond())), item);
-        List<@Nullable Double> ops = PerformanceView.ops(scene.seen(), item.key());
+        List<@Nullable Double> ops = PerformanceView.ops(item).values();
         int from = half + NAME + 7;
         inner.put(
                 from,
                 6,
                 Sparkline.of(ops, inner.columns() - from, card.glyph(Glyph.RAMP)),
                 CellStyle.FAINT);
-    }
-
-    private static CellStyle stateTone(NodeItem item) {
-        return item.glyph() == Glyph.DOWN || item.glyph() == Glyph.WARNING
-                ? item.tone()
-                : CellStyle.PLAIN;
     }
 
     private static void put(Canvas half, int row, String name, String value, NodeItem item) {

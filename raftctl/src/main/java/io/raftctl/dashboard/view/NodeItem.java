@@ -1,7 +1,9 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Glyph;
+import io.raftctl.dashboard.canvas.GridColumn;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.NodeState;
 import io.raftctl.output.ProgressBar;
@@ -10,7 +12,6 @@ import io.raftd.client.view.NodeView.Progress;
 import io.raftd.client.view.NodeView.Transfer;
 import io.raftd.client.view.StateSize;
 import io.raftd.protocol.wire.Status;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,16 @@ import org.jspecify.annotations.Nullable;
 record NodeItem(NodeState sight, DashboardState seen) implements ViewItem {
     static List<NodeItem> all(DashboardState seen) {
         return seen.nodes().stream().map(node -> new NodeItem(node, seen)).toList();
+    }
+
+    /** Returns the table column with each node's glyph and name. */
+    static GridColumn<NodeItem> nameColumn(Canvas canvas) {
+        return GridColumn.<NodeItem>left("NODE", 0, item -> item.label(canvas))
+                .toned(NodeItem::tone);
+    }
+
+    String label(Canvas canvas) {
+        return canvas.glyph(glyph()) + " " + name();
     }
 
     @Override
@@ -98,6 +109,10 @@ record NodeItem(NodeState sight, DashboardState seen) implements ViewItem {
         return sight.isLive() ? CellStyle.PLAIN : CellStyle.FAINT;
     }
 
+    CellStyle stateTone() {
+        return glyph() == Glyph.DOWN || glyph() == Glyph.WARNING ? tone() : CellStyle.PLAIN;
+    }
+
     String lag() {
         Progress progress = sight.view().progress();
         Long lag = progress == null ? null : progress.lag();
@@ -119,7 +134,7 @@ record NodeItem(NodeState sight, DashboardState seen) implements ViewItem {
 
     String force() {
         return say(status ->
-                status.hasForceP99Us() ? ShortText.micros((Long) status.getForceP99Us()) : null);
+                status.hasForceP99Us() ? ShortText.micros((double) status.getForceP99Us()) : null);
     }
 
     /** What is wrong with it, in a line; empty when that is nothing. */
@@ -139,22 +154,14 @@ record NodeItem(NodeState sight, DashboardState seen) implements ViewItem {
     }
 
     List<String> alarms() {
-        List<String> alarms = new ArrayList<>();
-        Status status = sight.status();
-        if (status != null && sight.isLive()) {
-            alarms.addAll(status.getAlarmsList());
-        }
-        return alarms;
+        Status status = sight.view().status();
+        return status == null ? List.of() : status.getAlarmsList();
     }
 
     /** As in {@code n3: connection refused}: to whom it has no connection, and why. */
     List<String> problems() {
-        List<String> problems = new ArrayList<>();
-        Status status = sight.status();
-        if (status != null && sight.isLive()) {
-            problems.addAll(status.getProblemsList());
-        }
-        return problems;
+        Status status = sight.view().status();
+        return status == null ? List.of() : status.getProblemsList();
     }
 
     @Override
@@ -232,9 +239,9 @@ record NodeItem(NodeState sight, DashboardState seen) implements ViewItem {
 
     private void machine(Details.Builder all) {
         Long offset = sight.view().clockOffsetMs();
-        Status said = sight.status();
-        if (said != null && said.getStateLimit() > 0) {
-            all.put("state size", new StateSize(said.getStateSize(), said.getStateLimit()));
+        Status status = sight.status();
+        if (status != null && status.getStateLimit() > 0) {
+            all.put("state size", new StateSize(status.getStateSize(), status.getStateLimit()));
         }
         all.put("disk free", disk())
                 .put("force p99", force())
@@ -242,7 +249,6 @@ record NodeItem(NodeState sight, DashboardState seen) implements ViewItem {
                 .put("clock offset", offset == null ? null : offset + "ms")
                 .put("up for", say(s -> Text.duration(s.getUptimeMs())))
                 .put("version", say(Status::getVersion));
-        Status status = sight.status();
         if (status != null && status.hasFaults()) {
             all.put(
                     "faults",

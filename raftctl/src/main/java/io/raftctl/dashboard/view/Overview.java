@@ -12,6 +12,7 @@ import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Reason;
 import io.raftd.protocol.wire.Status;
 import java.util.List;
+import java.util.function.Function;
 
 /** Every node at a glance, what is not as it should be, and what happened last. */
 final class Overview implements View<NodeItem> {
@@ -23,16 +24,6 @@ final class Overview implements View<NodeItem> {
 
     private static final int BELOW_ON_SMALL = 5;
     private static final int USUAL = 20;
-
-    @Override
-    public String name() {
-        return "Overview";
-    }
-
-    @Override
-    public String things() {
-        return "nodes";
-    }
 
     @Override
     public List<NodeItem> items(DashboardState seen, int columns) {
@@ -55,31 +46,28 @@ final class Overview implements View<NodeItem> {
 
     private static List<GridColumn<NodeItem>> columns(Canvas canvas) {
         return List.of(
-                GridColumn.<NodeItem>left(
-                                "NODE", 0, item -> canvas.glyph(item.glyph()) + " " + item.name())
-                        .toned(NodeItem::tone),
-                GridColumn.left("ROLE", 0, NodeItem::role).toned(NodeItem::age),
-                GridColumn.left("STATE", 0, NodeItem::state).toned(Overview::stateTone),
-                GridColumn.<NodeItem>right("TERM", 2, item -> item.say(Status::getTerm))
-                        .toned(NodeItem::age),
-                GridColumn.<NodeItem>left("VOTE", 9, item -> item.say(Status::getVotedFor))
-                        .toned(NodeItem::age),
-                GridColumn.<NodeItem>left("LEADER", 5, item -> item.say(Status::getLeader))
-                        .toned(NodeItem::age),
-                GridColumn.<NodeItem>right("COMMIT", 3, item -> item.say(Status::getCommitIndex))
-                        .toned(NodeItem::age),
-                GridColumn.<NodeItem>right("APPLIED", 6, item -> item.say(Status::getAppliedIndex))
-                        .toned(NodeItem::age),
-                GridColumn.right("LAG", 1, NodeItem::lag).toned(NodeItem::age),
-                GridColumn.right("CONTACT", 4, NodeItem::contact).toned(NodeItem::age),
-                GridColumn.right("FORCE P99", 7, NodeItem::force).toned(NodeItem::age),
-                GridColumn.right("DISK FREE", 8, NodeItem::disk).toned(NodeItem::age));
+                NodeItem.nameColumn(canvas),
+                left("ROLE", 0, NodeItem::role),
+                GridColumn.left("STATE", 0, NodeItem::state).toned(NodeItem::stateTone),
+                right("TERM", 2, item -> item.say(Status::getTerm)),
+                left("VOTE", 9, item -> item.say(Status::getVotedFor)),
+                left("LEADER", 5, item -> item.say(Status::getLeader)),
+                right("COMMIT", 3, item -> item.say(Status::getCommitIndex)),
+                right("APPLIED", 6, item -> item.say(Status::getAppliedIndex)),
+                right("LAG", 1, NodeItem::lag),
+                right("CONTACT", 4, NodeItem::contact),
+                right("FORCE P99", 7, NodeItem::force),
+                right("DISK FREE", 8, NodeItem::disk));
     }
 
-    private static CellStyle stateTone(NodeItem item) {
-        return item.glyph() == Glyph.DOWN || item.glyph() == Glyph.WARNING
-                ? item.tone()
-                : CellStyle.PLAIN;
+    private static GridColumn<NodeItem> left(
+            String header, int rank, Function<NodeItem, String> text) {
+        return GridColumn.left(header, rank, text).toned(NodeItem::age);
+    }
+
+    private static GridColumn<NodeItem> right(
+            String header, int rank, Function<NodeItem, String> text) {
+        return GridColumn.right(header, rank, text).toned(NodeItem::age);
     }
 
     /** Why the cluster is not healthy; returns the rows that were used. */

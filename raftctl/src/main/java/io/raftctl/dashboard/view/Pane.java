@@ -6,164 +6,133 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** A view, and what the operator has done to it: which item is selected, and the filter. */
-public final class Pane {
-    private final Part<?> part;
+/** One tab of the dashboard: a view, plus the operator's selection and filter in that view. */
+public final class Pane<T extends ViewItem> {
+    private final String name;
 
-    private Pane(Part<?> part) {
-        this.part = part;
+    /** The plural noun for the items, as in "2 of 3 nodes". */
+    private final String itemNoun;
+
+    private final View<T> view;
+
+    /** Whether the selection tracks the newest item until the operator moves it. */
+    private final boolean followsEnd;
+
+    private String filter = "";
+
+    /** The selected item's key. Null selects the first item, or the last if {@link #followsEnd}. */
+    private @Nullable String selectedKey;
+
+    /** The position at which the item was selected. Used when the item disappears. */
+    private int selectedIndex;
+
+    private List<T> cachedItems = List.of();
+    private @Nullable DashboardState cachedState;
+    private int cachedColumns;
+
+    private Pane(String name, String itemNoun, View<T> view, boolean followsEnd) {
+        this.name = name;
+        this.itemNoun = itemNoun;
+        this.view = view;
+        this.followsEnd = followsEnd;
     }
 
-    private static <T extends ViewItem> Pane of(View<T> view) {
-        return new Pane(new Part<>(view));
-    }
-
-    /** One for each view, in the order of their keys. */
-    public static List<Pane> all() {
+    /** Creates a pane for each view, in the order of the number keys. */
+    public static List<Pane<?>> all() {
         return List.of(
-                of(new Overview()),
-                of(new ElectionsView()),
-                of(new ConnectivityMatrix()),
-                of(new LogsView()),
-                of(new EventsView()),
-                of(new PerformanceView()));
+                new Pane<>("Overview", "nodes", new Overview(), false),
+                new Pane<>("Elections", "lines", new ElectionsView(), true),
+                new Pane<>("Matrix", "nodes", new ConnectivityMatrix(), false),
+                new Pane<>("Log", "entries", new LogsView(), true),
+                new Pane<>("Events", "events", new EventsView(), true),
+                new Pane<>("Performance", "nodes", new PerformanceView(), false));
     }
 
     public String name() {
-        return part.view.name();
+        return name;
     }
 
     public String filter() {
-        return part.filter;
+        return filter;
     }
 
-    /** Shows only items that have this in their text, in whatever case; all when it is empty. */
+    /** Shows only the items that contain {@code text}, ignoring case. Empty text shows all. */
     public void filter(String text) {
-        part.filter = text;
+        filter = text;
     }
 
-    /** Selects the item so many further down, or up; not beyond the ends. */
+    /** Moves the selection down, or up if {@code by} is negative. It stops at either end. */
     public void move(DashboardState seen, int columns, long by) {
-        part.move(seen, columns, by);
+        List<T> items = filtered(seen, columns);
+        int last = items.size() - 1;
+        if (last >= 0) {
+            selectedIndex = (int) Math.max(0, Math.min(last, index(items) + by));
+            boolean follows = followsEnd && selectedIndex == last && by > 0;
+            selectedKey = follows ? null : items.get(selectedIndex).key();
+        }
     }
 
-    /** What is selected; null when there is nothing to select. */
-    public @Nullable Selection selected(DashboardState seen, int columns) {
-        return part.selected(seen, columns);
+    /** Returns the selected item, or null if no item is shown. */
+    public @Nullable ViewItem selected(DashboardState seen, int columns) {
+        List<T> items = filtered(seen, columns);
+        return items.isEmpty() ? null : items.get(index(items));
     }
 
-    /** The same item as it is now; null when it is gone. */
-    public @Nullable Selection again(Selection selection, DashboardState seen, int columns) {
-        return part.find(selection.key(), seen, columns);
+    /** Returns the current version of an item, or {@code old} if the item has disappeared. */
+    public ViewItem updated(ViewItem old, DashboardState seen, int columns) {
+        for (T item : items(seen, columns)) {
+            if (item.key().equals(old.key())) {
+                return item;
+            }
+        }
+        return old;
     }
 
-    /** How much is shown, in words. */
+    /** Returns a heading with the position of the selection and the filter. */
     public String heading(DashboardState seen, int columns) {
-        return part.heading(seen, columns);
+        List<T> items = filtered(seen, columns);
+        String position = items.isEmpty() ? "no" : (index(items) + 1) + " of " + items.size();
+        boolean follows = followsEnd && selectedKey == null && !items.isEmpty();
+        return position + " " + itemNoun + (follows ? ", follows the end" : "")
+                + (filter.isEmpty() ? "" : ", with \"" + filter + "\"");
     }
 
     public void draw(Canvas canvas, DashboardState seen, long refreshMs) {
-        part.draw(canvas, seen, refreshMs);
+        List<T> items = filtered(seen, canvas.columns());
+        view.draw(canvas, new ViewInput<>(seen, items, index(items), refreshMs));
     }
 
-    private static final class Part<T extends ViewItem> {
-        final View<T> view;
-        String filter = "";
-
-        /** Of the selected item; null: the first, or the last where the end is followed. */
-        private @Nullable String key;
-
-        /** Where that item was last. */
-        private int index;
-
-        /** All items, of what was listed last. */
-        private List<T> list = List.of();
-
-        private @Nullable DashboardState listed;
-        private int listedFor;
-
-        Part(View<T> view) {
-            this.view = view;
+    /** Returns all items. The cache compares states by identity because equals() is expensive. */
+    @SuppressWarnings("ReferenceEquality")
+    private List<T> items(DashboardState seen, int columns) {
+        if (cachedState != seen || cachedColumns != columns) {
+            cachedState = seen;
+            cachedColumns = columns;
+            cachedItems = view.items(seen, columns);
         }
+        return cachedItems;
+    }
 
-        /**
-         * Whether it was listed is told by identity: to find out whether it is equal costs more.
-         */
-        @SuppressWarnings("ReferenceEquality")
-        private List<T> all(DashboardState seen, int columns) {
-            if (listed != seen || listedFor != columns) {
-                listed = seen;
-                listedFor = columns;
-                list = view.items(seen, columns);
-            }
-            return list;
+    private List<T> filtered(DashboardState seen, int columns) {
+        String wanted = filter.toLowerCase(Locale.ROOT);
+        List<T> all = items(seen, columns);
+        return wanted.isEmpty()
+                ? all
+                : all.stream()
+                        .filter(item -> item.text().toLowerCase(Locale.ROOT).contains(wanted))
+                        .toList();
+    }
+
+    /** Returns the position of the selected item, or -1 if the list is empty. */
+    private int index(List<T> items) {
+        if (selectedKey == null) {
+            return followsEnd ? items.size() - 1 : Math.min(0, items.size() - 1);
         }
-
-        List<T> items(DashboardState seen, int columns) {
-            String wanted = filter.toLowerCase(Locale.ROOT);
-            List<T> all = all(seen, columns);
-            return wanted.isEmpty()
-                    ? all
-                    : all.stream()
-                            .filter(item -> item.text().toLowerCase(Locale.ROOT).contains(wanted))
-                            .toList();
-        }
-
-        /** -1: there are none. */
-        int index(List<T> items) {
-            if (key == null) {
-                return view.followsEnd() ? items.size() - 1 : Math.min(0, items.size() - 1);
-            }
-            for (int i = 0; i < items.size(); i++) {
-                if (items.get(i).key().equals(key)) {
-                    return i;
-                }
-            }
-            return Math.min(index, items.size() - 1);
-        }
-
-        @Nullable
-        Selection selected(DashboardState seen, int columns) {
-            List<T> items = items(seen, columns);
-            int selected = index(items);
-            return selected < 0 ? null : Selection.of(items.get(selected));
-        }
-
-        @Nullable
-        Selection find(String wanted, DashboardState seen, int columns) {
-            for (T item : all(seen, columns)) {
-                if (item.key().equals(wanted)) {
-                    return Selection.of(item);
-                }
-            }
-            return null;
-        }
-
-        void move(DashboardState seen, int columns, long by) {
-            List<T> items = items(seen, columns);
-            int last = items.size() - 1;
-            if (last >= 0) {
-                index = (int) Math.max(0, Math.min(last, index(items) + by));
-                boolean follows = view.followsEnd() && index == last && by > 0;
-                key = follows ? null : items.get(index).key();
+        for (int i = 0; i < items.size(); i++) {
+            if (items.get(i).key().equals(selectedKey)) {
+                return i;
             }
         }
-
-        String heading(DashboardState seen, int columns) {
-            List<T> items = items(seen, columns);
-            int selected = index(items) + 1;
-            String where = items.isEmpty()
-                    ? "no " + view.things()
-                    : selected + " of " + items.size() + " " + view.things();
-            boolean follows = view.followsEnd() && key == null && !items.isEmpty();
-            return where
-                    + (follows ? ", follows the end" : "")
-                    + (filter.isEmpty() ? "" : ", with \"" + filter + "\"");
-        }
-
-        void draw(Canvas canvas, DashboardState seen, long refreshMs) {
-            List<T> items = items(seen, canvas.columns());
-            view.draw(canvas, new ViewInput<>(seen, items, index(items), refreshMs));
-        }
+        return Math.min(selectedIndex, items.size() - 1);
     }
 }

@@ -26,7 +26,7 @@ final class PerformanceView implements View<NodeItem> {
     private static final int MOST_CHART = 16;
 
     /** The latest value, and the line of the values before. */
-    private record Series(List<@Nullable Double> values) {
+    record Series(List<@Nullable Double> values) {
         @Nullable
         Double latest() {
             return values.isEmpty() ? null : values.get(values.size() - 1);
@@ -43,16 +43,6 @@ final class PerformanceView implements View<NodeItem> {
     }
 
     @Override
-    public String name() {
-        return "Performance";
-    }
-
-    @Override
-    public String things() {
-        return "nodes";
-    }
-
-    @Override
     public List<NodeItem> items(DashboardState seen, int columns) {
         return NodeItem.all(seen);
     }
@@ -60,7 +50,7 @@ final class PerformanceView implements View<NodeItem> {
     @Override
     public void draw(Canvas canvas, ViewInput<NodeItem> scene) {
         DashboardState seen = scene.seen();
-        reads(canvas, new Series(reads(seen)));
+        reads(canvas, series(seen, PerformanceSample::readUs));
         int names = 8;
         for (NodeItem item : scene.items()) {
             names = Math.max(names, canvas.width(item.name()) + 2);
@@ -69,8 +59,7 @@ final class PerformanceView implements View<NodeItem> {
         int room = (canvas.columns() - NUMBERS - Math.min(names, widest)) / 2;
         int bars = Math.max(4, Math.min(room, widest));
         Canvas nodes = canvas.part(0, 4, canvas.columns(), canvas.rows() - 6);
-        int used = new Grid<>(columns(canvas, seen, bars))
-                .draw(nodes, scene.items(), scene.selected());
+        int used = new Grid<>(columns(canvas, bars)).draw(nodes, scene.items(), scene.selected());
         canvas.put(
                 2,
                 4 + used + 1,
@@ -89,14 +78,8 @@ final class PerformanceView implements View<NodeItem> {
         }
         int half = canvas.columns() / 2;
         int rows = Math.min(MOST_CHART, canvas.rows());
-        chart(
-                canvas.part(0, 0, half - 2, rows),
-                item.name() + ": operations a second",
-                new Series(ops(item.seen(), item.key())));
-        chart(
-                canvas.part(half, 0, half, rows),
-                item.name() + ": force p99",
-                new Series(forces(item.seen(), item.key())));
+        chart(canvas.part(0, 0, half - 2, rows), item.name() + ": operations a second", ops(item));
+        chart(canvas.part(half, 0, half, rows), item.name() + ": force p99", forces(item));
     }
 
     private static void chart(Canvas canvas, String title, Series series) {
@@ -124,61 +107,50 @@ final class PerformanceView implements View<NodeItem> {
         canvas.put(0, 3, "Nodes", CellStyle.STRONG);
     }
 
-    private static List<GridColumn<NodeItem>> columns(
-            Canvas canvas, DashboardState seen, int bars) {
-        Function<NodeItem, Series> ops = item -> new Series(ops(seen, item.key()));
-        Function<NodeItem, Series> forces = item -> new Series(forces(seen, item.key()));
+    private static List<GridColumn<NodeItem>> columns(Canvas canvas, int bars) {
+
         String ramp = canvas.glyph(Glyph.RAMP);
         return List.of(
-                GridColumn.<NodeItem>left(
-                                "NODE", 0, item -> canvas.glyph(item.glyph()) + " " + item.name())
-                        .toned(NodeItem::tone),
+                NodeItem.nameColumn(canvas),
                 GridColumn.<NodeItem>right(
-                        "OPS", 0, item -> ShortText.rate(ops.apply(item).latest())),
-                GridColumn.<NodeItem>left(
-                                "", 0, item -> Sparkline.of(ops.apply(item).values, bars, ramp))
+                        "OPS", 0, item -> ShortText.rate(ops(item).latest())),
+                GridColumn.<NodeItem>left("", 0, item -> Sparkline.of(ops(item).values, bars, ramp))
                         .toned(item -> CellStyle.GOOD),
                 GridColumn.<NodeItem>right(
-                        "MOST", 1, item -> ShortText.rate(ops.apply(item).most(bars))),
+                        "MOST", 1, item -> ShortText.rate(ops(item).most(bars))),
                 GridColumn.<NodeItem>right(
-                        "FORCE P99",
-                        0,
-                        item -> ShortText.micros(forces.apply(item).latest())),
+                        "FORCE P99", 0, item -> ShortText.micros(forces(item).latest())),
                 GridColumn.<NodeItem>left(
-                                "", 0, item -> Sparkline.of(forces.apply(item).values, bars, ramp))
+                                "", 0, item -> Sparkline.of(forces(item).values, bars, ramp))
                         .toned(item -> CellStyle.GOOD),
                 GridColumn.<NodeItem>right(
-                        "MOST", 2, item -> ShortText.micros(forces.apply(item).most(bars))));
+                        "MOST", 2, item -> ShortText.micros(forces(item).most(bars))));
     }
 
-    private static List<@Nullable Double> reads(DashboardState seen) {
+    /** Returns a node's operations per second at each poll. */
+    static Series ops(NodeItem item) {
+        return nodeSeries(item, Speed::opsPerSecond);
+    }
+
+    private static Series forces(NodeItem item) {
+        return nodeSeries(item, Speed::forceP99Us);
+    }
+
+    private static Series nodeSeries(NodeItem item, Function<Speed, @Nullable Number> field) {
+        String key = item.key();
+        return series(item.seen(), sample -> {
+            Speed speed = sample.nodes().get(key);
+            return speed == null ? null : field.apply(speed);
+        });
+    }
+
+    private static Series series(
+            DashboardState seen, Function<PerformanceSample, @Nullable Number> field) {
         List<@Nullable Double> values = new ArrayList<>();
         for (PerformanceSample sample : seen.samples()) {
-            values.add(number(sample.readUs()));
+            Number value = field.apply(sample);
+            values.add(value == null ? null : (Double) value.doubleValue());
         }
-        return values;
-    }
-
-    /** The operations a second of a node, look by look; null where it did not answer. */
-    static List<@Nullable Double> ops(DashboardState seen, String node) {
-        List<@Nullable Double> values = new ArrayList<>();
-        for (PerformanceSample sample : seen.samples()) {
-            Speed speed = sample.nodes().get(node);
-            values.add(speed == null ? null : (Double) speed.opsPerSecond());
-        }
-        return values;
-    }
-
-    private static List<@Nullable Double> forces(DashboardState seen, String node) {
-        List<@Nullable Double> values = new ArrayList<>();
-        for (PerformanceSample sample : seen.samples()) {
-            Speed speed = sample.nodes().get(node);
-            values.add(speed == null ? null : number(speed.forceP99Us()));
-        }
-        return values;
-    }
-
-    private static @Nullable Double number(@Nullable Long value) {
-        return value == null ? null : (Double) value.doubleValue();
+        return new Series(values);
     }
 }

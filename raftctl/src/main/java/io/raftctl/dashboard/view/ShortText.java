@@ -1,8 +1,6 @@
 package io.raftctl.dashboard.view;
 
 import io.raftctl.output.Text;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -56,10 +54,6 @@ final class ShortText {
                 : String.format(Locale.ROOT, "%.1fs", us / 1_000_000);
     }
 
-    static String micros(@Nullable Long us) {
-        return us == null ? NONE : micros((Double) us.doubleValue());
-    }
-
     /** As in {@code 1234/s}; below ten with one decimal. */
     static String rate(@Nullable Double perSecond) {
         if (perSecond == null) {
@@ -73,15 +67,5 @@ final class ShortText {
     /** As in {@code leader silent}. */
     static String name(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-    }
-
-    /** As in {@code n1, n2 and n3}. */
-    static String list(List<String> names) {
-        if (names.size() < 2) {
-            return String.join("", names);
-        }
-        List<String> head = new ArrayList<>(names);
-        String last = head.remove(head.size() - 1);
-        return String.join(", ", head) + " and " + last;
     }
 }

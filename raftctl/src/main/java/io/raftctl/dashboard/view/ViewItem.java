@@ -3,7 +3,7 @@ package io.raftctl.dashboard.view;
 import org.jspecify.annotations.Nullable;
 
 /** Something that a view lists. */
-interface ViewItem {
+public interface ViewItem {
     /** What tells it from the others, now and later. */
     String key();
 

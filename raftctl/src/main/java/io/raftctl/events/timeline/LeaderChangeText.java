@@ -9,7 +9,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A change of leadership in words. */
-final class LeaderChangeText {
+public final class LeaderChangeText {
     /** So many terms without a leader are told one by one. */
     private static final int TOLD = 3;
 
@@ -110,7 +110,7 @@ final class LeaderChangeText {
     }
 
     /** As in {@code n1, n2 and n3}. */
-    static String list(List<String> names) {
+    public static String list(List<String> names) {
         List<String> head = new ArrayList<>(names);
         String last = head.remove(head.size() - 1);
         return head.isEmpty() ? last : String.join(", ", head) + " and " + last;

@@ -43,7 +43,7 @@ class DashboardStateTest {
 
     private static Poll look(long timeMs, List<NodeEvent> events, Sighting... sightings) {
         ClusterView view = ClusterView.of(List.of(sightings), 10);
-        return new Poll(timeMs, view, events, Map.of(), 5L);
+        return new Poll(timeMs, List.of(sightings), view, events, Map.of(), 5L, null);
     }
 
     @Test
@@ -129,7 +129,8 @@ class DashboardStateTest {
         ClusterView all = ClusterView.of(List.of(answered(1), answered(2)), 10);
         LogTail tail = new LogTail(3, List.of());
         Map<String, LogTail> logs = Map.of("n1", tail, "n2", tail, "n9", tail);
-        DashboardState seen = DashboardState.NOTHING.with(new Poll(1, all, List.of(), logs, null));
+        DashboardState seen = DashboardState.NOTHING.with(
+                new Poll(1, List.of(), all, List.of(), logs, null, null));
         assertThat(seen.logs()).containsOnlyKeys("n1", "n2");
         seen = seen.with(look(2, answered(1), silent(2))).with(look(3, silent(1)));
         assertThat(seen.logs()).containsOnlyKeys("n1", "n2");

@@ -123,7 +123,7 @@ class GarbageTest {
             logs.put(node.name(), new LogTail(Long.MAX_VALUE, List.of(line)));
         }
         logs.put("gone", new LogTail(-1, List.of()));
-        return new UiEvent.Looked(new Poll(0, view, events, logs, Long.MAX_VALUE));
+        return new UiEvent.Looked(new Poll(0, List.of(), view, events, logs, Long.MAX_VALUE, null));
     }
 
     private static ClusterView view(List<NodeView> nodes, @Nullable String leader) {

@@ -5,7 +5,6 @@ import io.raftctl.dashboard.model.Poll;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.log.LogTail;
-import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Sighting;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
@@ -26,7 +25,6 @@ final class PollFixture {
     /** 12:03:04 on 2026-11-30, in UTC. */
     static final long NOON = 1_796_040_184_000L;
 
-    private static final long MAX_LAG = 10_000;
     private static final ByteString CLUSTER =
             Uuids.bytes(UUID.fromString("6b1f0c2e-5d0a-4c1e-9f55-2a4be1f7d001"));
 
@@ -259,7 +257,7 @@ final class PollFixture {
         return log("n1", 90, 122, 120).log("n2", 90, 122, 119).log("n3", 95, 120, 118);
     }
 
-    ClusterView view() {
+    private List<Sighting> sightings() {
         List<Sighting> sightings = new ArrayList<>();
         statuses.forEach((node, status) -> {
             String error = silent.get(node);
@@ -268,13 +266,13 @@ final class PollFixture {
                             ? Sighting.answered(status.getAddress(), status.build(), 3)
                             : Sighting.failed(status.getAddress(), error));
         });
-        return ClusterView.of(sightings, MAX_LAG);
+        return sightings;
     }
 
     /** A look at it as it is, with the events since the look before. */
     UiEvent.Looked look() {
         List<NodeEvent> news = List.copyOf(events);
         events.clear();
-        return new UiEvent.Looked(new Poll(now, view(), news, logs, readUs));
+        return new UiEvent.Looked(Poll.of(now, sightings(), news, logs, readUs, null));
     }
 }
