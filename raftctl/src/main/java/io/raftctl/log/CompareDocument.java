@@ -1,6 +1,6 @@
 package io.raftctl.log;
 
-import io.raftctl.log.LogComparison.Stretch;
+import io.raftctl.log.LogComparison.EntryRange;
 import io.raftctl.output.Column;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
@@ -8,29 +8,29 @@ import io.raftctl.output.TextPage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a comparison of logs found. */
+/** The output of {@code raftctl log compare}: the ranges of equal entries, and a verdict. */
 record CompareDocument(List<? extends ComparedLog> logs, LogComparison found) implements Document {
-    private static final List<Column<Stretch>> COLUMNS = List.of(
-            Column.of("TERM", Stretch::term),
-            Column.of("FIRST", Stretch::firstIndex),
-            Column.of("LAST", Stretch::lastIndex),
-            Column.of("COMMITTED", Stretch::committed),
-            Column.of("NODES", stretch -> String.join(",", stretch.nodes())));
+    private static final List<Column<EntryRange>> COLUMNS = List.of(
+            Column.of("TERM", EntryRange::term),
+            Column.of("FIRST", EntryRange::firstIndex),
+            Column.of("LAST", EntryRange::lastIndex),
+            Column.of("COMMITTED", EntryRange::committed),
+            Column.of("NODES", range -> String.join(",", range.nodes())));
 
-    /** In a sentence. */
+    /** Returns the result of the comparison as one sentence. */
     String verdict() {
         if (found.divergesAt() > 0) {
             return "DIVERGED: committed entries differ from index " + found.divergesAt() + " on";
         }
-        return found.partsAt() > 0
+        return found.firstDifference() > 0
                 ? "committed entries agree; tails that are not committed part at index "
-                        + found.partsAt()
+                        + found.firstDifference()
                 : "all agree as far as they reach, up to index " + found.agreesTo();
     }
 
     @Override
     public void text(TextPage page) {
-        page.table(COLUMNS, found.stretches());
+        page.table(COLUMNS, found.ranges());
         page.heading("");
         page.heading(verdict());
     }
@@ -39,7 +39,7 @@ record CompareDocument(List<? extends ComparedLog> logs, LogComparison found) im
     public void json(Json json) {
         json.put("diverged", found.divergesAt() > 0)
                 .put("divergesAt", orNull(found.divergesAt()))
-                .put("partsAt", orNull(found.partsAt()))
+                .put("partsAt", orNull(found.firstDifference()))
                 .put("agreesTo", found.agreesTo())
                 .array(
                         "nodes",
@@ -50,12 +50,12 @@ record CompareDocument(List<? extends ComparedLog> logs, LogComparison found) im
                                 .put("commitIndex", log.commitIndex()))
                 .array(
                         "stretches",
-                        found.stretches(),
-                        (entry, stretch) -> entry.put("term", stretch.term())
-                                .put("firstIndex", stretch.firstIndex())
-                                .put("lastIndex", stretch.lastIndex())
-                                .put("committed", stretch.committed())
-                                .strings("nodes", stretch.nodes()));
+                        found.ranges(),
+                        (entry, range) -> entry.put("term", range.term())
+                                .put("firstIndex", range.firstIndex())
+                                .put("lastIndex", range.lastIndex())
+                                .put("committed", range.committed())
+                                .strings("nodes", range.nodes()));
     }
 
     private static @Nullable Long orNull(long index) {

@@ -1,16 +1,17 @@
 package io.raftctl.log;
 
 /**
- * A log that is compared with others. It has entries firstIndex to lastIndex, or none when
- * lastIndex = firstIndex - 1.
+ * A node's log as {@link LogComparison} reads it. The log holds the entries from {@code firstIndex}
+ * to {@code lastIndex}. It is empty if {@code lastIndex == firstIndex - 1}.
  */
 interface ComparedLog {
     /**
-     * What tells an entry from another of its index.
+     * Distinguishes an entry from other entries with the same index.
      *
-     * @param crc covers all entries before, so that logs with an equal entry are equal up to it
+     * @param crc the entry's checksum. It also covers all earlier entries, so two logs that share
+     *     an entry are equal up to that entry.
      */
-    record Stamp(long term, int crc) {}
+    record Fingerprint(long term, int crc) {}
 
     String name();
 
@@ -18,9 +19,9 @@ interface ComparedLog {
 
     long lastIndex();
 
-    /** Up to here the node knows its log as committed; less than that where it can't tell. */
+    /** Returns the node's commit index, or a lower bound if the exact value is unknown. */
     long commitIndex();
 
-    /** Of an entry that is there. */
-    Stamp at(long index);
+    /** Returns the fingerprint of an entry, which must be in the log. */
+    Fingerprint at(long index);
 }

@@ -3,11 +3,14 @@ package io.raftctl.log;
 import io.raftctl.offline.LogEntry;
 import io.raftctl.offline.StoppedNode;
 import io.raftctl.offline.StoppedNode.SnapshotEntry;
-import io.raftctl.offline.StoppedNode.Taken;
+import io.raftctl.offline.StoppedNode.SnapshotMetadata;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** The log in a data directory. Of what is committed it tells what a snapshot has. */
+/**
+ * The log of a stopped node, read from its data directory for {@code raftctl log compare}. Only
+ * entries that a snapshot covers count as committed.
+ */
 final class ComparedOfflineLog implements ComparedLog {
     private final String name;
     private final StoppedNode.Contents contents;
@@ -15,7 +18,7 @@ final class ComparedOfflineLog implements ComparedLog {
     private int[] crcs = new int[1024];
     private int count;
 
-    /** Reads all of it, sound or not. */
+    /** Reads the whole directory. Any damage is listed in {@link #contents()}. */
     ComparedOfflineLog(Path directory) {
         contents = StoppedNode.read(directory, this::add);
         name = contents.node() == null ? directory.toString() : contents.node() + " (stopped)";
@@ -54,15 +57,15 @@ final class ComparedOfflineLog implements ComparedLog {
     public long commitIndex() {
         long most = 0;
         for (SnapshotEntry snapshot : contents.snapshots()) {
-            Taken taken = snapshot.taken();
-            most = taken == null ? most : Math.max(most, taken.index());
+            SnapshotMetadata metadata = snapshot.metadata();
+            most = metadata == null ? most : Math.max(most, metadata.index());
         }
         return most;
     }
 
     @Override
-    public Stamp at(long index) {
+    public Fingerprint at(long index) {
         int i = Math.toIntExact(index - firstIndex());
-        return new Stamp(terms[i], crcs[i]);
+        return new Fingerprint(terms[i], crcs[i]);
     }
 }

@@ -5,11 +5,14 @@ import io.raftd.protocol.wire.LogStatsResult;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The log of a running node, as it was when it was first asked; what was read is remembered. */
+/**
+ * The log of a running node, read on demand for {@code raftctl log compare}. The index range is
+ * fetched once, at construction. Each entry is fetched at most once.
+ */
 final class ComparedRemoteLog implements ComparedLog {
     private final RemoteLog log;
     private final LogStatsResult extent;
-    private final Map<Long, Stamp> known = new HashMap<>();
+    private final Map<Long, Fingerprint> cache = new HashMap<>();
 
     ComparedRemoteLog(RemoteLog log) {
         this.log = log;
@@ -37,11 +40,11 @@ final class ComparedRemoteLog implements ComparedLog {
     }
 
     @Override
-    public Stamp at(long index) {
-        return known.computeIfAbsent(index, i -> stamp(log.entry(i)));
+    public Fingerprint at(long index) {
+        return cache.computeIfAbsent(index, i -> fingerprint(log.entry(i)));
     }
 
-    private static Stamp stamp(LogEntry entry) {
-        return new Stamp(entry.term(), entry.crc());
+    private static Fingerprint fingerprint(LogEntry entry) {
+        return new Fingerprint(entry.term(), entry.crc());
     }
 }

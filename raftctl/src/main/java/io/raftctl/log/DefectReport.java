@@ -3,26 +3,19 @@ package io.raftctl.log;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.offline.StoppedNode.Contents;
-import io.raftctl.offline.StoppedNode.Flaw;
 import io.raftd.protocol.ErrorCode;
-import java.util.stream.Collectors;
 
-/** What is amiss in a data directory, and what to do about it. */
+/** Reports the defects found in a data directory to the user. */
 final class DefectReport {
     private DefectReport() {}
 
-    /** Tells of what the next start mends; fails for damage. */
+    /** Warns of crash leftovers, which the next start removes. Fails if anything is damaged. */
     static void check(Globals globals, Contents contents) {
-        contents.flaws().stream()
-                .filter(flaw -> !flaw.isDamage())
-                .forEach(flaw -> globals.say(flaw + "; the next start of the node removes it"));
-        if (contents.isDamaged()) {
-            throw new Failure(
-                    ErrorCode.CORRUPT,
-                    contents.flaws().stream()
-                            .filter(Flaw::isDamage)
-                            .map(Flaw::toString)
-                            .collect(Collectors.joining("\n  ")));
+        for (String leftover : contents.crashLeftovers()) {
+            globals.say(leftover + "; the next start of the node removes it");
+        }
+        if (!contents.damage().isEmpty()) {
+            throw new Failure(ErrorCode.CORRUPT, String.join("\n  ", contents.damage()));
         }
     }
 }

@@ -6,7 +6,7 @@ import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
 import java.util.List;
 
-/** {@code raftctl log}. */
+/** {@code raftctl log}: groups the verbs that show, check, compare and repair Raft logs. */
 public final class LogCommand implements Verb, VerbGroup {
     private final Globals globals;
 

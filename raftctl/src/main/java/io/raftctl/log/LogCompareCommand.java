@@ -14,9 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl log compare}. */
+/** {@code raftctl log compare}: shows where the logs of several nodes agree and differ. */
 final class LogCompareCommand implements Verb, Callable<Integer> {
-    /** So often a log may have changed while it was looked at. */
+    /** The maximum number of attempts. An attempt fails if a log changes while it is read. */
     private static final int ATTEMPTS = 5;
 
     private static final Duration INTERVAL = Duration.ofMillis(100);
@@ -57,9 +57,9 @@ final class LogCompareCommand implements Verb, Callable<Integer> {
                 directories.stream().map(ComparedOfflineLog::new).toList();
         stopped.forEach(log -> DefectReport.check(globals, log.contents()));
         Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
-        try (ClusterProbe lookout = new ClusterProbe(globals, timeout)) {
-            List<String> running = running(lookout, timeout);
-            CompareDocument document = compare(lookout, running, stopped);
+        try (ClusterProbe probe = new ClusterProbe(globals, timeout)) {
+            List<String> running = running(probe, timeout);
+            CompareDocument document = compare(probe, running, stopped);
             globals.output().print(document);
             if (document.found().divergesAt() > 0) {
                 throw new Failure(ErrorCode.DIVERGED, document.verdict());
@@ -68,13 +68,13 @@ final class LogCompareCommand implements Verb, Callable<Integer> {
         }
     }
 
-    private List<String> running(ClusterProbe lookout, Duration timeout) {
+    private List<String> running(ClusterProbe probe, Duration timeout) {
         if (!names.isEmpty()) {
             return names;
         }
         ClusterView view = directories.isEmpty()
-                ? lookout.look(ClusterProbe.MAX_LAG, timeout)
-                : lookout.tryLook(ClusterProbe.MAX_LAG, timeout);
+                ? probe.look(ClusterProbe.MAX_LAG, timeout)
+                : probe.tryLook(ClusterProbe.MAX_LAG, timeout);
         List<String> running = new ArrayList<>();
         for (NodeView node : view.nodes()) {
             if (node.isReachable()) {
@@ -86,14 +86,17 @@ final class LogCompareCommand implements Verb, Callable<Integer> {
         return running;
     }
 
-    /** An index that is not there any more, or not on the disk yet, is INVALID. */
+    /**
+     * Compares the logs, and starts over if a node answers INVALID. That answer means that an entry
+     * has been removed from the log or is not on disk yet.
+     */
     private CompareDocument compare(
-            ClusterProbe lookout, List<String> running, List<ComparedOfflineLog> stopped) {
+            ClusterProbe probe, List<String> running, List<ComparedOfflineLog> stopped) {
         for (int attempt = 1; ; attempt++) {
             try {
                 List<ComparedLog> logs = new ArrayList<>();
                 for (String node : running) {
-                    logs.add(new ComparedRemoteLog(new RemoteLog(lookout, node)));
+                    logs.add(new ComparedRemoteLog(new RemoteLog(probe, node)));
                 }
                 logs.addAll(stopped);
                 return new CompareDocument(logs, new LogComparison(logs));

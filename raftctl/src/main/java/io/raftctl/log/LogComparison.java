@@ -1,6 +1,6 @@
 package io.raftctl.log;
 
-import io.raftctl.log.ComparedLog.Stamp;
+import io.raftctl.log.ComparedLog.Fingerprint;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,19 +9,22 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * Where logs agree and where they part, found by looking at few entries: two logs that have the
- * same record somewhere are equal up to there, for each record's checksum covers the one before.
+ * Finds where several Raft logs agree and where they differ.
+ *
+ * <p>The comparison uses binary search and reads few entries. This works because each record's
+ * checksum covers the previous record: two logs that share a record are equal up to that record.
  */
 final class LogComparison {
     /**
-     * Equal entries of one term.
+     * Consecutive entries of one term that are equal on a set of nodes.
      *
-     * @param committed whether one of the nodes knows so
-     * @param nodes that have them; others have none of these indexes, or other entries
+     * @param committed whether at least one of these nodes knows that the entries are committed
+     * @param nodes the nodes that have the entries. All other nodes have different entries or no
+     *     entries at these indexes.
      */
-    record Stretch(
+    record EntryRange(
             long firstIndex, long lastIndex, long term, boolean committed, List<String> nodes) {
-        private boolean goesOn(Stretch next) {
+        private boolean isContinuedBy(EntryRange next) {
             return next.firstIndex == lastIndex + 1
                     && next.term == term
                     && next.committed == committed
@@ -30,74 +33,74 @@ final class LogComparison {
     }
 
     private final List<? extends ComparedLog> logs;
-    private final NavigableSet<Long> borders = new TreeSet<>();
-    private final List<Stretch> stretches = new ArrayList<>();
-    private long partsAt;
+    private final NavigableSet<Long> boundaries = new TreeSet<>();
+    private final List<EntryRange> ranges = new ArrayList<>();
+    private long firstDifference;
     private long divergesAt;
 
     LogComparison(List<? extends ComparedLog> logs) {
         this.logs = logs;
         for (ComparedLog log : logs) {
             if (log.firstIndex() <= log.lastIndex()) {
-                borders(log);
+                addBoundaries(log);
             }
         }
         for (int i = 0; i < logs.size(); i++) {
             for (int j = 0; j < i; j++) {
-                part(logs.get(i), logs.get(j));
+                findFirstDifference(logs.get(i), logs.get(j));
             }
         }
-        stretch();
+        addRanges();
     }
 
-    /** Equal entries, by index; where logs part several begin with one index. */
-    List<Stretch> stretches() {
-        return stretches;
+    /** Returns the ranges in index order. Ranges overlap where logs differ. */
+    List<EntryRange> ranges() {
+        return ranges;
     }
 
-    /** The lowest index of which two logs have different entries, or 0. */
-    long partsAt() {
-        return partsAt;
+    /** Returns the lowest index at which two logs have different entries, or 0. */
+    long firstDifference() {
+        return firstDifference;
     }
 
-    /**
-     * The lowest index of which two nodes have different entries that both know as committed, or 0.
-     */
+    /** Returns the lowest index at which two nodes have committed different entries, or 0. */
     long divergesAt() {
         return divergesAt;
     }
 
-    /** Up to here all logs agree as far as they reach. */
+    /** Returns the highest index up to which no two logs conflict. */
     long agreesTo() {
         long last = logs.stream().mapToLong(ComparedLog::lastIndex).max().orElse(0);
-        return partsAt == 0 ? last : partsAt - 1;
+        return firstDifference == 0 ? last : firstDifference - 1;
     }
 
-    /** Between borders a log has all entries or none, of one term, committed or not. */
-    private void borders(ComparedLog log) {
-        borders.add(log.firstIndex());
-        borders.add(log.lastIndex() + 1);
+    /** Adds a boundary wherever the log starts, ends, changes term or stops being committed. */
+    private void addBoundaries(ComparedLog log) {
+        boundaries.add(log.firstIndex());
+        boundaries.add(log.lastIndex() + 1);
         if (log.commitIndex() >= log.firstIndex() && log.commitIndex() < log.lastIndex()) {
-            borders.add(log.commitIndex() + 1);
+            boundaries.add(log.commitIndex() + 1);
         }
-        terms(log, log.firstIndex(), log.lastIndex());
+        addTermBoundaries(log, log.firstIndex(), log.lastIndex());
     }
 
-    /** The borders of terms: a log whose ends are of one term is of that term. */
-    private void terms(ComparedLog log, long from, long to) {
+    /**
+     * Finds term changes by bisection. A range whose ends have the same term contains no change.
+     */
+    private void addTermBoundaries(ComparedLog log, long from, long to) {
         if (log.at(from).term() == log.at(to).term()) {
             return;
         }
         if (to == from + 1) {
-            borders.add(to);
+            boundaries.add(to);
             return;
         }
         long middle = from + (to - from) / 2;
-        terms(log, from, middle);
-        terms(log, middle, to);
+        addTermBoundaries(log, from, middle);
+        addTermBoundaries(log, middle, to);
     }
 
-    private void part(ComparedLog a, ComparedLog b) {
+    private void findFirstDifference(ComparedLog a, ComparedLog b) {
         long from = Math.max(a.firstIndex(), b.firstIndex());
         long to = Math.min(a.lastIndex(), b.lastIndex());
         if (from > to || a.at(to).equals(b.at(to))) {
@@ -111,8 +114,8 @@ final class LogComparison {
                 to = middle;
             }
         }
-        borders.add(to);
-        partsAt = lower(partsAt, to);
+        boundaries.add(to);
+        firstDifference = lower(firstDifference, to);
         if (to <= Math.min(a.commitIndex(), b.commitIndex())) {
             divergesAt = lower(divergesAt, to);
         }
@@ -122,38 +125,38 @@ final class LogComparison {
         return known == 0 ? index : Math.min(known, index);
     }
 
-    private void stretch() {
-        for (long border : borders) {
-            Long next = borders.higher(border);
+    private void addRanges() {
+        for (long boundary : boundaries) {
+            Long next = boundaries.higher(boundary);
             if (next != null) {
-                stretch(border, next - 1);
+                addRanges(boundary, next - 1);
             }
         }
     }
 
-    private void stretch(long from, long to) {
-        Map<Stamp, List<ComparedLog>> holders = new LinkedHashMap<>();
+    private void addRanges(long from, long to) {
+        Map<Fingerprint, List<ComparedLog>> holders = new LinkedHashMap<>();
         for (ComparedLog log : logs) {
             if (log.firstIndex() <= from && to <= log.lastIndex()) {
-                holders.computeIfAbsent(log.at(from), stamp -> new ArrayList<>())
+                holders.computeIfAbsent(log.at(from), fingerprint -> new ArrayList<>())
                         .add(log);
             }
         }
-        holders.forEach((stamp, having) -> add(new Stretch(
+        holders.forEach((fingerprint, having) -> add(new EntryRange(
                 from,
                 to,
-                stamp.term(),
+                fingerprint.term(),
                 having.stream().anyMatch(log -> log.commitIndex() >= to),
                 having.stream().map(ComparedLog::name).toList())));
     }
 
-    private void add(Stretch next) {
-        for (int i = stretches.size() - 1; i >= 0; i--) {
-            Stretch before = stretches.get(i);
-            if (before.goesOn(next)) {
-                stretches.set(
+    private void add(EntryRange next) {
+        for (int i = ranges.size() - 1; i >= 0; i--) {
+            EntryRange before = ranges.get(i);
+            if (before.isContinuedBy(next)) {
+                ranges.set(
                         i,
-                        new Stretch(
+                        new EntryRange(
                                 before.firstIndex,
                                 next.lastIndex,
                                 next.term,
@@ -162,6 +165,6 @@ final class LogComparison {
                 return;
             }
         }
-        stretches.add(next);
+        ranges.add(next);
     }
 }

@@ -1,21 +1,20 @@
 package io.raftctl.log;
 
-import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.offline.LogMaintenance;
-import io.raftctl.offline.LogMaintenance.Verdict;
-import io.raftctl.offline.StoppedNode.Flaw;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
-import io.raftd.protocol.ErrorCode;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl log rebuild}. */
+/**
+ * {@code raftctl log rebuild}: deletes a stopped node's damaged log, so that the node fetches the
+ * log from the leader after its next start.
+ */
 final class LogRebuildCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 
@@ -52,20 +51,21 @@ final class LogRebuildCommand implements Verb, Callable<Integer> {
                 "raftctl log rebuild --data-dir /var/lib/raftd --yes");
     }
 
-    /** What was done, or would be. */
-    private record Deed(LogMaintenance.Rebuild found, boolean dryRun) implements Document {
+    /** The output of a rebuild or of its dry run. */
+    private record RebuildDocument(LogMaintenance.Rebuild plan, boolean dryRun)
+            implements Document {
         @Override
         public void text(TextPage page) {
-            if (found.verdict() == Verdict.UNCHANGED) {
-                page.line("unchanged: " + found.node() + " " + found.reason());
+            if (plan.whyUnchanged() != null) {
+                page.line("unchanged: " + plan.node() + " " + plan.whyUnchanged());
                 return;
             }
-            page.line((dryRun ? "would drop" : "dropped") + " the log of " + found.node() + ":");
-            found.dropped().forEach(file -> page.line("  " + file));
+            page.line((dryRun ? "would drop" : "dropped") + " the log of " + plan.node() + ":");
+            plan.dropped().forEach(file -> page.line("  " + file));
             page.line("it begins again "
-                    + (found.snapshotIndex() == null
+                    + (plan.snapshotIndex() == null
                             ? "with index 1"
-                            : "behind the snapshot at index " + found.snapshotIndex()));
+                            : "behind the snapshot at index " + plan.snapshotIndex()));
             if (!dryRun) {
                 page.line("start the node: it votes again when it has caught up with the others");
             }
@@ -73,35 +73,26 @@ final class LogRebuildCommand implements Verb, Callable<Integer> {
 
         @Override
         public void json(Json json) {
-            json.put("node", found.node())
-                    .put("changed", found.verdict() == Verdict.READY && !dryRun)
+            json.put("node", plan.node())
+                    .put("changed", plan.whyUnchanged() == null && !dryRun)
                     .put("dryRun", dryRun)
-                    .put("snapshotIndex", found.snapshotIndex())
-                    .strings("dropped", found.dropped())
-                    .strings(
-                            "damage",
-                            found.damage().stream().map(Flaw::toString).toList());
+                    .put("snapshotIndex", plan.snapshotIndex())
+                    .strings("dropped", plan.dropped())
+                    .strings("damage", plan.damage());
         }
     }
 
     @Override
     public Integer call() {
         try (LogMaintenance log = LogMaintenance.open(directory, dryRun)) {
-            LogMaintenance.Rebuild found = log.rebuild();
-            switch (found.verdict()) {
-                case TOO_MUCH_LOST -> throw new Failure(ErrorCode.CORRUPT, found.reason());
-                case REFUSED -> throw new Failure(ErrorCode.REFUSED, found.reason());
-                case READY -> {
-                    if (!dryRun) {
-                        globals.confirm(
-                                "drop the log of " + found.node() + " in " + directory,
-                                found.damage().stream().map(Flaw::toString).toArray(String[]::new));
-                        Interrupts.holdOff(log::drop);
-                    }
-                }
-                case UNCHANGED -> {}
+            LogMaintenance.Rebuild plan = log.planRebuild();
+            if (plan.whyUnchanged() == null && !dryRun) {
+                globals.confirm(
+                        "drop the log of " + plan.node() + " in " + directory,
+                        plan.damage().toArray(String[]::new));
+                Interrupts.holdOff(log::drop);
             }
-            globals.output().print(new Deed(found, dryRun));
+            globals.output().print(new RebuildDocument(plan, dryRun));
             return 0;
         }
     }

@@ -1,21 +1,16 @@
 package io.raftctl.log;
 
-import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.offline.LogMaintenance;
-import io.raftctl.offline.LogMaintenance.Torn;
-import io.raftctl.offline.LogMaintenance.Verdict;
-import io.raftctl.offline.StoppedNode.Flaw;
-import io.raftd.protocol.ErrorCode;
+import io.raftctl.offline.LogMaintenance.TornTail;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl log repair}. */
+/** {@code raftctl log repair}: cuts an incomplete last write off a stopped node's log. */
 final class LogRepairCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 
@@ -50,40 +45,25 @@ final class LogRepairCommand implements Verb, Callable<Integer> {
     @Override
     public Integer call() {
         try (LogMaintenance log = LogMaintenance.open(directory, dryRun)) {
-            LogMaintenance.Repair found = log.repair();
-            if (!found.damage().isEmpty()) {
-                throw damaged(found, log.rebuild());
-            }
-            Torn torn = found.torn();
+            LogMaintenance.Repair plan = log.planRepair();
+            TornTail torn = plan.torn();
             if (torn != null && !dryRun) {
-                globals.confirm("cut " + words(torn), torn.file() + ": " + torn.reason());
+                globals.confirm("cut " + describeCut(torn), torn.file() + ": " + torn.reason());
                 Interrupts.holdOff(log::cut);
             }
-            print(found.node(), torn);
+            print(plan.node(), torn);
             return 0;
         }
     }
 
-    /** What else mends it depends on who else has the log. */
-    private Failure damaged(LogMaintenance.Repair found, LogMaintenance.Rebuild rebuild) {
-        String flaws =
-                found.damage().stream().map(Flaw::toString).collect(Collectors.joining("\n  "));
-        if (!found.canBeRebuilt()) {
-            return new Failure(ErrorCode.CORRUPT, rebuild.reason());
-        }
-        String wayOut = rebuild.verdict() == Verdict.READY
-                ? "run raftctl log rebuild --data-dir " + directory
-                : rebuild.reason();
-        return new Failure(ErrorCode.CORRUPT, flaws + "; " + wayOut);
-    }
-
-    private static String words(Torn torn) {
+    private static String describeCut(TornTail torn) {
         return torn.file() + " at offset " + torn.offset() + ", and with that index "
                 + torn.firstLost() + " and what follows";
     }
 
-    private void print(@Nullable String node, @Nullable Torn torn) {
-        String line = torn == null ? "unchanged" : (dryRun ? "would cut " : "cut ") + words(torn);
+    private void print(@Nullable String node, @Nullable TornTail torn) {
+        String line =
+                torn == null ? "unchanged" : (dryRun ? "would cut " : "cut ") + describeCut(torn);
         globals.output()
                 .print(
                         line,

@@ -23,9 +23,9 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl log show}. */
+/** {@code raftctl log show}: lists the log entries of a running or stopped node. */
 final class LogShowCommand implements Verb, Callable<Integer> {
-    /** An entry, and whether the node knows that it is committed. */
+    /** An entry and whether it is known to be committed, which is null for a stopped node. */
     private record Row(LogEntry entry, @Nullable Boolean committed) {
         static void json(Json json, Row row) {
             json.put("index", row.entry.index())
@@ -123,9 +123,8 @@ final class LogShowCommand implements Verb, Callable<Integer> {
     }
 
     private void checkOptions() {
-        long begin = from == null ? 1 : from;
-        if (begin < 1 || end() < begin) {
-            throw Failure.usage("no index is within --from " + begin + " and --to " + end());
+        if (begin() < 1 || end() < begin()) {
+            throw Failure.usage("no index is within --from " + begin() + " and --to " + end());
         }
         if (last != null && last < 1) {
             throw Failure.usage("--last " + last + " < 1");
@@ -141,16 +140,22 @@ final class LogShowCommand implements Verb, Callable<Integer> {
         }
     }
 
+    private long begin() {
+        return from == null ? 1 : from;
+    }
+
     private long end() {
         return to == null ? Long.MAX_VALUE : to;
     }
 
     private long first(LogStatsResult stats) {
-        long begin = last == null ? (from == null ? 1 : from) : stats.getLastIndex() - last + 1;
+        long begin = last == null ? begin() : stats.getLastIndex() - last + 1;
         return Math.max(begin, stats.getFirstIndex());
     }
 
-    /** Prints first..end, and returns the index to go on with. */
+    /**
+     * Prints the entries from {@code first} to {@code end}, and returns the next index to print.
+     */
     private long print(
             RemoteLog log, Listing<Row> listing, long first, long end, LogStatsResult stats) {
         long next = first;
@@ -173,9 +178,8 @@ final class LogShowCommand implements Verb, Callable<Integer> {
     private int showStopped(Path directory) {
         Listing<Row> listing = globals.output().listing(SHAPE);
         Deque<Row> newest = new ArrayDeque<>();
-        long begin = from == null ? 1 : from;
         StoppedNode.Contents contents = StoppedNode.read(directory, entry -> {
-            if (entry.index() >= begin && entry.index() <= end()) {
+            if (entry.index() >= begin() && entry.index() <= end()) {
                 newest.add(new Row(entry, null));
             }
             if (last != null && newest.size() > last) {

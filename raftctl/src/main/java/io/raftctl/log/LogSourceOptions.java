@@ -9,7 +9,10 @@ import io.raftd.client.view.NodeView;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Whose log it is about: a running node's, or a stopped one's. */
+/**
+ * The options that select a log: {@code --node} for a running node, or {@code --data-dir} for a
+ * stopped node.
+ */
 final class LogSourceOptions {
     private @Nullable String node;
     private @Nullable Path directory;
@@ -25,7 +28,7 @@ final class LogSourceOptions {
                 .takes(Path.class, value -> directory = value);
     }
 
-    /** The stopped node's directory, or null for a running node. */
+    /** Returns the stopped node's directory, or null if a running node is selected. */
     @Nullable
     Path directory() {
         if (directory != null && node != null) {
@@ -34,15 +37,15 @@ final class LogSourceOptions {
         return directory;
     }
 
-    /** The running node that was named, else the leader, else one that answers. */
+    /** Opens the named node's log. The default is the leader, or else any reachable node. */
     RemoteLog open(Globals globals) {
-        ClusterProbe lookout = new ClusterProbe(globals, globals.timeout(Globals.REQUEST_TIMEOUT));
-        return new RemoteLog(lookout, node == null ? choose(globals, lookout) : node);
+        ClusterProbe probe = new ClusterProbe(globals, globals.timeout(Globals.REQUEST_TIMEOUT));
+        return new RemoteLog(probe, node == null ? choose(globals, probe) : node);
     }
 
-    private static String choose(Globals globals, ClusterProbe lookout) {
+    private static String choose(Globals globals, ClusterProbe probe) {
         ClusterView view =
-                lookout.look(ClusterProbe.MAX_LAG, globals.timeout(Globals.REQUEST_TIMEOUT));
+                probe.look(ClusterProbe.MAX_LAG, globals.timeout(Globals.REQUEST_TIMEOUT));
         NodeView leader = view.leaderNode();
         return leader != null
                 ? leader.name()

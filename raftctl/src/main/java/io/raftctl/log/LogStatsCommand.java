@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl log stats}. */
+/** {@code raftctl log stats}: shows the index range, size and segment files of a node's log. */
 final class LogStatsCommand implements Verb, Callable<Integer> {
-    /** The extent of a log; commitIndex and appliedIndex are null for a stopped node. */
+    /** The output. The commit index and the applied index are null for a stopped node. */
     private record Extent(
             @Nullable String node,
             long firstIndex,

@@ -3,18 +3,19 @@ package io.raftctl.log;
 import java.util.List;
 
 /**
- * The last entries of a node's log.
+ * The last entries of a node's log, as the dashboard shows them.
  *
- * @param commitIndex up to which the node knows its log to be committed
- * @param lines in the order of their indexes, without gaps
+ * @param commitIndex the node's commit index
+ * @param lines the entries in index order, without gaps
  */
 public record LogTail(long commitIndex, List<Line> lines) {
     /**
-     * One entry.
+     * One entry, with a short, printable summary.
      *
-     * @param type command, noop or config
-     * @param timeMs of its creation, since 1970, by its leader's clock
-     * @param crc covers all entries before, so that logs with an equal entry are equal up to it
+     * @param type "command", "noop" or "config"
+     * @param timeMs the creation time by the leader's clock, in milliseconds since the epoch
+     * @param crc the entry's checksum. It also covers all earlier entries, so two logs that share
+     *     an entry are equal up to that entry.
      */
     public record Line(
             long index,

@@ -19,28 +19,30 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ends of the logs of running nodes, look by look. A log is read only when its node says that
- * it has changed, and only what is new of it, in two requests at most; what a look has no room for,
- * the next one has. One that was cut, or has moved on too far, is begun anew.
+ * Polls the last log entries of running nodes for the dashboard.
+ *
+ * <p>A poll reads a log only if the node's status shows a change. It fetches only new entries, in
+ * at most two requests, and leaves the rest to the next poll. The reader starts over if a log was
+ * truncated or has advanced too far.
  */
 public final class LogTailReader {
-    /** Entries of a log that are kept. */
+    /** The number of entries kept per node. */
     private static final int KEPT = 200;
 
     private static final int PAGE_BYTES = 256 << 10;
-    private static final int SHOWN = 160;
+    private static final int MAX_SUMMARY_LENGTH = 160;
 
-    private final ClusterProbe lookout;
-    private final Duration patience;
+    private final ClusterProbe probe;
+    private final Duration timeout;
     private final Map<String, List<Line>> known = new HashMap<>();
 
-    /** With the client of {@code lookout}; {@code patience}: for one request. */
-    public LogTailReader(ClusterProbe lookout, Duration patience) {
-        this.lookout = lookout;
-        this.patience = patience;
+    /** Creates a reader that uses the probe's client, with the given timeout per request. */
+    public LogTailReader(ClusterProbe probe, Duration timeout) {
+        this.probe = probe;
+        this.timeout = timeout;
     }
 
-    /** Those of the nodes that have answered and let their logs be read, by id. */
+    /** Returns the tails by node id. Unreachable nodes and unreadable logs are left out. */
     public Map<String, LogTail> read(ClusterView view) {
         Map<String, LogTail> tails = new HashMap<>();
         for (NodeView node : view.nodes()) {
@@ -56,12 +58,12 @@ public final class LogTailReader {
         return tails;
     }
 
-    /** Null when it can't be read. */
+    /** Updates and returns one node's tail. Returns null if the log cannot be read. */
     private @Nullable List<Line> lines(String address, Status status) {
         List<Line> before = known.getOrDefault(address, List.of());
         known.remove(address);
         try {
-            List<Line> now = next(new RemoteLog(lookout, address, patience), before, status);
+            List<Line> now = next(new RemoteLog(probe, address, timeout), before, status);
             known.put(address, now);
             return now;
         } catch (Failure | DamageException e) {
@@ -76,15 +78,15 @@ public final class LogTailReader {
         if (!before.isEmpty() && !isEnd(before, last, status.getLastTerm())) {
             Line end = end(before);
             boolean near = last > end.index() && last - end.index() < KEPT;
-            lines = near ? further(log, before) : List.of();
+            lines = near ? extend(log, before) : List.of();
         }
         if (lines.isEmpty() && status.getFirstIndex() <= last) {
             lines = newest(log, Math.max(status.getFirstIndex(), last - KEPT + 1), last);
         }
-        List<Line> there = lines.stream()
+        List<Line> uncompacted = lines.stream()
                 .filter(line -> line.index() >= status.getFirstIndex())
                 .toList();
-        return there.subList(Math.max(0, there.size() - KEPT), there.size());
+        return uncompacted.subList(Math.max(0, uncompacted.size() - KEPT), uncompacted.size());
     }
 
     private static boolean isEnd(List<Line> lines, long index, long term) {
@@ -96,10 +98,10 @@ public final class LogTailReader {
     }
 
     /**
-     * With what has come behind them. It is read from their end on, which is still there unless the
-     * log was cut: none then.
+     * Returns the known entries followed by the new ones. The read starts at the last known entry.
+     * If that entry has changed, the log was truncated and the result is empty.
      */
-    private static List<Line> further(RemoteLog log, List<Line> before) {
+    private static List<Line> extend(RemoteLog log, List<Line> before) {
         Line end = end(before);
         List<Line> more = read(log, end.index(), end.sizeBytes());
         if (more.isEmpty() || !more.get(0).equals(end)) {
@@ -110,7 +112,7 @@ public final class LogTailReader {
         return lines;
     }
 
-    /** An entry that needs a page for itself; none while it is not on the node's disk yet. */
+    /** Reads an entry that fills a whole page. The result is empty until the entry is on disk. */
     private static List<Line> large(RemoteLog log, long index) {
         try {
             return read(log, index, 0);
@@ -122,16 +124,16 @@ public final class LogTailReader {
         }
     }
 
-    /** As much of {@code first..last} as there is room for, to the end if it can be. */
+    /** Reads up to two pages of {@code first..last}, preferring the newest entries. */
     private static List<Line> newest(RemoteLog log, long first, long last) {
         List<Line> page = read(log, first, 0);
         if (page.isEmpty() || end(page).index() >= last) {
             return page;
         }
-        // They are large: so many at the end.
-        long behind = end(page).index() + 1;
-        long from = Math.max(behind, last - page.size() + 1);
-        List<Line> lines = from == behind ? new ArrayList<>(page) : new ArrayList<>();
+        // The entries are large, so skip ahead to about one page before the end.
+        long next = end(page).index() + 1;
+        long from = Math.max(next, last - page.size() + 1);
+        List<Line> lines = from == next ? new ArrayList<>(page) : new ArrayList<>();
         lines.addAll(read(log, from, 0));
         return lines;
     }
@@ -149,9 +151,10 @@ public final class LogTailReader {
                 entry.type(),
                 entry.sizeBytes(),
                 entry.timeMs(),
-                summary.codePointCount(0, summary.length()) <= SHOWN
+                summary.codePointCount(0, summary.length()) <= MAX_SUMMARY_LENGTH
                         ? summary
-                        : summary.substring(0, summary.offsetByCodePoints(0, SHOWN)) + "...",
+                        : summary.substring(0, summary.offsetByCodePoints(0, MAX_SUMMARY_LENGTH))
+                                + "...",
                 entry.crc());
     }
 }

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl log verify}. */
+/** {@code raftctl log verify}: checks every record in the log of a running or stopped node. */
 final class LogVerifyCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 

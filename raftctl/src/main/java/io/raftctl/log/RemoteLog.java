@@ -17,22 +17,22 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The log of a running node. */
+/** Reads the log of a running node over the network. */
 final class RemoteLog implements Closeable {
     private static final int PAGE_BYTES = 1 << 20;
 
-    private final ClusterProbe lookout;
+    private final ClusterProbe probe;
     private final String node;
     private final @Nullable Duration timeout;
 
-    /** Each request may take as long as the client of {@code lookout} lets it. */
-    RemoteLog(ClusterProbe lookout, String node) {
-        this(lookout, node, null);
+    /** Uses the timeout of the probe's client for each request. */
+    RemoteLog(ClusterProbe probe, String node) {
+        this(probe, node, null);
     }
 
-    /** {@code timeout}: of each request; null: the client's own. */
-    RemoteLog(ClusterProbe lookout, String node, @Nullable Duration timeout) {
-        this.lookout = lookout;
+    /** Uses {@code timeout} for each request, or the client's timeout if it is null. */
+    RemoteLog(ClusterProbe probe, String node, @Nullable Duration timeout) {
+        this.probe = probe;
         this.node = node;
         this.timeout = timeout;
     }
@@ -47,31 +47,31 @@ final class RemoteLog implements Closeable {
                 .getLogStats();
     }
 
-    /** Entries from an index on, at least one; each is checked. */
+    /** Reads and verifies one page of entries, starting at {@code from}. */
     List<LogEntry> read(long from) {
         return read(from, PAGE_BYTES);
     }
 
-    /** The entry of an index; it is checked. */
+    /** Reads and verifies a single entry. */
     LogEntry entry(long index) {
         return read(index, 1).get(0);
     }
 
-    /** Entries from an index on, at least one, and no more than so many bytes; each is checked. */
+    /** Reads and verifies up to {@code maxBytes} of entries, but at least one entry. */
     List<LogEntry> read(long from, int maxBytes) {
         LogRead read = LogRead.newBuilder().setFrom(from).setMaxBytes(maxBytes).build();
         Outcome outcome = ask(Request.newBuilder().setLogRead(read));
         return RecordDecoder.read(outcome.body().toByteArray(), from);
     }
 
-    /** Lets the node check a stretch of its log. */
+    /** Asks the node to verify a part of its log, starting at {@code from}. */
     LogVerified verify(long from) {
         LogVerify verify = LogVerify.newBuilder().setFrom(from).build();
         return ask(Request.newBuilder().setLogVerify(verify)).response().getLogVerified();
     }
 
     private Outcome ask(Request.Builder request) {
-        ClusterClient client = lookout.client();
+        ClusterClient client = probe.client();
         return Failure.check(
                 timeout == null
                         ? client.ask(node, request.build())
@@ -80,6 +80,6 @@ final class RemoteLog implements Closeable {
 
     @Override
     public void close() {
-        lookout.close();
+        probe.close();
     }
 }

@@ -1,4 +1,4 @@
-/** A node's log. */
+/** {@code raftctl log}: shows, verifies, compares, repairs and rebuilds the logs of nodes. */
 @NullMarked
 package io.raftctl.log;
 

@@ -9,7 +9,7 @@ import io.raftd.kv.Command.Put;
 import io.raftd.kv.RestoreStep;
 import java.nio.charset.StandardCharsets;
 
-/** A command in a few words: its keys, and how long its values are. */
+/** Summarizes a key-value command in one line, with its key and the sizes of its values. */
 final class CommandSummary implements Command.Handler<String> {
     @Override
     public String put(Put c) {

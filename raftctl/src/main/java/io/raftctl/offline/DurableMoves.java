@@ -15,47 +15,47 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Directories that are moved as a whole, each move durable. */
+/** File operations for replacing a whole data directory. Each move is atomic and fsynced. */
 public final class DurableMoves {
     private DurableMoves() {}
 
-    /** Where a directory lies or is to lie, behind all symbolic links. */
-    public static Path place(Path directory) throws IOException {
+    /** Resolves all symbolic links in the path of a directory, which need not exist yet. */
+    public static Path realPath(Path directory) throws IOException {
         if (Files.exists(directory)) {
             return directory.toRealPath();
         }
         Path absolute = directory.toAbsolutePath().normalize();
         Path parent = absolute.getParent();
         if (Files.isSymbolicLink(absolute) && parent != null) {
-            return place(parent.resolve(Files.readSymbolicLink(absolute)));
+            return realPath(parent.resolve(Files.readSymbolicLink(absolute)));
         }
         return parent == null || !Files.exists(parent)
                 ? absolute
                 : parent.toRealPath().resolve(absolute.getFileName());
     }
 
-    /** The directory of the same name with something behind it. */
-    public static Path beside(Path place, String suffix) {
-        return place.resolveSibling(place.getFileName() + suffix);
+    /** Returns the sibling path whose name has {@code suffix} appended. */
+    public static Path sibling(Path path, String suffix) {
+        return path.resolveSibling(path.getFileName() + suffix);
     }
 
-    /** False of an empty directory, too: a move may take its place. */
-    public static boolean isThere(Path place) throws IOException {
-        if (!Files.isDirectory(place)) {
-            return Files.exists(place);
+    /** Returns whether the path is in use. An empty directory is not, as a move can replace it. */
+    public static boolean isOccupied(Path path) throws IOException {
+        if (!Files.isDirectory(path)) {
+            return Files.exists(path);
         }
-        try (Stream<Path> files = Files.list(place)) {
+        try (Stream<Path> files = Files.list(path)) {
             return files.findAny().isPresent();
         }
     }
 
-    /** Fails for the root of a file system, which can't be moved. */
-    public static void checkMovable(Path place) throws IOException {
-        Path parent = place.getParent();
-        if (parent == null || !Files.getFileStore(place).equals(Files.getFileStore(parent))) {
+    /** Fails if the directory is a mount point, which cannot be moved. */
+    public static void checkMovable(Path path) throws IOException {
+        Path parent = path.getParent();
+        if (parent == null || !Files.getFileStore(path).equals(Files.getFileStore(parent))) {
             throw new DirectoryException(
                     Kind.UNFIT,
-                    place + " is where a file system is mounted, and can't be moved; mount it"
+                    path + " is where a file system is mounted, and can't be moved; mount it"
                             + " elsewhere, or move its files into a directory of it");
         }
     }
@@ -70,27 +70,30 @@ public final class DurableMoves {
         }
     }
 
-    /** A directory and all that is in it, if it is there. */
+    /** Deletes a file or a directory tree, if it exists. */
     public static void remove(Path directory) throws IOException {
         if (Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
-            for (Path path : under(directory)) {
+            for (Path path : childrenFirst(directory)) {
                 Files.delete(path);
             }
         }
     }
 
-    /** What is in a directory, before the directory that it is in. */
-    private static List<Path> under(Path directory) throws IOException {
+    /** Lists a directory tree, children before their parents. */
+    private static List<Path> childrenFirst(Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             return files.sorted(Comparator.reverseOrder()).toList();
         }
     }
 
-    /** Owner, group and access of a directory for another one, and its owner for all in there. */
-    public static void giveTo(Path like, Path directory) throws IOException {
-        PosixFileAttributes wanted = attributes(like).readAttributes();
+    /**
+     * Copies the permissions of {@code template} to {@code directory}. Also copies the owner and
+     * group to the directory and everything in it.
+     */
+    public static void copyOwnership(Path template, Path directory) throws IOException {
+        PosixFileAttributes wanted = attributes(template).readAttributes();
         attributes(directory).setPermissions(wanted.permissions());
-        for (Path path : under(directory)) {
+        for (Path path : childrenFirst(directory)) {
             PosixFileAttributes now = attributes(path).readAttributes();
             if (!now.owner().equals(wanted.owner()) || !now.group().equals(wanted.group())) {
                 attributes(path).setOwner(wanted.owner());

@@ -7,16 +7,15 @@ import io.raftd.raft.ElectionResult;
 import io.raftd.raft.Entry;
 import io.raftd.raft.Member;
 import io.raftd.raft.ReplicaId;
-
 import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * One entry of a log, for people.
+ * A log entry, decoded for display.
  *
- * @param type command, noop or config
- * @param timeMs of its creation, since 1970, by its leader's clock
- * @param crc of its record; it covers all records before it
+ * @param type "command", "noop" or "config"
+ * @param timeMs the creation time by the leader's clock, in milliseconds since the epoch
+ * @param crc the record's checksum, which also covers all earlier records
  */
 public record LogEntry(
         long index, long term, String type, long sizeBytes, long timeMs, String summary, int crc) {

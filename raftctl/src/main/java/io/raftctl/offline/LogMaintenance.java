@@ -1,71 +1,58 @@
 package io.raftctl.offline;
 
 import io.raftctl.offline.DirectoryException.Kind;
-import io.raftctl.offline.StoppedNode.Flaw;
 import io.raftd.files.FileProblem;
 import io.raftd.node.StorageFailure;
 import io.raftd.raft.Snapshot;
 import io.raftd.storage.Defect;
 import io.raftd.storage.DiskFiles;
 import io.raftd.storage.LogRebuild;
+import io.raftd.storage.LogRebuild.Verdict;
 import io.raftd.storage.LogRepair;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The data directory of a stopped node, held while its log is looked at and mended. */
+/**
+ * Repairs or drops the log of a stopped node. The data directory stays locked until this object is
+ * closed.
+ */
 public final class LogMaintenance implements Closeable {
     private final Path directory;
     private final DiskFiles files;
 
     /**
-     * A torn end of a log.
+     * An incomplete write that a crash left at the end of a log.
      *
-     * @param offset bytes into the file, from which on it is torn
-     * @param firstLost the index of the first entry in it
+     * @param offset the byte offset in the file at which the write starts
+     * @param firstLost the index of the first entry of the write
      */
-    public record Torn(String file, long offset, String reason, long firstLost) {}
+    public record TornTail(String file, long offset, String reason, long firstLost) {}
 
     /**
-     * What a repair finds.
+     * The plan of a repair.
      *
-     * @param node null where no sound identity says who it is
-     * @param damage which is not repaired; then torn is null
-     * @param canBeRebuilt whether the other nodes can give back what is damaged
-     * @param torn null when the log is whole
+     * @param node the node's id, or null if the directory has no valid identity file
+     * @param torn the tail to cut off, or null if the log is intact
      */
-    public record Repair(
-            @Nullable String node,
-            List<Flaw> damage,
-            boolean canBeRebuilt,
-            @Nullable Torn torn) {}
-
-    /** Whether a log may be dropped. */
-    public enum Verdict {
-        READY,
-        UNCHANGED,
-        REFUSED,
-        TOO_MUCH_LOST
-    }
+    public record Repair(@Nullable String node, @Nullable TornTail torn) {}
 
     /**
-     * What a rebuild finds.
+     * The plan of a rebuild.
      *
-     * @param reason in words, for any verdict but READY
-     * @param node null where no sound identity says who it is
-     * @param dropped the files that it deletes
-     * @param snapshotIndex of the newest sound snapshot, behind which the log begins again; null:
-     *     it begins with index 1
+     * @param node the node's id, or null if the directory has no valid identity file
+     * @param whyUnchanged the reason why there is nothing to do, or null if the log can be dropped
+     * @param dropped the files to delete
+     * @param snapshotIndex the index of the newest valid snapshot, after which the log restarts. If
+     *     null, the log restarts at index 1.
      */
     public record Rebuild(
-            Verdict verdict,
-            String reason,
             @Nullable String node,
-            List<Flaw> damage,
+            @Nullable String whyUnchanged,
+            List<String> damage,
             List<String> dropped,
             @Nullable Long snapshotIndex) {}
 
@@ -75,24 +62,19 @@ public final class LogMaintenance implements Closeable {
     }
 
     /**
-     * Takes hold of a directory.
+     * Opens and locks a data directory.
      *
-     * @param toRead nothing is to be changed
-     * @throws DirectoryException when it can't be opened, or its node runs
+     * @throws DirectoryException if the directory cannot be opened or its node is running
      */
-    public static LogMaintenance open(Path directory, boolean toRead) {
-        if (!Files.exists(directory.resolve("identity"))
-                && !Files.exists(directory.resolve("log"))) {
-            throw new DirectoryException(
-                    Kind.MISSING, directory + " is no data directory of a node");
-        }
+    public static LogMaintenance open(Path directory, boolean readOnly) {
+        StoppedDirectory.checkIsDataDirectory(directory);
         try {
-            DiskFiles files = toRead
+            DiskFiles files = readOnly
                     ? DiskFiles.openToRead(directory)
                     : DiskFiles.open(directory, nanos -> {});
             return new LogMaintenance(directory, files);
         } catch (StorageFailure e) {
-            throw refused(e);
+            throw StoppedDirectory.inaccessible(e);
         } catch (IOException e) {
             throw new DirectoryException(
                     Kind.UNREADABLE,
@@ -100,33 +82,50 @@ public final class LogMaintenance implements Closeable {
         }
     }
 
-    private static DirectoryException refused(StorageFailure e) {
-        Kind kind = e.kind() == StorageFailure.Kind.IN_USE ? Kind.IN_USE : Kind.UNREADABLE;
-        return new DirectoryException(kind, String.valueOf(e.getMessage()));
-    }
-
     private static <T> T guarded(Supplier<T> work) {
         try {
             return work.get();
         } catch (StorageFailure e) {
-            throw refused(e);
+            throw StoppedDirectory.inaccessible(e);
         }
     }
 
-    /** What a repair would do. */
-    public Repair repair() {
+    /**
+     * Plans a repair without changing anything.
+     *
+     * @throws DamageException if there is damage that a repair cannot fix
+     */
+    public Repair planRepair() {
         LogRepair found = guarded(() -> LogRepair.find(files));
+        if (!found.damage().isEmpty()) {
+            throw beyondRepair(found);
+        }
         Defect torn = found.torn();
         return new Repair(
                 found.node(),
-                found.damage().stream().map(StoppedNode::flaw).toList(),
-                found.canBeRebuilt(),
                 torn == null
                         ? null
-                        : new Torn(torn.file(), torn.offset(), torn.reason(), found.firstLost()));
+                        : new TornTail(
+                                torn.file(), torn.offset(), torn.reason(), found.firstLost()));
     }
 
-    /** Cuts the torn end off that {@link #repair} finds. */
+    /** Reports the damage and the remedy, which depends on whether other nodes have the log. */
+    private DamageException beyondRepair(LogRepair found) {
+        LogRebuild rebuild = guarded(() -> LogRebuild.find(files));
+        if (!found.canBeRebuilt()) {
+            return new DamageException(rebuild.reason());
+        }
+        String remedy = rebuild.verdict() == Verdict.READY
+                ? "run raftctl log rebuild --data-dir " + directory
+                : rebuild.reason();
+        return new DamageException(String.join("\n  ", describe(found.damage())) + "; " + remedy);
+    }
+
+    private static List<String> describe(List<Defect> defects) {
+        return defects.stream().map(StoppedNode::describe).toList();
+    }
+
+    /** Cuts off the torn tail that {@link #planRepair} reports. */
     public void cut() {
         guarded(() -> {
             LogRepair.find(files).run(files);
@@ -134,20 +133,30 @@ public final class LogMaintenance implements Closeable {
         });
     }
 
-    /** What a rebuild would do. */
-    public Rebuild rebuild() {
+    /**
+     * Plans a rebuild without changing anything.
+     *
+     * @throws DamageException if more than the log and the snapshots is damaged
+     * @throws DirectoryException if a rebuild is unnecessary or unsafe
+     */
+    public Rebuild planRebuild() {
         LogRebuild found = guarded(() -> LogRebuild.find(files));
+        String whyUnchanged = switch (found.verdict()) {
+            case TOO_MUCH_LOST -> throw new DamageException(found.reason());
+            case REFUSED -> throw new DirectoryException(Kind.UNFIT, found.reason());
+            case UNCHANGED -> found.reason();
+            case READY -> null;
+        };
         Snapshot basis = found.basis();
         return new Rebuild(
-                Verdict.valueOf(found.verdict().name()),
-                found.reason(),
                 found.node(),
-                found.damage().stream().map(StoppedNode::flaw).toList(),
+                whyUnchanged,
+                describe(found.damage()),
                 found.dropped(),
                 basis == null ? null : (Long) basis.index());
     }
 
-    /** Drops the log that {@link #rebuild} finds ready for it. */
+    /** Deletes the files that {@link #planRebuild} reports. */
     public void drop() {
         guarded(() -> {
             LogRebuild.find(files).run(files);

@@ -16,29 +16,29 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * A cluster of one voter that begins with the state of a snapshot's file.
+ * A new single-voter cluster whose data directory is created from a snapshot file.
  *
- * @param id of the cluster
- * @param disk of the voter
+ * @param id the cluster id
+ * @param disk the voter's disk id
  */
 public record NewCluster(String id, String disk) {
     /**
-     * Fails unless a directory is absent or empty.
+     * Checks that a directory is absent or empty.
      *
-     * @throws DirectoryException when it is neither, or can't be read
+     * @throws DirectoryException if the directory has contents or cannot be read
      */
-    public static void checkVacant(Path directory) {
+    public static void checkEmpty(Path directory) {
         if (Files.exists(directory)) {
             StoppedDirectory.translated(directory, () -> {
                 try (DiskFiles files = DiskFiles.openToRead(directory)) {
-                    checkVacant(directory, files);
+                    checkEmpty(directory, files);
                     return directory;
                 }
             });
         }
     }
 
-    private static void checkVacant(Path directory, DiskFiles files) throws IOException {
+    private static void checkEmpty(Path directory, DiskFiles files) throws IOException {
         List<String> found = RestoredCluster.contents(files);
         if (!found.isEmpty()) {
             throw new DirectoryException(
@@ -49,23 +49,23 @@ public record NewCluster(String id, String disk) {
     }
 
     /**
-     * Founds it in a vacant directory, durably. The state goes from file to file, and is never in
-     * memory as a whole. What fails leaves the directory vacant.
+     * Creates the cluster durably in an absent or empty directory. The state is streamed from file
+     * to file and never loaded into memory. On failure, the files written so far are removed.
      *
-     * @param verified what the file was found to hold; it must not have changed since
-     * @throws DamageException when it has
-     * @throws DirectoryException when the directory is not vacant, or can't be written
+     * @param verified the result of an earlier verification of the file
+     * @throws DamageException if the file has changed since that verification
+     * @throws DirectoryException if the directory is not empty or cannot be written
      */
-    public static NewCluster found(
+    public static NewCluster create(
             Path file, Contents verified, Path directory, String node, String address) {
         boolean made = !Files.exists(directory);
         return StoppedDirectory.translated(directory, () -> {
             try (DiskFiles files = DiskFiles.open(directory, nanos -> {})) {
-                checkVacant(directory, files);
+                checkEmpty(directory, files);
                 try {
                     return write(file, verified, files, node, address);
                 } catch (IOException | RuntimeException e) {
-                    vacate(directory, made);
+                    cleanUp(directory, made);
                     throw e;
                 }
             }
@@ -99,7 +99,7 @@ public record NewCluster(String id, String disk) {
         }
     }
 
-    private static void vacate(Path directory, boolean made) throws IOException {
+    private static void cleanUp(Path directory, boolean made) throws IOException {
         for (String name : List.of("snapshots", "log", "hardstate", "identity.tmp", "identity")) {
             DurableMoves.remove(directory.resolve(name));
         }

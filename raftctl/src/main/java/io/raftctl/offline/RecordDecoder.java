@@ -4,14 +4,14 @@ import io.raftd.raft.Entry;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Records as a node stores and sends them, one behind the other. */
+/** Decodes a sequence of log records in the format in which nodes store and send them. */
 public final class RecordDecoder {
     private RecordDecoder() {}
 
     /**
-     * The entries, which begin with index {@code first}; each is checked.
+     * Decodes and verifies the records, which must start at index {@code first}.
      *
-     * @throws DamageException when one is not as it was written
+     * @throws DamageException if a record is corrupt or has the wrong index
      */
     public static List<LogEntry> read(byte[] bytes, long first) {
         List<LogEntry> entries = new ArrayList<>();

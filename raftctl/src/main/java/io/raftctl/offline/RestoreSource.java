@@ -10,15 +10,15 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-/** A sound snapshot file, as a restore through the log brings its keys in. */
+/** A verified snapshot file whose keys are read in batches, to restore a running cluster. */
 public final class RestoreSource {
     private final Path file;
     private final Contents contents;
     private final RestoreStep.Begin totals;
 
-    /** Keys in order, and the value of each. */
+    /** Keys in ascending order, with their values. */
     public record Batch(List<byte[]> keys, List<byte[]> values) {
-        /** Both halves; there are two keys at least. */
+        /** Splits this batch in two. The batch must have at least two keys. */
         public List<Batch> halves() {
             int middle = keys.size() / 2;
             return List.of(part(0, middle), part(middle, keys.size()));
@@ -36,10 +36,10 @@ public final class RestoreSource {
     }
 
     /**
-     * Reads and checks the whole file, in memory that does not depend on its size.
+     * Reads and verifies the whole file in constant memory.
      *
-     * @throws DamageException when it is not as a node wrote it
-     * @throws DirectoryException when there is none, or it can't be read
+     * @throws DamageException if the file is corrupt
+     * @throws DirectoryException if the file is missing or unreadable
      */
     public static RestoreSource read(Path file) {
         RestoreTotals totals = new RestoreTotals();
@@ -51,22 +51,22 @@ public final class RestoreSource {
         return contents;
     }
 
-    /** Of keys and values, and some for each item besides. */
+    /** Returns the size of all keys and values, plus a fixed overhead per key. */
     public long bytes() {
         return totals.bytes();
     }
 
-    /** What a cluster takes at most of these bytes. */
+    /** Returns the largest value of {@link #bytes()} that a cluster accepts. */
     public static long maxBytes() {
         return RestoreStep.MAX_BYTES;
     }
 
-    /** Of keys and values, in whichever order. */
+    /** Returns an order-independent digest of all keys and values. */
     public long digest() {
         return totals.digest();
     }
 
-    /** What a batch counts for. */
+    /** Returns the batch's share of {@link #bytes()}. */
     public static long bytes(Batch batch) {
         long bytes = 0;
         for (int i = 0; i < batch.keys.size(); i++) {
@@ -76,10 +76,10 @@ public final class RestoreSource {
     }
 
     /**
-     * Reads the file once more, and shows all its keys, in batches of a size that a cluster takes.
+     * Reads the file again and passes all keys to the consumer, in batches that a cluster accepts.
      *
-     * @throws DamageException when it is not the file that was read before
-     * @throws DirectoryException when it can't be read
+     * @throws DamageException if the file has changed since it was verified
+     * @throws DirectoryException if the file is unreadable
      */
     public void forEachBatch(Consumer<Batch> consumer) {
         Batches batches = new Batches(consumer);
@@ -87,7 +87,7 @@ public final class RestoreSource {
         if (!again.equals(contents)) {
             throw new DamageException(file + ": it was changed while it was being restored");
         }
-        batches.end();
+        batches.flush();
     }
 
     private static final class Batches {
@@ -103,14 +103,14 @@ public final class RestoreSource {
         void add(byte[] key, byte[] value) {
             long more = new Pair(key, value).bytes();
             if (bytes + more > RestoreStep.BATCH_BYTES) {
-                end();
+                flush();
             }
             keys.add(key);
             values.add(value);
             bytes += more;
         }
 
-        void end() {
+        void flush() {
             if (!keys.isEmpty()) {
                 consumer.accept(new Batch(keys, values));
                 keys = new ArrayList<>();

@@ -19,27 +19,29 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** The file of a snapshot, wherever it lies. */
+/** Verifies and summarizes a snapshot file, read from disk or from a stream. */
 public final class SnapshotFile {
-    /** Who took part at the snapshot's index. */
-    public record Seat(String id, String address, String diskId, boolean voter) {}
+    /** A member of the cluster at the snapshot's index. */
+    public record MemberInfo(String id, String address, String diskId, boolean voter) {}
 
     /**
-     * What a sound file holds.
+     * The summary of a valid snapshot file.
      *
-     * @param index of the last entry that is in the state
-     * @param leaseMs on which leaders of that configuration answer reads; null: on none
-     * @param timeMs when that entry was made, since 1970, by its leader's clock
-     * @param keys how many there are, like {@code sessions}
-     * @param revision of the store
-     * @param checksum SHA-256 of the whole file, in hexadecimal
-     * @param version of the format
+     * @param index the index of the last entry applied to the state
+     * @param leaseMs the duration of the read lease, or null if the read lease is off
+     * @param timeMs the creation time of the last entry by the leader's clock, in milliseconds
+     *     since the epoch
+     * @param keys the number of keys
+     * @param sessions the number of client sessions
+     * @param revision the store's revision
+     * @param checksum the SHA-256 of the whole file, in hexadecimal
+     * @param version the version of the file format
      */
     public record Contents(
             long index,
             long term,
             String clusterId,
-            List<Seat> members,
+            List<MemberInfo> members,
             @Nullable Long leaseMs,
             long timeMs,
             long keys,
@@ -53,16 +55,16 @@ public final class SnapshotFile {
     private SnapshotFile() {}
 
     /**
-     * Reads and checks the whole file, in memory that does not depend on its size.
+     * Reads and verifies the whole file in constant memory.
      *
-     * @throws DamageException when it is not as a node wrote it
-     * @throws DirectoryException when there is none, or it can't be read
+     * @throws DamageException if the file is corrupt
+     * @throws DirectoryException if the file is missing or unreadable
      */
     public static Contents read(Path file) {
         return read(file, (key, value) -> {});
     }
 
-    /** As {@link #read(Path)}, and shows each key and its value. */
+    /** Works like {@link #read(Path)}, and passes each key and value to {@code items}. */
     static Contents read(Path file, BiConsumer<byte[], byte[]> items) {
         try (InputStream in = Files.newInputStream(file)) {
             return read(file.toString(), in, items);
@@ -75,10 +77,10 @@ public final class SnapshotFile {
     }
 
     /**
-     * As {@link #read(Path)}, from wherever its bytes come.
+     * Works like {@link #read(Path)}, but reads from a stream.
      *
-     * @param name of the file, for the exception
-     * @throws IOException what {@code in} throws
+     * @param name the file's name in error messages
+     * @throws IOException if reading the stream fails
      */
     public static Contents read(String name, InputStream in) throws IOException {
         return read(name, in, (key, value) -> {});
@@ -103,7 +105,7 @@ public final class SnapshotFile {
                 snapshot.index(),
                 snapshot.term(),
                 reader.header().cluster().toString(),
-                seats(configuration),
+                members(configuration),
                 configuration.lease() == null ? null : configuration.lease().durationMs(),
                 snapshot.point().wallTimeMs(),
                 state.items(),
@@ -125,14 +127,14 @@ public final class SnapshotFile {
         return state;
     }
 
-    private static List<Seat> seats(Configuration configuration) {
+    private static List<MemberInfo> members(Configuration configuration) {
         return configuration.members().stream()
-                .map(member -> seat(member, configuration.isVoter(member.replica())))
+                .map(member -> member(member, configuration.isVoter(member.replica())))
                 .toList();
     }
 
-    private static Seat seat(Member member, boolean voter) {
-        return new Seat(
+    private static MemberInfo member(Member member, boolean voter) {
+        return new MemberInfo(
                 member.replica().node(),
                 member.address(),
                 member.replica().disk().toString(),

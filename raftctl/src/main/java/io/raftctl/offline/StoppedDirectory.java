@@ -5,23 +5,39 @@ import io.raftd.files.FileProblem;
 import io.raftd.node.StorageFailure;
 import io.raftd.storage.DamagedSnapshotException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Data directories of nodes that do not run: how they are opened, and what goes wrong then. */
+/** Checks and error handling shared by code that opens the data directory of a stopped node. */
 public final class StoppedDirectory {
     private StoppedDirectory() {}
 
-    /** Something that is done with files. */
+    /** Fails unless the directory has an identity file or a log. */
+    public static void checkIsDataDirectory(Path directory) {
+        if (!Files.exists(directory.resolve("identity"))
+                && !Files.exists(directory.resolve("log"))) {
+            throw new DirectoryException(
+                    Kind.MISSING, directory + " is no data directory of a node");
+        }
+    }
+
+    /** Converts a failure to open or read a directory, and keeps its message. */
+    static DirectoryException inaccessible(StorageFailure e) {
+        Kind kind = e.kind() == StorageFailure.Kind.IN_USE ? Kind.IN_USE : Kind.UNREADABLE;
+        return new DirectoryException(kind, String.valueOf(e.getMessage()));
+    }
+
+    /** An operation on files. */
     public interface Work<T> {
         T run() throws IOException;
     }
 
     /**
-     * Does some work with a directory.
+     * Runs an operation on a directory, and translates its storage and I/O exceptions.
      *
-     * @throws DamageException when what was read is not as it was written
-     * @throws DirectoryException for whatever else went wrong
+     * @throws DamageException if the operation found corrupt data
+     * @throws DirectoryException for any other storage or I/O failure
      */
     public static <T> T translated(Path directory, Work<T> work) {
         try {
@@ -31,7 +47,7 @@ public final class StoppedDirectory {
         } catch (StorageFailure e) {
             throw switch (e.kind()) {
                 case CORRUPT -> new DamageException(directory + ": " + e.getMessage());
-                case IN_USE -> new DirectoryException(Kind.IN_USE, String.valueOf(e.getMessage()));
+                case IN_USE -> inaccessible(e);
                 case FOREIGN, REMOVED ->
                     new DirectoryException(Kind.UNFIT, directory + ": " + e.getMessage());
                 case FAILED ->

@@ -14,7 +14,6 @@ import io.raftd.storage.LogVisitor;
 import io.raftd.storage.SegmentHeader;
 import io.raftd.storage.StoredSnapshot;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,54 +22,40 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What the data directory of a stopped node holds, read from beginning to end. */
+/** Reads and verifies the whole data directory of a stopped node, without changing it. */
 public final class StoppedNode {
-    /**
-     * Something that is not as it was written.
-     *
-     * @param kind torn, leftover, damage or foreign
-     * @param offset bytes into the file
-     */
-    public record Flaw(String kind, String file, long offset, String reason) {
-        /** Whether a node refuses to start for it. */
-        public boolean isDamage() {
-            return !kind.equals("torn") && !kind.equals("leftover");
-        }
 
-        @Override
-        public String toString() {
-            return file + ": offset " + offset + ": " + reason + " (" + kind + ")";
-        }
-    }
-
-    /** One file of the log; lastIndex = firstIndex - 1 while it holds no record. */
+    /** One file of the log. If it has no records, {@code lastIndex == firstIndex - 1}. */
     public record SegmentFile(String file, long firstIndex, long lastIndex, long bytes) {}
 
     /**
-     * A snapshot, sound or not.
+     * A snapshot file, valid or damaged.
      *
-     * @param taken null when it is not sound
-     * @param flaw null when it is sound
+     * @param metadata the snapshot's position and checksum, or null if the file is damaged
+     * @param defect a description of the damage, or null if the file is valid
      */
     public record SnapshotEntry(
             String file,
             long bytes,
-            @Nullable Taken taken,
-            @Nullable Flaw flaw) {}
+            @Nullable SnapshotMetadata metadata,
+            @Nullable String defect) {}
 
     /**
-     * Where a sound snapshot stands.
+     * The position and checksum of a valid snapshot.
      *
-     * @param timeMs when the last entry in it was made, since 1970, by its leader's clock
-     * @param checksum SHA-256 of the whole file, in hexadecimal
+     * @param timeMs the creation time of the snapshot's last entry by the leader's clock, in
+     *     milliseconds since the epoch
+     * @param checksum the SHA-256 of the whole file, in hexadecimal
      */
-    public record Taken(long index, long term, long timeMs, String checksum) {}
+    public record SnapshotMetadata(long index, long term, long timeMs, String checksum) {}
 
     /**
-     * What was found; firstIndex and lastIndex are 0 without a record.
+     * The contents of a data directory. Both indexes are 0 if the log has no records.
      *
-     * @param node null where no sound identity says who it is
-     * @param snapshots the oldest first
+     * @param node the node's id, or null if the directory has no valid identity file
+     * @param snapshots the snapshot files, oldest first
+     * @param damage defects that prevent the node from starting
+     * @param crashLeftovers torn writes and incomplete files, which the next start removes
      */
     public record Contents(
             @Nullable String node,
@@ -78,43 +63,35 @@ public final class StoppedNode {
             long lastIndex,
             List<SegmentFile> segments,
             List<SnapshotEntry> snapshots,
-            List<Flaw> flaws) {
-        public boolean isDamaged() {
-            return flaws.stream().anyMatch(Flaw::isDamage);
-        }
-    }
+            List<String> damage,
+            List<String> crashLeftovers) {}
 
     private StoppedNode() {}
 
     /**
-     * Reads the directory, and shows each sound entry, oldest first.
+     * Reads the directory and passes each valid entry to {@code entries}, oldest first.
      *
-     * @throws DirectoryException when it can't be read, or its node runs
+     * @throws DirectoryException if the directory is unreadable or its node is running
      */
     public static Contents read(Path directory, Consumer<LogEntry> entries) {
         return scan(directory, entry -> entries.accept(LogEntry.of(entry)));
     }
 
-    /** Reads and checks the directory; see {@link #read}. */
+    /** Works like {@link #read}, but does not decode the entries. */
     public static Contents check(Path directory) {
         return scan(directory, entry -> {});
     }
 
     private static Contents scan(Path directory, Consumer<Entry> entries) {
-        if (!Files.exists(directory.resolve("identity"))
-                && !Files.exists(directory.resolve("log"))) {
-            throw new DirectoryException(
-                    Kind.MISSING, directory + " is no data directory of a node");
-        }
+        StoppedDirectory.checkIsDataDirectory(directory);
         try (DiskFiles files = DiskFiles.openToRead(directory)) {
-            Reading reading = new Reading(entries);
-            Inspected inspected = DataDirectory.inspect(files, reading);
-            return reading.contents(inspected);
+            Collector collector = new Collector(entries);
+            Inspected inspected = DataDirectory.inspect(files, collector);
+            return collector.contents(inspected);
         } catch (NoSuchFileException e) {
             throw new DirectoryException(Kind.MISSING, "no file " + e.getMessage());
         } catch (StorageFailure e) {
-            Kind kind = e.kind() == StorageFailure.Kind.IN_USE ? Kind.IN_USE : Kind.UNREADABLE;
-            throw new DirectoryException(kind, String.valueOf(e.getMessage()));
+            throw StoppedDirectory.inaccessible(e);
         } catch (IOException e) {
             throw new DirectoryException(
                     Kind.UNREADABLE,
@@ -122,15 +99,16 @@ public final class StoppedNode {
         }
     }
 
-    private static final class Reading implements LogVisitor {
+    private static final class Collector implements LogVisitor {
         private final Consumer<Entry> entries;
         private final List<SegmentFile> segments = new ArrayList<>();
-        private final List<Flaw> flaws = new ArrayList<>();
+        private final List<String> damage = new ArrayList<>();
+        private final List<String> crashLeftovers = new ArrayList<>();
         private @Nullable SegmentFile segment;
         private long first;
         private long last;
 
-        Reading(Consumer<Entry> entries) {
+        Collector(Consumer<Entry> entries) {
             this.entries = entries;
         }
 
@@ -156,7 +134,9 @@ public final class StoppedNode {
 
         @Override
         public void defect(Defect defect) {
-            flaws.add(flaw(defect));
+            boolean harmless =
+                    defect.kind() == Defect.Kind.TORN || defect.kind() == Defect.Kind.LEFTOVER;
+            (harmless ? crashLeftovers : damage).add(describe(defect));
         }
 
         private void endSegment() {
@@ -176,23 +156,27 @@ public final class StoppedNode {
                     first == 0 ? 0 : last,
                     List.copyOf(segments),
                     inspected.snapshots().stream().map(StoppedNode::snapshot).toList(),
-                    List.copyOf(flaws));
+                    List.copyOf(damage),
+                    List.copyOf(crashLeftovers));
         }
     }
 
-    static Flaw flaw(Defect defect) {
-        String kind = defect.kind().name().toLowerCase(Locale.ROOT);
-        return new Flaw(kind, defect.file(), defect.offset(), defect.reason());
+    /** Returns the defect's file, offset, reason and kind as one line. */
+    static String describe(Defect defect) {
+        return defect + " (" + defect.kind().name().toLowerCase(Locale.ROOT) + ")";
     }
 
     private static SnapshotEntry snapshot(StoredSnapshot stored) {
-        Snapshot sound = stored.snapshot();
-        Taken taken = sound == null
+        Snapshot intact = stored.snapshot();
+        SnapshotMetadata metadata = intact == null
                 ? null
-                : new Taken(
-                        sound.index(), sound.term(), sound.point().wallTimeMs(), sound.digest());
+                : new SnapshotMetadata(
+                        intact.index(),
+                        intact.term(),
+                        intact.point().wallTimeMs(),
+                        intact.digest());
         Defect defect = stored.defect();
         return new SnapshotEntry(
-                stored.file(), stored.bytes(), taken, defect == null ? null : flaw(defect));
+                stored.file(), stored.bytes(), metadata, defect == null ? null : describe(defect));
     }
 }

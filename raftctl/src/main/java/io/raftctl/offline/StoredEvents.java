@@ -5,27 +5,26 @@ import io.raftd.node.journal.JournalPage;
 import io.raftd.storage.DiskFiles;
 import io.raftd.storage.Files;
 import io.raftd.storage.journal.JournalReader;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The journal of events in a node's data directory; the node may run. */
+/** Reads the event journal from a node's data directory. The node may be running. */
 public final class StoredEvents {
     private static final int PAGE_BYTES = 1 << 20;
 
-    /** An event as it is stored, and its number. */
+    /** An encoded event and its sequence number. */
     public record Event(long seq, byte[] bytes) {}
 
-    /** What was found, the oldest first, and what could not be read, in words. */
+    /** The events, oldest first, and a description of each unreadable part of the journal. */
     public record Contents(List<Event> events, List<String> flaws) {}
 
     private StoredEvents() {}
 
     /**
-     * Reads all of it.
+     * Reads the whole journal.
      *
-     * @throws DirectoryException when there is none, or it can't be read
+     * @throws DirectoryException if the journal is missing or unreadable
      */
     public static Contents read(Path directory) {
         if (!java.nio.file.Files.isDirectory(directory.resolve(JournalReader.DIRECTORY))) {

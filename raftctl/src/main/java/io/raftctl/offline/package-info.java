@@ -1,12 +1,10 @@
 /**
- * What the log of a node holds: of one that is stopped, from its data directory, which only
- * {@link io.raftctl.offline.LogMaintenance} changes; of one that runs, from the records that it
- * sends. And what the file of a snapshot holds, wherever it lies.
+ * Gives raftctl access to the daemon's storage formats: data directories of stopped nodes, snapshot
+ * files, event journals, and the log records that running nodes send.
  *
- * <p>And how a new cluster begins with a state: {@link io.raftctl.recover.Survivor} tells what a
- * node still has that has lost its quorum, {@link io.raftctl.recover.RecoverApply} puts a new
- * cluster in its place, and {@link io.raftctl.offline.NewCluster} makes one from the file of a
- * snapshot.
+ * <p>Most classes only read. {@link io.raftctl.offline.LogMaintenance} repairs or drops a log,
+ * {@link io.raftctl.offline.NewCluster} creates a data directory from a snapshot file, and
+ * {@link io.raftctl.offline.DurableMoves} moves whole directories.
  */
 @NullMarked
 package io.raftctl.offline;

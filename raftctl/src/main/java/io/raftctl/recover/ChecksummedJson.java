@@ -15,54 +15,50 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * JSON documents that go from host to host by hand. The last member is the SHA-256 of all that is
- * before it, so one that was cut short or edited is found out.
+ * Encodes and decodes the JSON files that an operator copies between hosts during recovery. The
+ * last field is the SHA-256 of all preceding text, so a truncated or edited file is detected.
  */
 final class ChecksummedJson {
-    /** More than any such document has. */
+    /** The read limit, which is larger than any valid document. */
     private static final int MAX_BYTES = 1 << 20;
 
-    private static final Pattern SEALED = Pattern.compile(
+    private static final Pattern DOCUMENT = Pattern.compile(
             "(\\{\"schema\":1,\"kind\":\"([a-z]+)\",.*),\"checksum\":\"([0-9a-f]{64})\"\\}\\s*",
             Pattern.DOTALL);
 
     private ChecksummedJson() {}
 
-    /** A document on a line of its own. */
-    static String seal(String kind, Consumer<Json> members) {
+    /** Returns the document and its checksum as one line. */
+    static String encode(String kind, Consumer<Json> members) {
         String whole = Json.object(json -> members.accept(json.put("kind", kind)));
         String open = whole.substring(0, whole.length() - 1);
         return open + ",\"checksum\":\"" + sha256(open) + "\"}\n";
     }
 
     /**
-     * The document in a file. Fails when there is none, when it is not as it was written, and when
-     * it is of another kind.
+     * Reads and decodes a file. Fails if the file is missing, has a wrong checksum, is of another
+     * kind, or has fields that the decoder rejects.
      */
-    static JsonFields open(String kind, Path file) {
-        Matcher sealed = SEALED.matcher(read(file));
-        if (!sealed.matches() || !sha256(sealed.group(1)).equals(sealed.group(3))) {
+    static <T> T decode(String kind, Path file, Function<JsonFields, T> decoder) {
+        Matcher matcher = DOCUMENT.matcher(read(file));
+        if (!matcher.matches() || !sha256(matcher.group(1)).equals(matcher.group(3))) {
             throw new Failure(
                     ErrorCode.CORRUPT,
                     file + " is not, or not all of, a " + kind + " as raftctl" + " has written it");
         }
-        if (!sealed.group(2).equals(kind)) {
-            throw Failure.usage(file + " is a " + sealed.group(2) + ", not a " + kind);
+        if (!matcher.group(2).equals(kind)) {
+            throw Failure.usage(file + " is a " + matcher.group(2) + ", not a " + kind);
         }
         try {
-            return JsonFields.of(sealed.group(1) + "}");
+            return decoder.apply(JsonFields.of(matcher.group(1) + "}"));
         } catch (IllegalArgumentException e) {
-            throw unknown(file, e);
+            throw Failure.usage(file + " is of another version of raftctl: " + e.getMessage());
         }
-    }
-
-    /** A sound document of the kind, with members that this version doesn't know. */
-    static Failure unknown(Path file, IllegalArgumentException e) {
-        return Failure.usage(file + " is of another version of raftctl: " + e.getMessage());
     }
 
     private static String read(Path file) {

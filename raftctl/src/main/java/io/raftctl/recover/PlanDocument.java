@@ -5,14 +5,17 @@ import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.Text;
 import io.raftctl.output.TextPage;
-import io.raftctl.recover.Survivor.Place;
-import io.raftctl.recover.Survivor.Seat;
+import io.raftctl.recover.Survivor.MemberInfo;
+import io.raftctl.recover.Survivor.Position;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A plan that was written to a file, for those who are to judge it. */
-record PlanDocument(RecoveryPlan verdict, String cluster, String file) implements Document {
+/**
+ * The output of {@code raftctl recover plan}. It explains to the operator which survivor was
+ * chosen, which writes may be lost, and what to run next.
+ */
+record PlanDocument(RecoveryPlan plan, String cluster, String file) implements Document {
     @Override
     public void text(TextPage page) {
         page.table(
@@ -21,17 +24,17 @@ record PlanDocument(RecoveryPlan verdict, String cluster, String file) implement
                         Column.of("TERM", s -> s.last().term()),
                         Column.of("INDEX", s -> s.last().index()),
                         Column.of("LAST ENTRY", PlanDocument::time),
-                        Column.of("SNAPSHOT", PlanDocument::snapshot),
-                        Column.of("VOTER", s -> verdict.isVoter(s)),
+                        Column.of("SNAPSHOT", s -> s.log().snapshotIndex()),
+                        Column.of("VOTER", s -> plan.isVoter(s)),
                         Column.of("STATE", RecoveryPlan::state),
-                        Column.<Survivor>wide("DISK", Survivor::disk),
+                        Column.<Survivor>wide("DISK", s -> s.replica().disk()),
                         Column.<Survivor>wide("DATA DIR", Survivor::dataDir)),
-                verdict.ranked());
-        Survivor chosen = verdict.chosen();
+                plan.ranked());
+        Survivor chosen = plan.chosen();
         page.line("");
-        page.line("cluster " + chosen.cluster() + ", configuration "
-                + chosen.roster().index() + ":");
-        page.line("  " + verdict.arithmetic());
+        page.line("cluster " + chosen.replica().cluster() + ", configuration "
+                + chosen.membership().index() + ":");
+        page.line("  " + plan.arithmetic());
         page.line("  missing: " + missing());
         page.line("chosen: " + chosen.node() + ", with all that it has, up to index "
                 + chosen.last().index() + ", term " + chosen.last().term());
@@ -44,32 +47,27 @@ record PlanDocument(RecoveryPlan verdict, String cluster, String file) implement
         return survivor.last().index() == 0 ? null : Text.time(survivor.last().timeMs());
     }
 
-    private static @Nullable Long snapshot(Survivor survivor) {
-        Place snapshot = survivor.snapshot();
-        return snapshot == null ? null : snapshot.index();
-    }
-
-    /** Those without a sound directory, and how it is where there is one. */
+    /** Lists the missing voters. A voter that was surveyed is shown with its state. */
     private String missing() {
-        List<Seat> absent = verdict.absent();
-        return verdict.missing().isEmpty()
+        List<MemberInfo> absent = plan.absent();
+        return plan.missing().isEmpty()
                 ? "none"
-                : verdict.missing().stream()
-                        .map(seat -> seat.id() + (absent.contains(seat) ? "" : state(seat)))
+                : plan.missing().stream()
+                        .map(member -> member.id() + (absent.contains(member) ? "" : state(member)))
                         .collect(Collectors.joining(", "));
     }
 
-    private String state(Seat seat) {
-        return verdict.ranked().stream()
-                .filter(survivor -> survivor.node().equals(seat.id()))
+    private String state(MemberInfo member) {
+        return plan.ranked().stream()
+                .filter(survivor -> survivor.node().equals(member.id()))
                 .map(survivor -> " (" + RecoveryPlan.state(survivor) + ")")
                 .findFirst()
                 .orElse("");
     }
 
     private void kept(TextPage page) {
-        Survivor chosen = verdict.chosen();
-        Place snapshot = chosen.snapshot();
+        Survivor chosen = plan.chosen();
+        Position snapshot = chosen.log().snapshot();
         long known = snapshot == null ? 1 : snapshot.index();
         page.line("kept: everything up to an entry made at "
                 + Text.time(chosen.last().timeMs()));
@@ -77,7 +75,7 @@ record PlanDocument(RecoveryPlan verdict, String cluster, String file) implement
             page.line("  entries after index " + known
                     + " are kept, whether they were acknowledged or not");
         }
-        for (Survivor ahead : verdict.ahead()) {
+        for (Survivor ahead : plan.ahead()) {
             page.line("  not kept: what " + ahead.node() + ", which is " + RecoveryPlan.state(ahead)
                     + ", has up to index " + ahead.last().index() + ", term "
                     + ahead.last().term());
@@ -85,11 +83,11 @@ record PlanDocument(RecoveryPlan verdict, String cluster, String file) implement
     }
 
     private void lost(TextPage page) {
-        if (verdict.mayHaveLost()) {
-            Survivor chosen = verdict.chosen();
+        if (plan.mayHaveLost()) {
+            Survivor chosen = plan.chosen();
             page.line("may be lost: whatever was acknowledged after index "
                     + chosen.last().index());
-            if (chosen.isSound()) {
+            if (chosen.isIntact()) {
                 page.line("  the missing were a majority without the survivors, who can't tell"
                         + " whether");
                 page.line("  there was anything, or how much");
@@ -104,15 +102,15 @@ record PlanDocument(RecoveryPlan verdict, String cluster, String file) implement
     }
 
     private void next(TextPage page) {
-        Survivor chosen = verdict.chosen();
+        Survivor chosen = plan.chosen();
         page.line("");
         page.line("new cluster " + cluster + ", of " + chosen.node() + " alone: " + file);
         page.line("on each survivor's host, " + chosen.node() + "'s first:");
-        for (Survivor survivor : verdict.ranked()) {
+        for (Survivor survivor : plan.ranked()) {
             page.line("  " + survivor.node() + ": raftctl recover apply " + file + " --data-dir "
                     + survivor.dataDir());
         }
-        if (!verdict.absent().isEmpty()) {
+        if (!plan.absent().isEmpty()) {
             page.line("The missing must never start again on their old directories: a majority of"
                     + " them");
             page.line("would be the old cluster, beside the new one. Move aside what turns up.");
@@ -122,6 +120,6 @@ record PlanDocument(RecoveryPlan verdict, String cluster, String file) implement
     @Override
     public void json(Json json) {
         json.put("file", file);
-        PlanFile.members(json, verdict, cluster);
+        PlanFile.fields(json, plan, cluster);
     }
 }

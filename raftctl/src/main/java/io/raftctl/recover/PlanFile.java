@@ -2,101 +2,88 @@ package io.raftctl.recover;
 
 import io.raftctl.output.Json;
 import io.raftctl.output.JsonFields;
-import io.raftctl.recover.RecoverApply.Heir;
-import io.raftctl.recover.RecoverApply.Order;
-import io.raftctl.recover.Survivor.Place;
-import io.raftctl.recover.Survivor.Seat;
+import io.raftctl.recover.RecoverApply.Instructions;
+import io.raftctl.recover.RecoverApply.SurveyedNode;
+import io.raftctl.recover.Survivor.MemberInfo;
+import io.raftctl.recover.Survivor.Parent;
+import io.raftctl.recover.Survivor.Position;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 
 /**
- * A verdict as the document that {@code plan} writes and {@code apply} reads.
+ * The file that {@code raftctl recover plan} writes and {@code raftctl recover apply} reads.
  *
- * @param others the other members
- * @param mayHaveLost see {@link RecoveryPlan#mayHaveLost}
+ * @param others all members except the chosen survivor
+ * @param mayHaveLost whether acknowledged writes may be lost
  */
-record PlanFile(Order order, List<Seat> others, boolean mayHaveLost) {
+record PlanFile(Instructions instructions, List<MemberInfo> others, boolean mayHaveLost) {
     private static final String KIND = "plan";
 
-    /** {@code cluster}: the id of the new one. */
-    static String of(RecoveryPlan verdict, String cluster) {
-        return ChecksummedJson.seal(KIND, json -> members(json, verdict, cluster));
+    /** Returns the text of the file. {@code cluster} is the id of the new cluster. */
+    static String of(RecoveryPlan plan, String cluster) {
+        return ChecksummedJson.encode(KIND, json -> fields(json, plan, cluster));
     }
 
-    /** What a plan says, but for its kind. */
-    static void members(Json json, RecoveryPlan verdict, String cluster) {
-        Survivor chosen = verdict.chosen();
-        Seat seat = Objects.requireNonNull(chosen.seat());
-        json.put("clusterId", cluster)
-                .object(
-                        "parent",
-                        () -> json.put("clusterId", chosen.cluster())
-                                .put("index", chosen.last().index())
-                                .put("term", chosen.last().term()))
-                .object("chosen", () -> SurveyFile.seat(json, seat))
-                .array("survivors", verdict.ranked(), (entry, s) -> survivor(entry, verdict, s))
-                .put("configIndex", chosen.roster().index())
+    /** Writes all JSON fields of a plan except its kind and checksum. */
+    static void fields(Json json, RecoveryPlan plan, String cluster) {
+        Survivor chosen = plan.chosen();
+        MemberInfo member = Objects.requireNonNull(chosen.member());
+        json.put("clusterId", cluster);
+        Position last = chosen.last();
+        SurveyFile.parent(json, new Parent(chosen.replica().cluster(), last.index(), last.term()));
+        json.object("chosen", () -> SurveyFile.member(json, member))
+                .array("survivors", plan.ranked(), (entry, s) -> survivor(entry, plan, s))
+                .put("configIndex", chosen.membership().index())
                 .array(
                         "halves",
-                        verdict.halves(),
+                        plan.halves(),
                         (entry, half) -> entry.put("voters", half.voters())
                                 .put("needed", half.needed())
-                                .put("sound", half.sound()))
-                .array("missing", verdict.missing(), SurveyFile::seat)
-                .array("others", verdict.others(), SurveyFile::seat)
-                .put("mayHaveLost", verdict.mayHaveLost());
+                                .put("sound", half.intact()))
+                .array("missing", plan.missing(), SurveyFile::member)
+                .array("others", plan.others(), SurveyFile::member)
+                .put("mayHaveLost", plan.mayHaveLost());
     }
 
-    private static void survivor(Json json, RecoveryPlan verdict, Survivor survivor) {
-        Place snapshot = survivor.snapshot();
+    private static void survivor(Json json, RecoveryPlan plan, Survivor survivor) {
         json.put("id", survivor.node())
-                .put("diskId", survivor.disk())
-                .put("dataDir", survivor.dataDir())
-                .put("lastIndex", survivor.last().index())
-                .put("lastTerm", survivor.last().term())
-                .time(
-                        "lastTime",
-                        survivor.last().index() == 0 ? null : survivor.last().timeMs())
-                .put("snapshotIndex", snapshot == null ? null : snapshot.index())
-                .put("voter", verdict.isVoter(survivor))
+                .put("diskId", survivor.replica().disk())
+                .put("dataDir", survivor.dataDir());
+        SurveyFile.lastEntry(json, survivor.last());
+        json.put("snapshotIndex", survivor.log().snapshotIndex())
+                .put("voter", plan.isVoter(survivor))
                 .put("state", RecoveryPlan.state(survivor));
     }
 
-    /** The plan in a file; see {@link ChecksummedJson#open}. */
+    /** Reads a plan, or fails as described at {@link ChecksummedJson#decode}. */
     static PlanFile read(Path file) {
-        JsonFields plan = ChecksummedJson.open(KIND, file);
-        try {
-            return plan(plan);
-        } catch (IllegalArgumentException e) {
-            throw ChecksummedJson.unknown(file, e);
-        }
+        return ChecksummedJson.decode(KIND, file, PlanFile::plan);
     }
 
     private static PlanFile plan(JsonFields plan) {
         JsonFields parent = plan.member("parent");
         JsonFields chosen = plan.member("chosen");
         String disk = chosen.string("diskId");
-        List<Heir> heirs = plan.objects("survivors").stream()
-                .map(s -> new Heir(
+        List<SurveyedNode> survivors = plan.objects("survivors").stream()
+                .map(s -> new SurveyedNode(
                         s.string("id"),
                         s.string("diskId"),
-                        new Place(
-                                s.number("lastIndex"),
-                                s.number("lastTerm"),
-                                SurveyFile.time(s.stringOrNull("lastTime"))),
+                        SurveyFile.position(s, "last"),
                         s.string("state").equals(RecoveryPlan.DAMAGED)))
                 .toList();
-        Order order = new Order(
+        Instructions instructions = new Instructions(
                 parent.string("clusterId"),
                 plan.string("clusterId"),
-                heirs.stream()
-                        .filter(heir -> heir.disk().equals(disk))
+                survivors.stream()
+                        .filter(survivor -> survivor.disk().equals(disk))
                         .findFirst()
                         .orElseThrow(() -> new IllegalArgumentException("nobody is chosen")),
                 chosen.string("address"),
-                heirs.stream().filter(heir -> !heir.disk().equals(disk)).toList());
+                survivors.stream()
+                        .filter(survivor -> !survivor.disk().equals(disk))
+                        .toList());
         return new PlanFile(
-                order, SurveyFile.seats(plan.objects("others")), plan.bool("mayHaveLost"));
+                instructions, SurveyFile.members(plan.objects("others")), plan.bool("mayHaveLost"));
     }
 }

@@ -5,7 +5,7 @@ import io.raftctl.offline.DirectoryException;
 import io.raftctl.offline.DirectoryException.Kind;
 import io.raftctl.offline.DurableMoves;
 import io.raftctl.offline.StoppedDirectory;
-import io.raftctl.recover.Survivor.Place;
+import io.raftctl.recover.Survivor.Position;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.node.StateMachine;
 import io.raftd.raft.ReplicaId;
@@ -20,151 +20,156 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A new cluster in the place of one that has lost its quorum, on the host of one survivor. The
- * chosen one's directory is founded anew beside the old one, which then moves aside, and the new
- * one takes its place; every other survivor's directory only moves aside. Nothing is deleted.
+ * Applies a recovery plan to one surviving data directory of a cluster that has lost its quorum.
+ *
+ * <p>For the chosen survivor, this class creates the new cluster's directory next to the old one,
+ * renames the old one as a backup, and moves the new one into place. For any other survivor, it
+ * only renames the directory. No old data is deleted. A second run resumes after a crash:
  *
  * <pre>
- *   DIR                     DIR.new-1f6e0c4d     DIR.parent-7c9e6679
- *   the survivor's          -                    -
- *   the survivor's          is being founded     -                       begun anew when run again
- *   -                       whole                the survivor's          finished when run again
- *   the new cluster's       -                    the survivor's          unchanged when run again
+ *   DIR            DIR.new-1f6e0c4d    DIR.parent-7c9e6679    a second run
+ *   old data       -                   -                      does all steps
+ *   old data       incomplete          -                      starts over
+ *   -              new cluster         old data               does the last move
+ *   new cluster    -                   old data               changes nothing
  * </pre>
  *
- * While this is open the node of the directory can't start.
+ * <p>The directory is locked while this object is open, so its node cannot start.
  */
-public final class RecoverApply implements AutoCloseable {
+final class RecoverApply implements AutoCloseable {
     /**
-     * A survivor that was surveyed.
+     * A survivor as the plan records it.
      *
-     * @param last where it ended
-     * @param damaged the plan reckons with that: it ended at some damage
+     * @param last the last usable entry at the time of the survey
+     * @param damaged whether the survey already found damage
      */
-    public record Heir(String node, String disk, Place last, boolean damaged) {}
+    record SurveyedNode(String node, String disk, Position last, boolean damaged) {}
 
     /**
-     * What is to be done, on all hosts.
+     * The instructions of a plan, which are the same on all hosts.
      *
-     * @param parent the cluster that has lost its quorum
-     * @param cluster the one that takes its place
-     * @param chosen its only voter
-     * @param address at which others reach that
-     * @param others those that were surveyed, too
+     * @param parent the id of the cluster that has lost its quorum
+     * @param cluster the id of the new cluster
+     * @param chosen the only voter of the new cluster
+     * @param address the address of that voter
+     * @param others the other surveyed nodes
      */
-    public record Order(
-            String parent, String cluster, Heir chosen, String address, List<Heir> others) {
+    record Instructions(
+            String parent,
+            String cluster,
+            SurveyedNode chosen,
+            String address,
+            List<SurveyedNode> others) {
         @Nullable
-        Heir heir(Identity identity) {
-            return is(chosen, identity)
-                    ? chosen
-                    : others.stream()
-                            .filter(other -> is(other, identity))
-                            .findFirst()
-                            .orElse(null);
-        }
-
-        private static boolean is(Heir heir, Identity identity) {
-            return heir.node.equals(identity.node())
-                    && heir.disk.equals(identity.disk().toString());
+        SurveyedNode survivor(Identity identity) {
+            return Stream.concat(Stream.of(chosen), others.stream())
+                    .filter(survivor -> survivor.node.equals(identity.node())
+                            && survivor.disk.equals(identity.disk().toString()))
+                    .findFirst()
+                    .orElse(null);
         }
     }
 
-    /** What there is to do with a directory. */
-    public enum Step {
-        /** It is the chosen survivor's: the new cluster is founded with what it has. */
+    /** The action that a directory needs. The names appear in JSON output. */
+    enum Step {
+        /** Create the new cluster from this directory, which belongs to the chosen survivor. */
         FOUND,
-        /** The new cluster is founded, but has not taken the old one's place. */
+        /** Move the new cluster's directory into place, after an interrupted run has created it. */
         FINISH,
-        /** It is another survivor's, and moves aside. */
+        /** Rename this directory as a backup, because another survivor was chosen. */
         LEAVE,
-        /** All is done. */
+        /** Do nothing, because the plan has already been applied. */
         NOTHING
     }
 
-    private final Order order;
-    private final Path place;
-    private final Path fresh;
-    private final Path aside;
+    private final Instructions instructions;
+    private final Path dataDir;
+    private final Path staging;
+    private final Path backup;
     private @Nullable DiskFiles files;
-    private @Nullable OfflineReplica remains;
+    private @Nullable OfflineReplica replica;
     private Step step = Step.NOTHING;
     private String node;
 
-    private RecoverApply(Order order, Path place) {
-        this.order = order;
-        this.place = place;
-        this.fresh = DurableMoves.beside(place, ".new-" + order.cluster.substring(0, 8));
-        this.aside = DurableMoves.beside(place, ".parent-" + order.parent.substring(0, 8));
-        this.node = order.chosen.node;
+    private RecoverApply(Instructions instructions, Path dataDir) {
+        this.instructions = instructions;
+        this.dataDir = dataDir;
+        this.staging =
+                DurableMoves.sibling(dataDir, ".new-" + instructions.cluster.substring(0, 8));
+        this.backup =
+                DurableMoves.sibling(dataDir, ".parent-" + instructions.parent.substring(0, 8));
+        this.node = instructions.chosen.node;
     }
 
     /**
-     * Looks what there is to do with a directory, and changes nothing.
+     * Determines the action that a directory needs, without changing anything.
      *
-     * @throws DamageException when the chosen survivor's has been damaged since it was surveyed
-     * @throws DirectoryException when there is none, its node runs, or it is not one of those that
-     *     were surveyed, as it was then
+     * @throws DamageException if the chosen survivor's directory was damaged after the survey
+     * @throws DirectoryException if the directory is missing, is in use, is not in the plan, or has
+     *     changed since the survey
      */
-    public static RecoverApply open(Order order, Path directory) {
+    static RecoverApply open(Instructions instructions, Path directory) {
         return StoppedDirectory.translated(directory, () -> {
-            RecoverApply succession = new RecoverApply(order, DurableMoves.place(directory));
+            RecoverApply recovery =
+                    new RecoverApply(instructions, DurableMoves.realPath(directory));
             try {
-                succession.look();
-                return succession;
+                recovery.inspect();
+                return recovery;
             } catch (IOException | RuntimeException e) {
-                succession.close();
+                recovery.close();
                 throw e;
             }
         });
     }
 
-    private void look() throws IOException {
-        if (!DurableMoves.isThere(place)) {
-            lookBeside();
+    private void inspect() throws IOException {
+        if (!DurableMoves.isOccupied(dataDir)) {
+            inspectSiblings();
             return;
         }
-        files = DiskFiles.openToRead(place);
+        files = DiskFiles.openToRead(dataDir);
         Identity identity = Identity.read(files);
         if (identity == null) {
-            throw new DirectoryException(Kind.MISSING, place + " is no data directory of a node");
+            throw new DirectoryException(Kind.MISSING, dataDir + " is no data directory of a node");
         }
         node = identity.node();
         String cluster = String.valueOf(identity.cluster());
-        boolean waits = identity.cluster() == null
-                && order.others.stream().anyMatch(other -> other.node.equals(node));
-        if (cluster.equals(order.cluster) || waits) {
+        boolean waitsToJoin = identity.cluster() == null
+                && instructions.others.stream().anyMatch(other -> other.node.equals(node));
+        if (cluster.equals(instructions.cluster) || waitsToJoin) {
             return;
         }
-        Heir heir = order.heir(identity);
-        if (heir == null || !cluster.equals(order.parent)) {
+        SurveyedNode survivor = instructions.survivor(identity);
+        if (survivor == null || !cluster.equals(instructions.parent)) {
             throw unfit("it is that of "
                     + new ReplicaId(node, identity.disk()) + " of cluster " + cluster
                     + ", which the plan does not name");
         }
-        remains = unchanged(heir, OfflineReplica.read(files));
-        step = heir.equals(order.chosen) ? Step.FOUND : Step.LEAVE;
-        if (DurableMoves.isThere(aside)) {
-            throw unfit(aside + ", where it is to be moved, is there already");
+        replica = checkUnchanged(survivor, OfflineReplica.read(files));
+        step = survivor.equals(instructions.chosen) ? Step.FOUND : Step.LEAVE;
+        if (DurableMoves.isOccupied(backup)) {
+            throw unfit(backup + ", where it is to be moved, is there already");
         }
     }
 
-    /** A crash may have come between the two moves, or an earlier run has done its work. */
-    private void lookBeside() {
-        Identity old = identity(aside);
-        Heir heir = old == null ? null : order.heir(old);
-        if (heir == null) {
-            throw new DirectoryException(Kind.MISSING, "no data directory " + place);
+    /** Handles a missing directory: an earlier run finished, or crashed between its two moves. */
+    private void inspectSiblings() {
+        Identity old = identity(backup);
+        SurveyedNode survivor = old == null ? null : instructions.survivor(old);
+        if (survivor == null) {
+            throw new DirectoryException(Kind.MISSING, "no data directory " + dataDir);
         }
-        node = heir.node;
-        if (heir.equals(order.chosen)) {
-            Identity founded = identity(fresh);
-            if (founded == null || !order.cluster.equals(String.valueOf(founded.cluster()))) {
+        node = survivor.node;
+        if (survivor.equals(instructions.chosen)) {
+            Identity staged = identity(staging);
+            if (staged == null || !instructions.cluster.equals(String.valueOf(staged.cluster()))) {
                 throw new DirectoryException(
-                        Kind.MISSING, "no data directory " + place + "; the old one is " + aside);
+                        Kind.MISSING,
+                        "no data directory " + dataDir + "; the old one is " + backup);
             }
             step = Step.FINISH;
         }
@@ -182,59 +187,67 @@ public final class RecoverApply implements AutoCloseable {
         return identity.orElse(null);
     }
 
-    /** It is as it was surveyed; who has gone on since then has not lost its quorum. */
-    private OfflineReplica unchanged(Heir heir, OfflineReplica found) {
-        Place now = Survivor.place(found.end());
-        if (!now.equals(heir.last)) {
+    /**
+     * Checks that the replica still matches its survey. A log that has grown since then suggests
+     * that the quorum is not lost.
+     */
+    private OfflineReplica checkUnchanged(SurveyedNode survivor, OfflineReplica found) {
+        Position now = Survivor.position(found.end());
+        if (!now.equals(survivor.last)) {
             throw unfit("it ends with index %d, term %d, but ended with index %d, term %d when it"
-                            .formatted(now.index(), now.term(), heir.last.index(), heir.last.term())
+                            .formatted(
+                                    now.index(),
+                                    now.term(),
+                                    survivor.last.index(),
+                                    survivor.last.term())
                     + " was surveyed; survey and plan again");
         }
-        if (heir.equals(order.chosen) && !heir.damaged && !found.damage().isEmpty()) {
+        if (survivor.equals(instructions.chosen)
+                && !survivor.damaged
+                && !found.damage().isEmpty()) {
             throw new DamageException(
-                    place + ": " + found.damage().get(0) + "; survey and plan again");
+                    dataDir + ": " + found.damage().get(0) + "; survey and plan again");
         }
         return found;
     }
 
     private DirectoryException unfit(String why) {
-        return new DirectoryException(Kind.UNFIT, place + ": " + why);
+        return new DirectoryException(Kind.UNFIT, dataDir + ": " + why);
     }
 
-    public Step step() {
+    Step step() {
         return step;
     }
 
-    /** Whose directory it is. */
-    public String node() {
+    /** Returns the id of the node that owns the directory. */
+    String node() {
         return node;
     }
 
-    /** The directory, without symbolic links. */
-    public Path directory() {
-        return place;
+    /** Returns the directory with symbolic links resolved. */
+    Path directory() {
+        return dataDir;
     }
 
-    /** Where the old directory is kept. */
-    public Path aside() {
-        return aside;
+    /** Returns the path at which the old directory is kept. */
+    Path backup() {
+        return backup;
     }
 
     /**
-     * Does what there is to do; durable on return. What fails before the first move leaves the
-     * directory as it was.
+     * Performs the action durably. A failure before the first move leaves the directory unchanged.
      */
-    public void carryOut() {
-        StoppedDirectory.translated(place, () -> {
+    void execute() {
+        StoppedDirectory.translated(dataDir, () -> {
             switch (step) {
                 case FOUND -> {
-                    DurableMoves.checkMovable(place);
-                    found();
+                    DurableMoves.checkMovable(dataDir);
+                    create();
                 }
-                case FINISH -> DurableMoves.move(fresh, place);
+                case FINISH -> DurableMoves.move(staging, dataDir);
                 case LEAVE -> {
-                    DurableMoves.checkMovable(place);
-                    DurableMoves.move(place, aside);
+                    DurableMoves.checkMovable(dataDir);
+                    DurableMoves.move(dataDir, backup);
                 }
                 case NOTHING -> {}
             }
@@ -242,44 +255,44 @@ public final class RecoverApply implements AutoCloseable {
         });
     }
 
-    /** Holds the new directory, too, against another run of the same. */
-    private void found() throws IOException {
-        try (DiskFiles into = DiskFiles.open(fresh, nanos -> {})) {
+    /** Creates the new directory and moves it into place. Its lock excludes a concurrent run. */
+    private void create() throws IOException {
+        try (DiskFiles into = DiskFiles.open(staging, nanos -> {})) {
             try {
                 for (String left : RestoredCluster.contents(into)) {
-                    DurableMoves.remove(fresh.resolve(left));
+                    DurableMoves.remove(staging.resolve(left));
                 }
-                found(into);
-                DurableMoves.giveTo(place, fresh);
-                DurableMoves.move(place, aside);
+                create(into);
+                DurableMoves.copyOwnership(dataDir, staging);
+                DurableMoves.move(dataDir, backup);
             } catch (IOException | RuntimeException e) {
-                if (DurableMoves.isThere(place)) {
-                    DurableMoves.remove(fresh);
+                if (DurableMoves.isOccupied(dataDir)) {
+                    DurableMoves.remove(staging);
                 }
                 throw e;
             }
-            DurableMoves.move(fresh, place);
+            DurableMoves.move(staging, dataDir);
         }
     }
 
-    private void found(DiskFiles into) throws IOException {
-        OfflineReplica old = Objects.requireNonNull(remains);
+    private void create(DiskFiles into) throws IOException {
+        OfflineReplica old = Objects.requireNonNull(replica);
         StateMachine machine = replayed(old);
         ReplicaId self = new ReplicaId(node, UUID.randomUUID());
-        RestoredCluster founding = new RestoredCluster(
+        RestoredCluster restored = new RestoredCluster(
                 self,
-                order.address,
-                UUID.fromString(order.cluster),
-                UUID.fromString(order.parent),
+                instructions.address,
+                UUID.fromString(instructions.cluster),
+                UUID.fromString(instructions.parent),
                 Objects.requireNonNull(old.end()));
-        founding.write(into, machine.view(), UUID::randomUUID);
+        restored.write(into, machine.view(), UUID::randomUUID);
     }
 
     private StateMachine replayed(OfflineReplica old) {
         try {
             return old.replay(Objects.requireNonNull(files), new KeyValueStore());
         } catch (IllegalStateException e) {
-            throw new DamageException(place + ": an entry can't be applied: " + e.getMessage());
+            throw new DamageException(dataDir + ": an entry can't be applied: " + e.getMessage());
         }
     }
 
@@ -287,9 +300,9 @@ public final class RecoverApply implements AutoCloseable {
     public void close() {
         DiskFiles open = files;
         if (open != null) {
-            StoppedDirectory.translated(place, () -> {
+            StoppedDirectory.translated(dataDir, () -> {
                 open.close();
-                return place;
+                return dataDir;
             });
         }
     }

@@ -8,7 +8,7 @@ import io.raftctl.recover.RecoverApply.Step;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl recover apply}. */
+/** {@code raftctl recover apply}: applies a recovery plan to one survivor's data directory. */
 final class RecoverApplyCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 
@@ -52,11 +52,11 @@ final class RecoverApplyCommand implements Verb, Callable<Integer> {
     @Override
     public Integer call() {
         PlanFile plan = PlanFile.read(file);
-        try (RecoverApply succession = RecoverApply.open(plan.order(), directory)) {
-            ApplyDocument document = new ApplyDocument(plan, succession, dryRun);
-            if (!dryRun && succession.step() != Step.NOTHING) {
-                globals.confirm(document.toDo(), document.considered());
-                Interrupts.holdOff(succession::carryOut);
+        try (RecoverApply recovery = RecoverApply.open(plan.instructions(), directory)) {
+            ApplyDocument document = new ApplyDocument(plan, recovery, dryRun);
+            if (!dryRun && recovery.step() != Step.NOTHING) {
+                globals.confirm(document.action(), document.consequences());
+                Interrupts.holdOff(recovery::execute);
             }
             globals.output().print(document);
         }

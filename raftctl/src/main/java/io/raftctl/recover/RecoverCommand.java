@@ -6,7 +6,7 @@ import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
 import java.util.List;
 
-/** {@code raftctl recover}. */
+/** {@code raftctl recover}: groups the verbs that recover from a permanent loss of quorum. */
 public final class RecoverCommand implements Verb, VerbGroup {
     private final Globals globals;
 

@@ -16,7 +16,10 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** {@code raftctl recover plan}. */
+/**
+ * {@code raftctl recover plan}: reads the surveys of the nodes that survived a loss of quorum,
+ * chooses the most up-to-date node, and writes a plan file.
+ */
 final class RecoverPlanCommand implements Verb, Callable<Integer>, ParserSettings {
     private final Globals globals;
 
@@ -53,8 +56,8 @@ final class RecoverPlanCommand implements Verb, Callable<Integer>, ParserSetting
     }
 
     /**
-     * Here {@code -o} names the plan, and only {@code --output} the format of what is printed.
-     * Everywhere else {@code -o json} is a format, so nobody who types it here means a file.
+     * Makes {@code -o} name the plan file, so that only {@code --output} selects the format. In
+     * other verbs {@code -o json} selects a format, so {@link #checkFile} rejects format names.
      */
     @Override
     public void adapt(CommandSpec spec) {
@@ -83,13 +86,13 @@ final class RecoverPlanCommand implements Verb, Callable<Integer>, ParserSetting
         checkFile();
         Path target = AtomicFile.target(file, overwrite);
         List<Survivor> surveyed = files.stream().map(SurveyFile::read).toList();
-        RecoveryPlan verdict = RecoveryPlan.of(surveyed);
+        RecoveryPlan plan = RecoveryPlan.of(surveyed);
         String cluster = UUID.randomUUID().toString();
-        try (AtomicFile aside = AtomicFile.create(target)) {
-            aside.write(PlanFile.of(verdict, cluster).getBytes(StandardCharsets.UTF_8));
-            aside.publish();
+        try (AtomicFile out = AtomicFile.create(target)) {
+            out.write(PlanFile.of(plan, cluster).getBytes(StandardCharsets.UTF_8));
+            out.publish();
         }
-        globals.output().print(new PlanDocument(verdict, cluster, file.toString()));
+        globals.output().print(new PlanDocument(plan, cluster, file.toString()));
         return 0;
     }
 }

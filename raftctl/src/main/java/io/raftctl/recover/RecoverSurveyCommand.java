@@ -8,7 +8,10 @@ import io.raftd.protocol.ErrorCode;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl recover survey}. */
+/**
+ * {@code raftctl recover survey}: prints a JSON summary of a stopped node's data directory, as
+ * input for {@code raftctl recover plan}.
+ */
 final class RecoverSurveyCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 
@@ -41,7 +44,7 @@ final class RecoverSurveyCommand implements Verb, Callable<Integer> {
         Survivor survivor = Survivor.read(directory);
         globals.output().write(SurveyFile.of(survivor));
         globals.output().flush();
-        if (!survivor.isSound()) {
+        if (!survivor.isIntact()) {
             throw new Failure(
                     ErrorCode.CORRUPT,
                     survivor.node() + " is damaged, and surveyed up to the damage:\n  "

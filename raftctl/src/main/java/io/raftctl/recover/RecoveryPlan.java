@@ -1,8 +1,7 @@
 package io.raftctl.recover;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.recover.Survivor.Roster;
-import io.raftctl.recover.Survivor.Seat;
+import io.raftctl.recover.Survivor.MemberInfo;
 import io.raftd.protocol.ErrorCode;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,55 +11,60 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Which survivor a new cluster is to go on from, and what may be lost with the others.
+ * Chooses the survivor from which a new cluster starts after a loss of quorum, and determines
+ * whether acknowledged writes may be lost.
  *
- * <p>The log that is most up to date, by its last term and then by its last index, has every
- * committed entry that any survivor has: its last term had a leader, which had all that was
- * committed before that term (paper, 5.4.3), and logs that end in the same term are one the
- * beginning of the other (5.3). A damaged log counts up to its damage: that far it is as good as
- * any other.
+ * <p>Logs are ranked by last term, then by last index. The best log contains every committed entry
+ * that any survivor has, for two reasons. The leader of its last term had all entries committed in
+ * earlier terms (Raft paper, 5.4.3). And if two logs end in the same term, one is a prefix of the
+ * other (5.3). A damaged log is ranked by its intact prefix.
  *
  * @param ranked all survivors, the most up to date first
- * @param chosen the first of them that is fit
- * @param halves of its newest configuration: the voters and, when it is joint, the old ones
- * @param missing the voters without a sound directory
+ * @param chosen the first eligible survivor
+ * @param halves the voter sets of the chosen survivor's newest configuration: the current set,
+ *     followed by the old set if the configuration is joint
+ * @param missing the voters that have no directory from which they could start and vote
  */
-record RecoveryPlan(List<Survivor> ranked, Survivor chosen, List<Half> halves, List<Seat> missing) {
+record RecoveryPlan(
+        List<Survivor> ranked, Survivor chosen, List<Half> halves, List<MemberInfo> missing) {
     static final String DAMAGED = "damaged";
 
-    /** Voters that decide by majority, and how many of them have a sound directory here. */
-    record Half(int voters, int sound) {
+    /** The size of a voter set, and the number of its voters that survived intact. */
+    record Half(int voters, int intact) {
         int needed() {
             return voters / 2 + 1;
         }
 
         boolean isQuorum() {
-            return sound >= needed();
+            return intact >= needed();
         }
 
-        /** Whether those that are missing were a majority by themselves. */
-        boolean isQuorumWithout() {
-            return voters - sound >= needed();
+        /** Returns whether the missing voters form a majority on their own. */
+        boolean missingAreQuorum() {
+            return voters - intact >= needed();
         }
 
         @Override
         public String toString() {
             return voters + (voters == 1 ? " voter, " : " voters, ") + needed() + " needed, "
-                    + sound + " here and sound";
+                    + intact + " here and sound";
         }
     }
 
-    /** Of the surveys of one cluster; fails when they are not, and when no quorum is lost. */
+    /**
+     * Makes a plan. Fails if the surveys are from different clusters, if no survivor is eligible,
+     * or if a quorum has survived.
+     */
     static RecoveryPlan of(List<Survivor> surveyed) {
-        checkTogether(surveyed);
+        checkSameCluster(surveyed);
         List<Survivor> ranked = surveyed.stream()
                 .sorted(Comparator.comparing(Survivor::last)
                         .reversed()
-                        .thenComparing(survivor -> !survivor.isSound())
+                        .thenComparing(survivor -> !survivor.isIntact())
                         .thenComparing(Survivor::node))
                 .toList();
         Survivor chosen = ranked.stream()
-                .filter(RecoveryPlan::isFit)
+                .filter(RecoveryPlan::isEligible)
                 .findFirst()
                 .orElseThrow(() -> new Failure(
                         ErrorCode.REFUSED,
@@ -70,139 +74,124 @@ record RecoveryPlan(List<Survivor> ranked, Survivor chosen, List<Half> halves, L
                                         .collect(Collectors.joining(", "))
                                 + "; raftctl snapshot restore makes a new cluster from a saved"
                                 + " snapshot, or from a sound one in DIR/snapshots"));
-        Set<String> sound = ranked.stream()
-                .filter(RecoveryPlan::canStart)
-                .map(survivor -> survivor.node() + "/" + survivor.disk())
-                .collect(Collectors.toCollection(HashSet::new));
-        Roster roster = chosen.roster();
-        List<Half> halves = new ArrayList<>(List.of(half(roster.voters(), sound)));
-        List<Seat> missing = new ArrayList<>();
-        addMissing(missing, roster.voters(), sound);
-        if (roster.oldVoters() != null) {
-            halves.add(half(roster.oldVoters(), sound));
-            addMissing(missing, roster.oldVoters(), sound);
-        }
-        RecoveryPlan verdict =
-                new RecoveryPlan(ranked, chosen, List.copyOf(halves), List.copyOf(missing));
-        verdict.checkLost();
-        return verdict;
+        List<MemberInfo> missing = chosen.membership()
+                .allVoters()
+                .filter(member -> ranked.stream().noneMatch(s -> s.is(member) && canVote(s)))
+                .toList();
+        List<Half> halves = chosen.membership().halves().stream()
+                .map(voters -> half(voters, missing))
+                .toList();
+        RecoveryPlan plan = new RecoveryPlan(ranked, chosen, halves, missing);
+        plan.checkQuorumIsLost();
+        return plan;
     }
 
-    private static void checkTogether(List<Survivor> surveyed) {
+    private static void checkSameCluster(List<Survivor> surveyed) {
         Set<String> nodes = new HashSet<>();
         for (Survivor survivor : surveyed) {
             if (!nodes.add(survivor.node())) {
                 throw Failure.usage(survivor.node() + " is surveyed twice");
             }
         }
-        if (surveyed.stream().map(Survivor::cluster).distinct().count() > 1) {
+        if (surveyed.stream().map(s -> s.replica().cluster()).distinct().count() > 1) {
             throw new Failure(
                     ErrorCode.REFUSED,
                     "not of one cluster: "
                             + surveyed.stream()
-                                    .map(s -> s.node() + " of " + s.cluster())
+                                    .map(s -> s.node() + " of " + s.replica().cluster())
                                     .collect(Collectors.joining(", "))
                             + "; plan with the surveys of one");
         }
     }
 
-    /** It would vote, and remembers all that it acknowledged. */
-    private static boolean canStart(Survivor survivor) {
-        return survivor.isSound() && !survivor.removed() && !survivor.rebuilding();
+    /** Returns whether the node could start, vote, and still have all entries it acknowledged. */
+    private static boolean canVote(Survivor survivor) {
+        return survivor.isIntact()
+                && !survivor.replica().removed()
+                && !survivor.replica().rebuilding();
     }
 
-    /** It is a member, and has a state, be it only up to some damage. */
-    private static boolean isFit(Survivor survivor) {
-        return !survivor.removed() && survivor.last().index() > 0 && survivor.seat() != null;
+    /** Returns whether the node is a member and has at least one usable entry. */
+    private static boolean isEligible(Survivor survivor) {
+        return !survivor.replica().removed()
+                && survivor.last().index() > 0
+                && survivor.member() != null;
     }
 
-    private static Half half(List<Seat> voters, Set<String> sound) {
+    private static Half half(List<MemberInfo> voters, List<MemberInfo> missing) {
         return new Half(voters.size(), (int)
-                voters.stream().filter(seat -> isAmong(sound, seat)).count());
+                voters.stream().filter(member -> !missing.contains(member)).count());
     }
 
-    private static void addMissing(List<Seat> missing, List<Seat> voters, Set<String> sound) {
-        voters.stream()
-                .filter(seat -> !isAmong(sound, seat) && !missing.contains(seat))
-                .forEach(missing::add);
-    }
-
-    private static boolean isAmong(Set<String> replicas, Seat seat) {
-        return replicas.contains(seat.id() + "/" + seat.disk());
-    }
-
-    private void checkLost() {
+    private void checkQuorumIsLost() {
         if (halves.stream().allMatch(Half::isQuorum)) {
             throw new Failure(
                     ErrorCode.REFUSED,
                     "no quorum is lost: " + arithmetic() + "; start "
                             + ranked.stream()
-                                    .filter(survivor -> canStart(survivor) && isVoter(survivor))
+                                    .filter(survivor -> canVote(survivor) && isVoter(survivor))
                                     .map(Survivor::node)
                                     .collect(Collectors.joining(" and "))
                             + ", and replace the others");
         }
     }
 
-    /** By the newest configuration that there is. */
+    /** Returns whether the node is a voter in the chosen survivor's configuration. */
     boolean isVoter(Survivor survivor) {
-        Seat seat = survivor.seat();
-        List<Seat> old = chosen.roster().oldVoters();
-        return seat != null
-                && (chosen.roster().voters().contains(seat) || (old != null && old.contains(seat)));
+        MemberInfo member = survivor.member();
+        return member != null && chosen.membership().allVoters().anyMatch(member::equals);
     }
 
-    /** In a word, how a survivor is. */
+    /** Returns the survivor's condition as one word. */
     static String state(Survivor survivor) {
-        if (!survivor.isSound()) {
+        if (!survivor.isIntact()) {
             return DAMAGED;
         }
-        if (survivor.removed()) {
+        if (survivor.replica().removed()) {
             return "removed";
         }
         if (survivor.last().index() == 0) {
             return "empty";
         }
-        if (survivor.seat() == null) {
+        if (survivor.member() == null) {
             return "unlisted";
         }
-        return survivor.rebuilding() ? "rebuilding" : "sound";
+        return survivor.replica().rebuilding() ? "rebuilding" : "sound";
     }
 
-    /** The numbers. */
+    /** Describes how many voters exist, how many are needed, and how many survived intact. */
     String arithmetic() {
         String text = halves.get(0).toString();
         return halves.size() == 1 ? text : text + "; and of the old " + halves.get(1);
     }
 
     /**
-     * Whether something may have been acknowledged that no survivor has. If not, every quorum had a
-     * voter that is here and sound.
+     * Returns whether an acknowledged write may be missing from all survivors. This is impossible
+     * if every quorum includes an intact survivor.
      */
     boolean mayHaveLost() {
-        return halves.stream().allMatch(Half::isQuorumWithout);
+        return halves.stream().allMatch(Half::missingAreQuorum);
     }
 
-    /** The voters of which there is no directory at all. */
-    List<Seat> absent() {
+    /** Returns the voters for which no directory was surveyed. */
+    List<MemberInfo> absent() {
         return missing.stream()
-                .filter(seat -> ranked.stream()
-                        .noneMatch(s -> s.node().equals(seat.id()) && s.disk().equals(seat.disk())))
+                .filter(member -> ranked.stream().noneMatch(s -> s.is(member)))
                 .toList();
     }
 
-    /** Those that have more than the chosen one, and are not fit. */
+    /** Returns the ineligible survivors whose logs are ahead of the chosen survivor's log. */
     List<Survivor> ahead() {
         return ranked.stream()
                 .filter(survivor -> survivor.last().compareTo(chosen.last()) > 0)
                 .toList();
     }
 
-    /** The other members, who can be added to the new cluster once their directories are away. */
-    List<Seat> others() {
-        List<Seat> all = new ArrayList<>(chosen.roster().voters());
-        all.addAll(chosen.roster().learners());
-        all.remove(chosen.seat());
+    /** Returns the other members, which can join the new cluster with empty directories. */
+    List<MemberInfo> others() {
+        List<MemberInfo> all = new ArrayList<>(chosen.membership().voters());
+        all.addAll(chosen.membership().learners());
+        all.remove(chosen.member());
         return all;
     }
 }

@@ -2,49 +2,67 @@ package io.raftctl.recover;
 
 import io.raftctl.output.Json;
 import io.raftctl.output.JsonFields;
+import io.raftctl.recover.Survivor.LogExtent;
+import io.raftctl.recover.Survivor.MemberInfo;
+import io.raftctl.recover.Survivor.Membership;
 import io.raftctl.recover.Survivor.Parent;
-import io.raftctl.recover.Survivor.Place;
-import io.raftctl.recover.Survivor.Roster;
-import io.raftctl.recover.Survivor.Seat;
+import io.raftctl.recover.Survivor.Position;
+import io.raftctl.recover.Survivor.Replica;
+import io.raftctl.recover.Survivor.Vote;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A survivor as the document that {@code survey} prints and {@code plan} reads. */
+/**
+ * Converts a {@link Survivor} to and from the JSON document that {@code raftctl recover survey}
+ * prints and {@code raftctl recover plan} reads.
+ */
 final class SurveyFile {
     private static final String KIND = "survey";
 
     private SurveyFile() {}
 
     static String of(Survivor s) {
-        return ChecksummedJson.seal(KIND, json -> {
-            json.put("clusterId", s.cluster());
-            parent(json, s.parent());
-            Seat seat = s.seat();
+        return ChecksummedJson.encode(KIND, json -> {
+            json.put("clusterId", s.replica().cluster());
+            parent(json, s.replica().parent());
+            MemberInfo member = s.member();
             json.put("node", s.node())
-                    .put("diskId", s.disk())
-                    .put("address", seat == null ? null : seat.address())
+                    .put("diskId", s.replica().disk())
+                    .put("address", member == null ? null : member.address())
                     .put("dataDir", s.dataDir())
-                    .put("removed", s.removed())
-                    .put("rebuilding", s.rebuilding())
-                    .put("term", s.term())
-                    .put("votedFor", s.votedFor())
-                    .put("firstIndex", s.firstIndex())
-                    .put("lastIndex", s.last().index())
-                    .put("lastTerm", s.last().term())
-                    .time("lastTime", s.last().index() == 0 ? null : s.last().timeMs());
-            Place snapshot = s.snapshot();
-            json.put("snapshotIndex", snapshot == null ? null : snapshot.index())
+                    .put("removed", s.replica().removed())
+                    .put("rebuilding", s.replica().rebuilding())
+                    .put("term", s.vote().term())
+                    .put("votedFor", s.vote().votedFor())
+                    .put("firstIndex", s.log().firstIndex());
+            lastEntry(json, s.last());
+            Position snapshot = s.log().snapshot();
+            json.put("snapshotIndex", s.log().snapshotIndex())
                     .put("snapshotTerm", snapshot == null ? null : snapshot.term())
                     .time("snapshotTime", snapshot == null ? null : snapshot.timeMs());
-            roster(json, s.roster());
-            json.put("damaged", !s.isSound()).strings("damage", s.damage());
+            membership(json, s.membership());
+            json.put("damaged", !s.isIntact()).strings("damage", s.damage());
         });
     }
 
-    private static void parent(Json json, @Nullable Parent parent) {
+    static void lastEntry(Json json, Position last) {
+        json.put("lastIndex", last.index())
+                .put("lastTerm", last.term())
+                .time("lastTime", last.index() == 0 ? null : last.timeMs());
+    }
+
+    /** Reads the keys {@code Index}, {@code Term} and {@code Time} that have the given prefix. */
+    static Position position(JsonFields fields, String prefix) {
+        return new Position(
+                fields.number(prefix + "Index"),
+                fields.number(prefix + "Term"),
+                time(fields.stringOrNull(prefix + "Time")));
+    }
+
+    static void parent(Json json, @Nullable Parent parent) {
         if (parent == null) {
             json.nothing("parent");
         } else {
@@ -56,61 +74,48 @@ final class SurveyFile {
         }
     }
 
-    private static void roster(Json json, Roster roster) {
-        json.put("configIndex", roster.index())
-                .put("joint", roster.oldVoters() != null)
-                .array("voters", roster.voters(), SurveyFile::seat)
-                .array("learners", roster.learners(), SurveyFile::seat);
-        if (roster.oldVoters() == null) {
+    private static void membership(Json json, Membership membership) {
+        json.put("configIndex", membership.index())
+                .put("joint", membership.oldVoters() != null)
+                .array("voters", membership.voters(), SurveyFile::member)
+                .array("learners", membership.learners(), SurveyFile::member);
+        if (membership.oldVoters() == null) {
             json.nothing("oldVoters");
         } else {
-            json.array("oldVoters", roster.oldVoters(), SurveyFile::seat);
+            json.array("oldVoters", membership.oldVoters(), SurveyFile::member);
         }
     }
 
-    /** A member as every document here has it. */
-    static void seat(Json json, Seat seat) {
-        json.put("id", seat.id()).put("address", seat.address()).put("diskId", seat.disk());
+    /** Writes a member in the form that surveys and plans share. */
+    static void member(Json json, MemberInfo member) {
+        json.put("id", member.id()).put("address", member.address()).put("diskId", member.disk());
     }
 
-    /** The survey in a file; see {@link ChecksummedJson#open}. */
+    /** Reads a survey, or fails as described at {@link ChecksummedJson#decode}. */
     static Survivor read(Path file) {
-        JsonFields survey = ChecksummedJson.open(KIND, file);
-        try {
-            return survivor(survey);
-        } catch (IllegalArgumentException e) {
-            throw ChecksummedJson.unknown(file, e);
-        }
+        return ChecksummedJson.decode(KIND, file, SurveyFile::survivor);
     }
 
     private static Survivor survivor(JsonFields survey) {
-        Long snapshotIndex = survey.numberOrNull("snapshotIndex");
+        Position snapshot =
+                survey.numberOrNull("snapshotIndex") == null ? null : position(survey, "snapshot");
+        List<JsonFields> oldVoters = survey.objectsOrNull("oldVoters");
         return new Survivor(
-                survey.string("clusterId"),
-                parent(survey.memberOrNull("parent")),
-                survey.string("node"),
-                survey.string("diskId"),
+                new Replica(
+                        survey.string("clusterId"),
+                        parent(survey.memberOrNull("parent")),
+                        survey.string("node"),
+                        survey.string("diskId"),
+                        survey.bool("removed"),
+                        survey.bool("rebuilding")),
                 survey.string("dataDir"),
-                survey.bool("removed"),
-                survey.bool("rebuilding"),
-                survey.numberOrNull("term"),
-                survey.stringOrNull("votedFor"),
-                survey.number("firstIndex"),
-                new Place(
-                        survey.number("lastIndex"),
-                        survey.number("lastTerm"),
-                        time(survey.stringOrNull("lastTime"))),
-                snapshotIndex == null
-                        ? null
-                        : new Place(
-                                snapshotIndex,
-                                survey.number("snapshotTerm"),
-                                time(survey.stringOrNull("snapshotTime"))),
-                new Roster(
+                new Vote(survey.numberOrNull("term"), survey.stringOrNull("votedFor")),
+                new LogExtent(survey.number("firstIndex"), position(survey, "last"), snapshot),
+                new Membership(
                         survey.number("configIndex"),
-                        seats(survey.objects("voters")),
-                        seats(survey.objects("learners")),
-                        oldVoters(survey.objectsOrNull("oldVoters"))),
+                        members(survey.objects("voters")),
+                        members(survey.objects("learners")),
+                        oldVoters == null ? null : members(oldVoters)),
                 survey.strings("damage"));
     }
 
@@ -121,19 +126,15 @@ final class SurveyFile {
                         parent.string("clusterId"), parent.number("index"), parent.number("term"));
     }
 
-    private static @Nullable List<Seat> oldVoters(@Nullable List<JsonFields> seats) {
-        return seats == null ? null : seats(seats);
-    }
-
-    static List<Seat> seats(List<JsonFields> seats) {
-        return seats.stream()
-                .map(seat ->
-                        new Seat(seat.string("id"), seat.string("address"), seat.string("diskId")))
+    static List<MemberInfo> members(List<JsonFields> members) {
+        return members.stream()
+                .map(member -> new MemberInfo(
+                        member.string("id"), member.string("address"), member.string("diskId")))
                 .toList();
     }
 
-    /** Ms since 1970 of a time as {@link Json#time} writes it; 0 of none. */
-    static long time(@Nullable String text) {
+    /** Parses a time written by {@link Json#time} into epoch milliseconds. Returns 0 for null. */
+    private static long time(@Nullable String text) {
         try {
             return text == null ? 0 : Instant.parse(text).toEpochMilli();
         } catch (DateTimeParseException e) {

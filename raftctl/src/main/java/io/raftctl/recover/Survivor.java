@@ -14,109 +14,143 @@ import io.raftd.storage.DiskFiles;
 import io.raftd.storage.Identity;
 import io.raftd.storage.OfflineReplica;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.UUID;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one stopped node still has of its cluster.
+ * A summary of one stopped node's data directory, used to recover from a loss of quorum.
  *
- * @param parent of a cluster that was founded; else null
- * @param dataDir where it lies on its host
- * @param removed its cluster has removed it
- * @param rebuilding it has lost its log once, and may lack what it acknowledged: it does not vote
- * @param term null when hard state is lost, like {@code votedFor}, which is null without a vote too
- * @param firstIndex with which its log begins, 0 when it has none
- * @param last the last entry up to which its state can be had, be there damage after it or not
- * @param snapshot null when there is no sound one
- * @param damage why its node would not start; empty when it would
+ * @param dataDir the path of the directory on the node's host
+ * @param damage the defects that prevent the node from starting, if any
  */
-public record Survivor(
-        String cluster,
-        @Nullable Parent parent,
-        String node,
-        String disk,
+record Survivor(
+        Replica replica,
         String dataDir,
-        boolean removed,
-        boolean rebuilding,
-        @Nullable Long term,
-        @Nullable String votedFor,
-        long firstIndex,
-        Place last,
-        @Nullable Place snapshot,
-        Roster roster,
+        Vote vote,
+        LogExtent log,
+        Membership membership,
         List<String> damage) {
-    /** The cluster that a cluster was founded from, and the entry behind which. */
-    public record Parent(String cluster, long index, long term) {}
 
     /**
-     * An entry.
+     * The node's identity.
      *
-     * @param index 0 for none
-     * @param timeMs when it was made, since 1970, by its leader's clock
+     * @param parent the origin of a recovered or restored cluster, or null for any other cluster
+     * @param removed whether the node was removed from its cluster
+     * @param rebuilding whether the node is rebuilding a lost log. Such a node may lack entries
+     *     that it acknowledged, so it does not vote.
      */
-    public record Place(long index, long term, long timeMs) implements Comparable<Place> {
-        /** The order in which logs are more or less up to date: by term, then by index. */
+    record Replica(
+            String cluster,
+            @Nullable Parent parent,
+            String node,
+            String disk,
+            boolean removed,
+            boolean rebuilding) {}
+
+    /**
+     * The node's hard state.
+     *
+     * @param term the current term, or null if the hard state is lost
+     * @param votedFor the vote in that term, or null if there is none or the hard state is lost
+     */
+    record Vote(@Nullable Long term, @Nullable String votedFor) {}
+
+    /**
+     * The range of the node's log.
+     *
+     * @param firstIndex the first index of the log, or 0 if there is no log
+     * @param last the last entry that can be replayed; damaged entries may follow it
+     * @param snapshot the position of the newest valid snapshot, or null if there is none
+     */
+    record LogExtent(
+            long firstIndex, Position last, @Nullable Position snapshot) {
+        @Nullable
+        Long snapshotIndex() {
+            return snapshot == null ? null : snapshot.index();
+        }
+    }
+
+    /** The cluster from which a new cluster was created, and the last entry taken from it. */
+    record Parent(String cluster, long index, long term) {}
+
+    /**
+     * The position of a log entry.
+     *
+     * @param index the entry's index, or 0 if there is no entry
+     * @param timeMs the creation time by the leader's clock, in milliseconds since the epoch
+     */
+    record Position(long index, long term, long timeMs) implements Comparable<Position> {
+        /** Compares by term, then by index, as Raft does to find the more up-to-date log. */
         @Override
-        public int compareTo(Place other) {
+        public int compareTo(Position other) {
             return term == other.term
                     ? Long.compare(index, other.index)
                     : Long.compare(term, other.term);
         }
     }
 
-    /** A member. */
-    public record Seat(String id, String address, String disk) {}
+    /** A member of a configuration. */
+    record MemberInfo(String id, String address, String disk) {}
 
     /**
-     * The newest configuration that the node knows; of index 0, and empty, when it knows none.
+     * The node's newest configuration. It is empty and has index 0 if the node has none.
      *
-     * @param oldVoters of the half that is being left; null when it is not joint
+     * @param oldVoters the outgoing voters of a joint configuration, or null if it is not joint
      */
-    public record Roster(
+    record Membership(
             long index,
-            List<Seat> voters,
-            List<Seat> learners,
-            @Nullable List<Seat> oldVoters) {}
+            List<MemberInfo> voters,
+            List<MemberInfo> learners,
+            @Nullable List<MemberInfo> oldVoters) {
+        /** Returns the voter sets that each need a majority: one, or two if joint. */
+        List<List<MemberInfo>> halves() {
+            return oldVoters == null ? List.of(voters) : List.of(voters, oldVoters);
+        }
 
-    /** Whether its node would start. */
-    public boolean isSound() {
+        Stream<MemberInfo> allVoters() {
+            return halves().stream().flatMap(List::stream).distinct();
+        }
+    }
+
+    String node() {
+        return replica.node;
+    }
+
+    Position last() {
+        return log.last;
+    }
+
+    /** Returns whether the directory is free of damage. */
+    boolean isIntact() {
         return damage.isEmpty();
     }
 
-    public boolean isVoter() {
-        return find(roster.voters) != null
-                || (roster.oldVoters != null && find(roster.oldVoters) != null);
-    }
-
-    /** Its own place among the members; null when it has none. */
-    public @Nullable Seat seat() {
-        Seat seat = find(roster.voters);
-        seat = seat == null && roster.oldVoters != null ? find(roster.oldVoters) : seat;
-        return seat == null ? find(roster.learners) : seat;
-    }
-
-    private @Nullable Seat find(List<Seat> seats) {
-        return seats.stream()
-                .filter(seat -> seat.id.equals(node) && seat.disk.equals(disk))
+    /** Returns this node's entry in its own configuration, or null if it is not listed. */
+    @Nullable
+    MemberInfo member() {
+        return Stream.concat(membership.allVoters(), membership.learners.stream())
+                .filter(this::is)
                 .findFirst()
                 .orElse(null);
     }
 
+    /** Returns whether the member has this survivor's node id and disk id. */
+    boolean is(MemberInfo member) {
+        return member.id.equals(replica.node) && member.disk.equals(replica.disk);
+    }
+
     /**
-     * Reads and checks a directory from beginning to end, and changes nothing.
+     * Reads and verifies a whole directory without changing it.
      *
-     * @throws DamageException when not even its identity is sound
-     * @throws DirectoryException when it can't be read, its node runs, or it is of no cluster
+     * @throws DamageException if the identity file is damaged
+     * @throws DirectoryException if the directory is unreadable, is in use, or belongs to no
+     *     cluster
      */
-    public static Survivor read(Path directory) {
-        if (!Files.exists(directory.resolve("identity"))
-                && !Files.exists(directory.resolve("log"))) {
-            throw new DirectoryException(
-                    Kind.MISSING, directory + " is no data directory of a node");
-        }
+    static Survivor read(Path directory) {
+        StoppedDirectory.checkIsDataDirectory(directory);
         return StoppedDirectory.translated(directory, () -> {
             try (DiskFiles files = DiskFiles.openToRead(directory)) {
                 return read(directory, files);
@@ -126,60 +160,64 @@ public record Survivor(
 
     private static Survivor read(Path directory, DiskFiles files) throws IOException {
         Identity identity = Identity.read(files);
-        UUID cluster = identity == null ? null : identity.cluster();
-        if (identity != null && cluster == null) {
+        if (identity != null && identity.cluster() == null) {
             throw new DirectoryException(
                     Kind.MISSING,
                     directory + ": " + identity.node() + " belongs to no cluster, and has nothing");
         }
-        OfflineReplica remains = OfflineReplica.read(files);
-        HardState hardState = remains.hardState();
-        Identity.Parent parent = remains.identity().parent();
-        Snapshot snapshot = remains.snapshot();
+        OfflineReplica stored = OfflineReplica.read(files);
+        HardState hardState = stored.hardState();
+        Snapshot snapshot = stored.snapshot();
         return new Survivor(
-                String.valueOf(remains.identity().cluster()),
+                replica(stored.identity()),
+                directory.toRealPath().toString(),
+                hardState == null
+                        ? new Vote(null, null)
+                        : new Vote(hardState.term(), Objects.toString(hardState.vote(), null)),
+                new LogExtent(
+                        stored.firstIndex(),
+                        position(stored.end()),
+                        snapshot == null ? null : position(snapshot.point())),
+                membership(stored.end()),
+                stored.damage().stream().map(Defect::toString).toList());
+    }
+
+    private static Replica replica(Identity identity) {
+        Identity.Parent parent = identity.parent();
+        return new Replica(
+                String.valueOf(identity.cluster()),
                 parent == null
                         ? null
                         : new Parent(parent.cluster().toString(), parent.index(), parent.term()),
-                remains.identity().node(),
-                remains.identity().disk().toString(),
-                directory.toRealPath().toString(),
-                remains.identity().removed(),
-                remains.identity().rebuilding(),
-                hardState == null ? null : hardState.term(),
-                hardState == null || hardState.vote() == null
-                        ? null
-                        : hardState.vote().toString(),
-                remains.firstIndex(),
-                place(remains.end()),
-                snapshot == null ? null : place(snapshot.point()),
-                roster(remains.end()),
-                remains.damage().stream().map(Defect::toString).toList());
+                identity.node(),
+                identity.disk().toString(),
+                identity.removed(),
+                identity.rebuilding());
     }
 
-    /** Where a directory ends. */
-    static Place place(@Nullable SnapshotPoint point) {
+    /** Converts a point to a position, which has index 0 if the point is null. */
+    static Position position(@Nullable SnapshotPoint point) {
         return point == null
-                ? new Place(0, 0, 0)
-                : new Place(point.index(), point.term(), point.wallTimeMs());
+                ? new Position(0, 0, 0)
+                : new Position(point.index(), point.term(), point.wallTimeMs());
     }
 
-    private static Roster roster(@Nullable SnapshotPoint end) {
+    private static Membership membership(@Nullable SnapshotPoint end) {
         if (end == null) {
-            return new Roster(0, List.of(), List.of(), null);
+            return new Membership(0, List.of(), List.of(), null);
         }
         Configuration configuration = end.configuration();
         Configuration.Half old = configuration.old();
-        return new Roster(
+        return new Membership(
                 end.configurationIndex(),
-                seats(configuration.current().voters()),
-                seats(configuration.current().learners()),
-                old == null ? null : seats(old.voters()));
+                members(configuration.current().voters()),
+                members(configuration.current().learners()),
+                old == null ? null : members(old.voters()));
     }
 
-    private static List<Seat> seats(List<Member> members) {
+    private static List<MemberInfo> members(List<Member> members) {
         return members.stream()
-                .map(member -> new Seat(
+                .map(member -> new MemberInfo(
                         member.replica().node(),
                         member.address(),
                         member.replica().disk().toString()))

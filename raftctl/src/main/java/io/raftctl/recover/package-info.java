@@ -1,4 +1,8 @@
-/** {@code raftctl recover}: from a quorum that is lost for good to a new cluster. */
+/**
+ * {@code raftctl recover}: creates a new cluster from the surviving nodes after a permanent loss of
+ * quorum. The operator surveys each data directory, makes a plan from the surveys, and applies the
+ * plan on each host.
+ */
 @NullMarked
 package io.raftctl.recover;
 

@@ -1,41 +1,55 @@
 package io.raftctl.snapshot;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
 import io.raftctl.output.Text;
 import io.raftd.protocol.ErrorCode;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** The time of a verb: it is up at its end, and when nothing has moved for too long. */
+/**
+ * The time limit of a snapshot verb. It expires when the overall timeout passes, or when there has
+ * been no progress for the stall timeout.
+ */
 final class Deadline {
-    private static final long REQUEST = TimeUnit.SECONDS.toNanos(5);
+    private static final long MAX_REQUEST_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Any less, and it would end for want of an answer that was on its way. */
-    private static final long LEAST = TimeUnit.MILLISECONDS.toNanos(500);
+    /** The minimum request timeout. A shorter one could expire while the answer is in flight. */
+    private static final long MIN_REQUEST_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
+
+    private final Globals globals;
     private final Duration stallTimeout;
     private final long deadline;
-    private long movedAt = System.nanoTime();
+    private long progressAt = System.nanoTime();
 
-    /** Begins now. */
-    Deadline(Duration stallTimeout, Duration timeout) {
+    /** Starts both timeouts now. */
+    Deadline(Globals globals, Duration stallTimeout, Duration timeout) {
+        this.globals = globals;
         this.stallTimeout = stallTimeout;
-        this.deadline = movedAt + timeout.toNanos();
+        this.deadline = progressAt + timeout.toNanos();
     }
 
-    /** It got further. */
-    void moved() {
-        movedAt = System.nanoTime();
+    /** Records progress, which restarts the stall timeout. */
+    void recordProgress() {
+        progressAt = System.nanoTime();
     }
 
-    /** How long the next request may take, even if that is a little more than there is left. */
-    Duration request() {
+    /** Returns the timeout for the next request. It may slightly exceed the time left. */
+    Duration requestTimeout() {
         long now = System.nanoTime();
-        long left = Math.min(deadline, movedAt + stallTimeout.toNanos()) - now;
-        return Duration.ofNanos(Math.max(LEAST, Math.min(REQUEST, left)));
+        long left = Math.min(deadline, progressAt + stallTimeout.toNanos()) - now;
+        return Duration.ofNanos(Math.max(MIN_REQUEST_NANOS, Math.min(MAX_REQUEST_NANOS, left)));
     }
 
-    /** Returns if there is time to try again what came to nothing, else fails with that. */
+    /** Pauses before a retry, or fails like {@link #check} if no time is left. */
+    void awaitRetry(Failure last) {
+        check(last);
+        globals.pause(RETRY_INTERVAL);
+    }
+
+    /** Fails if the thread is interrupted or the time is up. A timeout reports {@code last}. */
     void check(Failure last) {
         if (Thread.currentThread().isInterrupted()) {
             throw new Failure(ErrorCode.INTERRUPTED, "interrupted");
@@ -45,7 +59,7 @@ final class Deadline {
             throw new Failure(
                     last.code(), "not done in time: " + last.getMessage(), last.endpoints());
         }
-        if (now - movedAt >= stallTimeout.toNanos()) {
+        if (now - progressAt >= stallTimeout.toNanos()) {
             throw new Failure(
                     last.code(),
                     "no further within " + Text.duration(stallTimeout.toMillis()) + ": "

@@ -14,44 +14,45 @@ import java.nio.file.Path;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A new cluster of one voter, made from the file of a snapshot while nothing runs. */
+/**
+ * {@code raftctl snapshot restore --data-dir}: creates the data directory of a new single-voter
+ * cluster from a snapshot file. No node needs to be running.
+ */
 final class OfflineRestore {
-    /** Addresses to listen on, that nobody can dial. */
+    /** Addresses that a node can listen on but that peers cannot connect to. */
     private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::");
 
     private OfflineRestore() {}
 
     /**
-     * What is asked for.
+     * The command-line arguments.
      *
-     * @param directory absent or empty
-     * @param listen the voter's address, as others reach it
+     * @param directory the data directory, which must be absent or empty
+     * @param listen the address at which other nodes will reach the voter
      */
-    record Wish(Path file, Path directory, String id, String listen, boolean dryRun) {}
+    record Arguments(Path file, Path directory, String id, String listen, boolean dryRun) {}
 
-    /** Verifies the file, asks, makes the directory, and prints what was done. */
-    static void run(Globals globals, Wish wish) {
-        String address = checked(wish);
+    /** Verifies the file, asks for confirmation, creates the directory, and prints the result. */
+    static void run(Globals globals, Arguments args) {
+        String address = checked(args);
         SnapshotDocument snapshot =
-                new SnapshotDocument(wish.file.toString(), SnapshotFile.read(wish.file));
-        NewCluster.checkVacant(wish.directory);
-        NewCluster made = null;
-        if (!wish.dryRun) {
+                new SnapshotDocument(args.file.toString(), SnapshotFile.read(args.file));
+        NewCluster.checkEmpty(args.directory);
+        NewCluster[] created = new NewCluster[1];
+        if (!args.dryRun) {
             globals.confirm(
-                    "found a new cluster of " + wish.id + " alone in " + wish.directory,
-                    wish.file + ": " + snapshot.summary());
-            NewCluster[] founded = new NewCluster[1];
-            Interrupts.holdOff(() -> founded[0] = NewCluster.found(
-                    wish.file, snapshot.contents(), wish.directory, wish.id, address));
-            made = founded[0];
+                    "found a new cluster of " + args.id + " alone in " + args.directory,
+                    args.file + ": " + snapshot.summary());
+            Interrupts.holdOff(() -> created[0] = NewCluster.create(
+                    args.file, snapshot.contents(), args.directory, args.id, address));
         }
-        globals.output().print(new Made(wish, address, snapshot, made));
+        globals.output().print(new Report(args, address, snapshot, created[0]));
     }
 
-    private static String checked(Wish wish) {
+    private static String checked(Arguments args) {
         try {
-            NodeId.parse(wish.id);
-            Endpoint address = Endpoint.parse(wish.listen);
+            NodeId.parse(args.id);
+            Endpoint address = Endpoint.parse(args.listen);
             if (WILDCARDS.contains(address.host())) {
                 throw Failure.usage("--listen " + address
                         + " is no address that others can dial; name one" + " that they can");
@@ -62,40 +63,41 @@ final class OfflineRestore {
         }
     }
 
-    /** {@code made}: null when nothing was. */
-    private record Made(
-            Wish wish,
+    /** The output. {@code created} is null in a dry run. */
+    private record Report(
+            Arguments args,
             String address,
             SnapshotDocument snapshot,
-            @Nullable NewCluster made) implements Document {
+            @Nullable NewCluster created) implements Document {
         @Override
         public void text(TextPage page) {
             page.line(
-                    made == null
-                            ? "would found a cluster of " + wish.id + " at " + address
-                            : "founded cluster " + made.id() + " of " + wish.id + " at " + address);
-            page.line("from " + wish.file + ": " + snapshot.summary());
+                    created == null
+                            ? "would found a cluster of " + args.id + " at " + address
+                            : "founded cluster " + created.id() + " of " + args.id + " at "
+                                    + address);
+            page.line("from " + args.file + ": " + snapshot.summary());
             page.line("next:");
-            page.line("  raftd --id " + wish.id + " --listen " + address + " --data "
-                    + wish.directory);
+            page.line("  raftd --id " + args.id + " --listen " + address + " --data "
+                    + args.directory);
             page.line("  others: raftd --join " + address + " ..., then raftctl member add");
         }
 
         @Override
         public void json(Json json) {
-            json.put("changed", made != null)
-                    .put("dryRun", wish.dryRun)
-                    .put("clusterId", made == null ? null : made.id())
+            json.put("changed", created != null)
+                    .put("dryRun", args.dryRun)
+                    .put("clusterId", created == null ? null : created.id())
                     .object(
                             "parent",
                             () -> json.put("clusterId", snapshot.contents().clusterId())
                                     .put("index", snapshot.contents().index())
                                     .put("term", snapshot.contents().term()))
-                    .put("node", wish.id)
-                    .put("diskId", made == null ? null : made.disk())
+                    .put("node", args.id)
+                    .put("diskId", created == null ? null : created.disk())
                     .put("address", address)
-                    .put("dataDir", wish.directory.toAbsolutePath().toString())
-                    .put("file", wish.file.toString())
+                    .put("dataDir", args.directory.toAbsolutePath().toString())
+                    .put("file", args.file.toString())
                     .put("keys", snapshot.contents().keys())
                     .put("sessions", snapshot.contents().sessions())
                     .put("revision", snapshot.contents().revision());

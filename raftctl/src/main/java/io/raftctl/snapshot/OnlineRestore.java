@@ -14,20 +14,20 @@ import io.raftd.protocol.wire.Scan;
 import java.nio.file.Path;
 import java.util.UUID;
 
-/** Replaces the keys of a running cluster, once the operator agreed. */
+/** Replaces all keys of a running cluster with those of a snapshot file, after confirmation. */
 final class OnlineRestore {
     private final Globals globals;
-    private final SnapshotTimeouts patience;
+    private final SnapshotTimeouts timeouts;
     private final Path file;
 
-    OnlineRestore(Globals globals, SnapshotTimeouts patience, Path file) {
+    OnlineRestore(Globals globals, SnapshotTimeouts timeouts, Path file) {
         this.globals = globals;
-        this.patience = patience;
+        this.timeouts = timeouts;
         this.file = file;
     }
 
-    /** Does it, or only tells what it would do. */
-    RestoreDocument carryOut(RestoreSource source, boolean dryRun) {
+    /** Performs the restore, or only plans it in a dry run. */
+    RestoreDocument execute(RestoreSource source, boolean dryRun) {
         if (source.bytes() > RestoreSource.maxBytes()) {
             throw new Failure(
                     ErrorCode.TOO_LARGE,
@@ -35,13 +35,13 @@ final class OnlineRestore {
                             + ", more than the " + Text.size(RestoreSource.maxBytes())
                             + " that a running cluster takes");
         }
-        try (ClusterProbe lookout = new ClusterProbe(globals, Globals.REQUEST_TIMEOUT)) {
-            RestoreDocument plan = plan(lookout, source);
+        try (ClusterProbe probe = new ClusterProbe(globals, Globals.REQUEST_TIMEOUT)) {
+            RestoreDocument plan = plan(probe, source);
             if (dryRun) {
                 return plan;
             }
-            globals.confirm("replace all keys of the cluster", plan.considered());
-            long revision = restore(lookout, source, plan.revisionBefore());
+            globals.confirm("replace all keys of the cluster", plan.consequences());
+            long revision = restore(probe, source, plan.revisionBefore());
             return new RestoreDocument(
                     plan.file(),
                     plan.contents(),
@@ -52,15 +52,15 @@ final class OnlineRestore {
         }
     }
 
-    private RestoreDocument plan(ClusterProbe lookout, RestoreSource source) {
+    private RestoreDocument plan(ClusterProbe probe, RestoreSource source) {
         ClusterView view =
-                lookout.look(ClusterProbe.MAX_LAG, globals.timeout(Globals.REQUEST_TIMEOUT));
+                probe.look(ClusterProbe.MAX_LAG, globals.timeout(Globals.REQUEST_TIMEOUT));
         UUID cluster = view.clusterId();
         if (cluster == null) {
             throw new Failure(ErrorCode.NO_QUORUM, view.reasons().get(0).message());
         }
         Scan any = Scan.newBuilder().setLimit(1).build();
-        Page now = Failure.check(lookout.client().scan(any)).response().getPage();
+        Page now = Failure.check(probe.client().scan(any)).response().getPage();
         return new RestoreDocument(
                 file.toString(),
                 source.contents(),
@@ -70,10 +70,9 @@ final class OnlineRestore {
                 null);
     }
 
-    /** Returns the revision that the keys have. An interrupt, too, gives up what is staged. */
-    private long restore(ClusterProbe lookout, RestoreSource source, long revisionBefore) {
-        RestoreSteps steps =
-                new RestoreSteps(globals, lookout, patience.begin(globals), revisionBefore);
+    /** Returns the revision of the restored keys. A failure or interrupt aborts the restore. */
+    private long restore(ClusterProbe probe, RestoreSource source, long revisionBefore) {
+        RestoreSteps steps = new RestoreSteps(probe, timeouts.begin(globals), revisionBefore);
         Interrupts interrupts = Interrupts.ofThisThread();
         try (interrupts;
                 ProgressReporter progress = globals.progress()) {
@@ -84,25 +83,25 @@ final class OnlineRestore {
 
     private static void stage(RestoreSteps steps, RestoreSource source, ProgressReporter progress) {
         try {
-            steps.begin(source.contents().keys(), source.bytes(), source.digest());
-            Pace pace = new Pace(source.bytes(), progress);
+            steps.begin(source);
+            RateMeter meter = new RateMeter(source.bytes(), progress);
             source.forEachBatch(batch -> {
                 steps.send(batch);
-                pace.done(RestoreSource.bytes(batch));
+                meter.done(RestoreSource.bytes(batch));
             });
         } catch (RuntimeException e) {
-            throw steps.giveUp(e);
+            throw steps.abort(e);
         }
     }
 
-    /** How far it has come, how fast, and how long it takes at that rate. */
-    private static final class Pace {
+    /** Reports the bytes left, the transfer rate and the estimated time left. */
+    private static final class RateMeter {
         private final long total;
         private final ProgressReporter progress;
         private final long begun = System.nanoTime();
         private long done;
 
-        Pace(long total, ProgressReporter progress) {
+        RateMeter(long total, ProgressReporter progress) {
             this.total = total;
             this.progress = progress;
         }

@@ -9,21 +9,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code raftctl snapshot take} would do on a node.
+ * One node's row in the output of {@code raftctl snapshot take --dry-run}.
  *
- * @param appliedIndex where the snapshot would stand at least; null: the node does not answer
- * @param snapshotIndex of its newest one; null: it has none, or does not answer
- * @param taken whether it would take one
+ * @param appliedIndex the lowest index that the new snapshot could have, or null if the node is
+ *     unreachable
+ * @param snapshotIndex the index of the newest snapshot, or null if there is none or the node is
+ *     unreachable
+ * @param wouldTake whether the node would take a new snapshot
  */
 record PlannedSnapshot(
-        String node, @Nullable Long appliedIndex, @Nullable Long snapshotIndex, boolean taken) {
+        String node, @Nullable Long appliedIndex, @Nullable Long snapshotIndex, boolean wouldTake) {
     static final Listing.Shape<PlannedSnapshot> SHAPE = new Listing.Shape<>(
             "snapshots",
             List.of(
                     Column.of("NODE", PlannedSnapshot::node),
                     Column.of("APPLIED", PlannedSnapshot::appliedIndex),
                     Column.of("NEWEST", PlannedSnapshot::snapshotIndex),
-                    Column.of("WOULD", PlannedSnapshot::words)),
+                    Column.of("WOULD", PlannedSnapshot::action)),
             PlannedSnapshot::json);
 
     static PlannedSnapshot of(NodeView node) {
@@ -39,16 +41,16 @@ record PlannedSnapshot(
                 newest < status.getAppliedIndex());
     }
 
-    private String words() {
+    private String action() {
         return appliedIndex == null
                 ? "fail: does not answer"
-                : taken ? "take a snapshot" : "leave it unchanged";
+                : wouldTake ? "take a snapshot" : "leave it unchanged";
     }
 
     private static void json(Json json, PlannedSnapshot planned) {
         json.put("node", planned.node)
                 .put("appliedIndex", planned.appliedIndex)
                 .put("snapshotIndex", planned.snapshotIndex)
-                .put("wouldTake", planned.taken);
+                .put("wouldTake", planned.wouldTake);
     }
 }

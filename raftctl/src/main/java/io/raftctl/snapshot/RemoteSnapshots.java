@@ -1,7 +1,6 @@
 package io.raftctl.snapshot;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftd.client.Outcome;
@@ -13,32 +12,30 @@ import io.raftd.protocol.wire.SnapshotRead;
 import io.raftd.protocol.wire.SnapshotTake;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
-import java.time.Duration;
 import java.util.List;
 
 /**
- * The snapshots of a running node. What comes to nothing for the moment is asked for again. A node
- * that says that it is at work is not stalled: while it writes a large snapshot, which takes its
- * time, it reads none.
+ * Lists, takes and reads the snapshots of a running node, retrying after transient errors.
+ *
+ * <p>A BUSY answer counts as progress. Writing a large snapshot takes a long time, and the node
+ * serves no snapshot reads until it is done.
  */
 final class RemoteSnapshots {
     private static final int PART_BYTES = 1 << 20;
-    private static final Duration INTERVAL = Duration.ofMillis(100);
+
     private static final Request.Builder STATUS =
             Request.newBuilder().setStatus(StatusQuery.getDefaultInstance());
     private static final Request.Builder LIST =
             Request.newBuilder().setSnapshotList(SnapshotList.getDefaultInstance());
 
-    private final Globals globals;
-    private final ClusterProbe lookout;
+    private final ClusterProbe probe;
     private final String node;
-    private final Deadline endurance;
+    private final Deadline deadline;
 
-    RemoteSnapshots(Globals globals, ClusterProbe lookout, String node, Deadline endurance) {
-        this.globals = globals;
-        this.lookout = lookout;
+    RemoteSnapshots(ClusterProbe probe, String node, Deadline deadline) {
+        this.probe = probe;
         this.node = node;
-        this.endurance = endurance;
+        this.deadline = deadline;
     }
 
     String node() {
@@ -49,7 +46,7 @@ final class RemoteSnapshots {
         return ask(LIST).response().getSnapshotsListed().getSnapshotsList();
     }
 
-    /** Returns once the node has applied all up to {@code index}. */
+    /** Waits until the node has applied the entry at {@code index}. */
     void awaitApplied(long index, ProgressReporter progress) {
         long applied = -1;
         long received = -1;
@@ -60,29 +57,29 @@ final class RemoteSnapshots {
             }
             if (status.getAppliedIndex() != applied
                     || status.getTransfer().getDoneBytes() != received) {
-                endurance.moved();
+                deadline.recordProgress();
             }
             applied = status.getAppliedIndex();
             received = status.getTransfer().getDoneBytes();
             progress.show(applied, index, node + " applies what is committed");
-            again(new Failure(
+            deadline.awaitRetry(new Failure(
                     ErrorCode.WAIT_TIMED_OUT,
                     node + " has applied index " + applied + ", of " + index));
         }
     }
 
-    /** Lets the node take a snapshot, if its newest one is not of {@code enough} or later. */
-    SnapshotInfo take(long enough, ProgressReporter progress) {
+    /** Asks the node to take a snapshot, unless it has one at {@code minIndex} or later. */
+    SnapshotInfo take(long minIndex, ProgressReporter progress) {
         Request.Builder take =
-                Request.newBuilder().setSnapshotTake(SnapshotTake.newBuilder().setEnough(enough));
+                Request.newBuilder().setSnapshotTake(SnapshotTake.newBuilder().setEnough(minIndex));
         Outcome outcome = ask(take, () -> progress.show(0, 1, node + " is writing a snapshot"));
-        endurance.moved();
+        deadline.recordProgress();
         return outcome.response().getSnapshotTaken();
     }
 
     /**
-     * Bytes {@code offset} and following of the file, one at least. NOT_FOUND when the node has it
-     * no more.
+     * Reads at least one byte of a snapshot, starting at {@code offset}. Fails with NOT_FOUND if
+     * the node has deleted the snapshot.
      */
     byte[] read(SnapshotInfo snapshot, long offset) {
         Outcome outcome = ask(Request.newBuilder()
@@ -102,7 +99,7 @@ final class RemoteSnapshots {
                             + "snapshot than the one of " + snapshot.getBytes()
                             + " bytes that it has");
         }
-        endurance.moved();
+        deadline.recordProgress();
         return bytes;
     }
 
@@ -110,25 +107,25 @@ final class RemoteSnapshots {
         return ask(request, () -> {});
     }
 
-    /** {@code atWork} is told each time that the node is at work still. */
-    private Outcome ask(Request.Builder request, Runnable atWork) {
+    /** Sends a request, with retries. Runs {@code onBusy} after each BUSY answer. */
+    private Outcome ask(Request.Builder request, Runnable onBusy) {
         while (true) {
-            Outcome outcome = lookout.client().ask(node, request.build(), endurance.request());
+            Outcome outcome = probe.client().ask(node, request.build(), deadline.requestTimeout());
             if (outcome.ok()) {
                 return outcome;
             }
             Failure failure = failure(outcome);
             if (outcome.code() == ErrorCode.BUSY) {
-                endurance.moved();
-                atWork.run();
+                deadline.recordProgress();
+                onBusy.run();
             } else if (outcome.code() != ErrorCode.UNREACHABLE) {
                 throw failure;
             }
-            again(failure);
+            deadline.awaitRetry(failure);
         }
     }
 
-    /** Of the other endpoints, which were not asked, there is nothing to say. */
+    /** Builds a failure that names the node and omits the endpoints that were not contacted. */
     private Failure failure(Outcome outcome) {
         Failure failure = Failure.of(outcome);
         return new Failure(
@@ -137,10 +134,5 @@ final class RemoteSnapshots {
                 failure.endpoints().stream()
                         .filter(each -> !each.cause().isEmpty())
                         .toList());
-    }
-
-    private void again(Failure last) {
-        endurance.check(last);
-        globals.pause(INTERVAL);
     }
 }

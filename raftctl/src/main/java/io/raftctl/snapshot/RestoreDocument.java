@@ -8,10 +8,11 @@ import io.raftctl.output.TextPage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A restore of a running cluster that was done, or would be.
+ * The output of {@code raftctl snapshot restore} for a running cluster.
  *
- * @param keysBefore how many there were when it began, like {@code revisionBefore}
- * @param revision of the store with the restored keys; null: it was not done
+ * @param keysBefore the number of keys before the restore
+ * @param revisionBefore the store's revision before the restore
+ * @param revision the store's revision after the restore, or null if it has not been performed
  */
 record RestoreDocument(
         String file,
@@ -25,7 +26,7 @@ record RestoreDocument(
     public void text(TextPage page) {
         if (revision == null) {
             page.line("would restore " + file + ":");
-            for (String line : considered()) {
+            for (String line : consequences()) {
                 page.line(line);
             }
         } else {
@@ -33,8 +34,8 @@ record RestoreDocument(
         }
     }
 
-    /** What is there, and what takes its place. */
-    String[] considered() {
+    /** Returns lines that compare the cluster's current state with the file that replaces it. */
+    String[] consequences() {
         boolean same = contents.clusterId().equals(clusterId);
         return new String[] {
             "now:    cluster " + clusterId + ", " + keys(keysBefore) + ", revision "
@@ -46,7 +47,7 @@ record RestoreDocument(
         };
     }
 
-    private static String keys(long keys) {
+    static String keys(long keys) {
         return keys + (keys == 1 ? " key" : " keys");
     }
 

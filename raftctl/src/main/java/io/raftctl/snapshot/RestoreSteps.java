@@ -3,55 +3,52 @@ package io.raftctl.snapshot;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.offline.RestoreSource;
 import io.raftctl.offline.RestoreSource.Batch;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Restore;
-import io.raftd.protocol.wire.Written;
 import java.time.Duration;
 import java.util.UUID;
 
 /**
- * The steps of one restore through the log. Each may be sent again: by the restore's random id and
- * the batch's number the cluster knows what it has. What is staged is of no effect until the
- * commit, so whatever fails before leaves the cluster as it is.
+ * Sends the requests that restore a running cluster: a begin, batches of keys, and a commit.
+ *
+ * <p>Every request can be retried, because the cluster detects duplicates by the restore's random
+ * id and the batch number. Staged keys take effect only at the commit, so an earlier failure
+ * changes no key.
  */
 final class RestoreSteps {
-    private static final Duration INTERVAL = Duration.ofMillis(100);
 
-    /** For what is tried although the verb has failed already. */
-    private static final Duration LAST_WORD = Duration.ofSeconds(3);
+    /** The timeout of the abort request that follows a failure. */
+    private static final Duration ABORT_TIMEOUT = Duration.ofSeconds(3);
 
-    private final Globals globals;
-    private final ClusterProbe lookout;
-    private final Deadline endurance;
+    private final ClusterProbe probe;
+    private final Deadline deadline;
     private final ByteString id = Uuids.bytes(UUID.randomUUID());
     private long next;
 
-    /** The greatest that was heard of; the commit makes a greater one. */
+    /** The highest revision seen so far. The commit creates a higher one. */
     private long revision;
 
-    RestoreSteps(Globals globals, ClusterProbe lookout, Deadline endurance, long revision) {
-        this.globals = globals;
-        this.lookout = lookout;
-        this.endurance = endurance;
+    RestoreSteps(ClusterProbe probe, Deadline deadline, long revision) {
+        this.probe = probe;
+        this.deadline = deadline;
         this.revision = revision;
     }
 
-    void begin(long items, long bytes, long digest) {
-        Restore.Begin begin = Restore.Begin.newBuilder()
-                .setItems(items)
-                .setBytes(bytes)
-                .setDigest(digest)
-                .build();
+    void begin(RestoreSource source) {
+        Restore.Begin.Builder begin = Restore.Begin.newBuilder()
+                .setItems(source.contents().keys())
+                .setBytes(source.bytes())
+                .setDigest(source.digest());
         stage(step().setBegin(begin).build(), ByteString.EMPTY);
     }
 
-    /** What is over a node's limit for one request is sent in parts. */
+    /** Sends a batch, and splits it if it exceeds the node's request size limit. */
     void send(Batch batch) {
         Restore.Batch.Builder wire = Restore.Batch.newBuilder().setNumber(next);
         ByteString values = ByteString.EMPTY;
@@ -77,70 +74,49 @@ final class RestoreSteps {
     }
 
     private Outcome call(Restore step, ByteString body, Duration timeout) {
-        return lookout.client().call(Request.newBuilder().setRestore(step).build(), body, timeout);
+        return probe.client().call(Request.newBuilder().setRestore(step).build(), body, timeout);
     }
 
     private void stage(Restore step, ByteString body) {
         while (true) {
-            Outcome outcome = call(step, body, endurance.request());
+            Outcome outcome = call(step, body, deadline.requestTimeout());
             if (outcome.ok()) {
-                heard(outcome.response().getWritten());
+                deadline.recordProgress();
+                revision = Math.max(revision, outcome.response().getWritten().getRevision());
                 return;
             }
-            Failure failure = failure(outcome);
-            if (!isPassing(outcome.code())) {
-                throw failure;
-            }
-            again(failure);
+            retryOrFail(outcome);
         }
     }
 
-    /** That the restore is not found any more is a failure like others. */
-    private static Failure failure(Outcome outcome) {
-        Failure failure = Failure.of(outcome);
-        return outcome.code() == ErrorCode.NOT_FOUND
-                ? new Failure(ErrorCode.FAILED, outcome.message())
-                : failure;
-    }
-
-    /** Not for good: the step may be tried again. */
-    private static boolean isPassing(ErrorCode code) {
-        return switch (code) {
-            case UNKNOWN_OUTCOME, UNREACHABLE, NO_LEADER, NO_QUORUM, BUSY, NO_SPACE -> true;
-            default -> false;
-        };
-    }
-
-    private void again(Failure last) {
-        endurance.check(last);
-        globals.pause(INTERVAL);
-    }
-
-    private void heard(Written written) {
-        endurance.moved();
-        revision = Math.max(revision, written.getRevision());
+    /** Pauses for a retry if the error is transient and time is left. Fails otherwise. */
+    private void retryOrFail(Outcome outcome) {
+        switch (outcome.code()) {
+            case UNKNOWN_OUTCOME, UNREACHABLE, NO_LEADER, NO_QUORUM, BUSY, NO_SPACE ->
+                deadline.awaitRetry(Failure.of(outcome));
+            // The cluster dropped the restore. NOT_FOUND would suggest that the file is missing.
+            case NOT_FOUND -> throw new Failure(ErrorCode.FAILED, outcome.message());
+            default -> throw Failure.of(outcome);
+        }
     }
 
     /**
-     * Returns the revision that all keys have then; what fails, but is not known to, is UNKNOWN.
+     * Commits the restore and returns the revision of the restored keys. Fails with UNKNOWN_OUTCOME
+     * if the commit may have taken effect without being confirmed.
      */
     long commit() {
         Restore commit = step().setCommit(Restore.Commit.getDefaultInstance()).build();
-        boolean doubtful = false;
+        boolean mayBeCommitted = false;
         while (true) {
-            Outcome outcome = call(commit, ByteString.EMPTY, endurance.request());
+            Outcome outcome = call(commit, ByteString.EMPTY, deadline.requestTimeout());
             if (outcome.ok()) {
                 return outcome.response().getWritten().getRevision();
             }
-            doubtful |= outcome.code() == ErrorCode.UNKNOWN_OUTCOME;
-            Failure failure = failure(outcome);
+            mayBeCommitted |= outcome.code() == ErrorCode.UNKNOWN_OUTCOME;
             try {
-                if (!isPassing(outcome.code())) {
-                    throw failure;
-                }
-                again(failure);
+                retryOrFail(outcome);
             } catch (Failure e) {
-                throw doubtful ? unknown(e) : giveUp(e);
+                throw mayBeCommitted ? unknown(e) : abort(e);
             }
         }
     }
@@ -156,15 +132,15 @@ final class RestoreSteps {
     }
 
     /**
-     * What it failed with before the commit, with what stands: what is staged is dropped if a
-     * leader is there for it, else it expires.
+     * Aborts an uncommitted restore and returns the exception to throw. If the abort request
+     * reaches no leader, the staged keys expire later.
      */
-    RuntimeException giveUp(RuntimeException cause) {
+    RuntimeException abort(RuntimeException cause) {
         boolean interrupted = Thread.interrupted();
         boolean dropped = call(
                         step().setAbort(Restore.Abort.getDefaultInstance()).build(),
                         ByteString.EMPTY,
-                        LAST_WORD)
+                        ABORT_TIMEOUT)
                 .ok();
         if (interrupted) {
             Thread.currentThread().interrupt();
@@ -172,7 +148,7 @@ final class RestoreSteps {
         if (!(cause instanceof Failure failure)) {
             return interrupted ? new Failure(ErrorCode.INTERRUPTED, "interrupted") : cause;
         }
-        // Nothing is in doubt but steps that have no effect.
+        // An unknown outcome is harmless here, because staging changes no key.
         ErrorCode code =
                 failure.code() == ErrorCode.UNKNOWN_OUTCOME ? ErrorCode.NO_QUORUM : failure.code();
         return new Failure(

@@ -6,7 +6,7 @@ import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
 import java.util.List;
 
-/** {@code raftctl snapshot}. */
+/** {@code raftctl snapshot}: groups the verbs that take, save, check and restore snapshots. */
 public final class SnapshotCommand implements Verb, VerbGroup {
     private final Globals globals;
 

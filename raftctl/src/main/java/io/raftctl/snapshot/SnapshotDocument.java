@@ -1,7 +1,7 @@
 package io.raftctl.snapshot;
 
 import io.raftctl.offline.SnapshotFile.Contents;
-import io.raftctl.offline.SnapshotFile.Seat;
+import io.raftctl.offline.SnapshotFile.MemberInfo;
 import io.raftctl.output.Column;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What a sound file of a snapshot holds. */
+/** Prints the summary of a valid snapshot file as a table, as one line, or as JSON. */
 record SnapshotDocument(String file, Contents contents) implements Document {
     private static final List<Column<Field>> COLUMNS =
             List.of(Column.of("FIELD", Field::name), Column.of("VALUE", Field::value));
@@ -40,9 +40,10 @@ record SnapshotDocument(String file, Contents contents) implements Document {
                         new Field("format", c.version())));
     }
 
-    private static String members(List<Seat> members) {
+    private static String members(List<MemberInfo> members) {
         return members.stream()
-                .map(seat -> seat.id() + "=" + seat.address() + (seat.voter() ? "" : " (learner)"))
+                .map(member ->
+                        member.id() + "=" + member.address() + (member.voter() ? "" : " (learner)"))
                 .collect(Collectors.joining(", "));
     }
 
@@ -50,16 +51,16 @@ record SnapshotDocument(String file, Contents contents) implements Document {
         return ms == null ? "off" : Text.exactly(ms);
     }
 
-    /** In one line. */
+    /** Returns the index, term, key count and size as one line. */
     String summary() {
         return "index " + contents.index() + ", term " + contents.term() + ", "
-                + contents.keys() + (contents.keys() == 1 ? " key, " : " keys, ")
+                + RestoreDocument.keys(contents.keys()) + ", "
                 + Text.size(contents.fileBytes());
     }
 
     /**
-     * The source is null: the file does not tell which node wrote it, for of equal states all nodes
-     * write equal bytes.
+     * Writes the JSON fields. {@code source} is always null because a file does not name its node:
+     * nodes with the same state write identical files.
      */
     @Override
     public void json(Json json) {
@@ -70,11 +71,11 @@ record SnapshotDocument(String file, Contents contents) implements Document {
                 .array(
                         "members",
                         contents.members(),
-                        (entry, seat) -> entry.put("id", seat.id())
-                                .put("address", seat.address())
-                                .put("diskId", seat.diskId())
-                                .put("voter", seat.voter())
-                                .put("learner", !seat.voter()))
+                        (entry, member) -> entry.put("id", member.id())
+                                .put("address", member.address())
+                                .put("diskId", member.diskId())
+                                .put("voter", member.voter())
+                                .put("learner", !member.voter()))
                 .put("leaseMs", contents.leaseMs())
                 .put("keys", contents.keys())
                 .put("sessions", contents.sessions())

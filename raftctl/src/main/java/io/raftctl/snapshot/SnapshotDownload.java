@@ -7,7 +7,10 @@ import io.raftd.protocol.wire.SnapshotInfo;
 import java.io.InputStream;
 import java.util.Objects;
 
-/** The bytes of a node's snapshot as they come in; each is written to a file before it is read. */
+/**
+ * A stream that downloads a snapshot from a node in chunks. Each chunk is also written to a file,
+ * so the caller can verify the snapshot while saving it.
+ */
 final class SnapshotDownload extends InputStream {
     private final RemoteSnapshots snapshots;
     private final SnapshotInfo snapshot;
@@ -16,7 +19,7 @@ final class SnapshotDownload extends InputStream {
     private byte[] part = {};
     private int at;
 
-    /** Bytes that have come. */
+    /** The number of bytes received so far. */
     private long done;
 
     SnapshotDownload(

@@ -7,7 +7,7 @@ import io.raftctl.offline.SnapshotFile;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl snapshot inspect}. */
+/** {@code raftctl snapshot inspect}: verifies a snapshot file and prints its metadata. */
 final class SnapshotInspectCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 

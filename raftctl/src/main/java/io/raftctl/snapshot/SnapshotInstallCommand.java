@@ -24,7 +24,10 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl snapshot install}. */
+/**
+ * {@code raftctl snapshot install}: makes the leader send its newest snapshot to a member, and
+ * waits until the member has caught up to that snapshot.
+ */
 final class SnapshotInstallCommand implements Verb, Callable<Integer> {
     private static final Duration INTERVAL = Duration.ofMillis(200);
 
@@ -32,7 +35,7 @@ final class SnapshotInstallCommand implements Verb, Callable<Integer> {
 
     private String name = "";
 
-    private final SnapshotTimeouts patience = new SnapshotTimeouts();
+    private final SnapshotTimeouts timeouts = new SnapshotTimeouts();
 
     SnapshotInstallCommand(Globals globals) {
         this.globals = globals;
@@ -48,7 +51,7 @@ final class SnapshotInstallCommand implements Verb, Callable<Integer> {
         syntax.parameter("ID")
                 .about("id or address of the member")
                 .takes(String.class, value -> name = value);
-        patience.describe(syntax);
+        timeouts.describe(syntax);
         syntax.examples(
                 "raftctl snapshot install n3",
                 "raftctl snapshot take && raftctl snapshot install n3 -o json");
@@ -57,12 +60,12 @@ final class SnapshotInstallCommand implements Verb, Callable<Integer> {
     @Override
     public Integer call() {
         Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
-        try (ClusterProbe lookout = new ClusterProbe(globals, timeout)) {
-            ClusterView view = lookout.look(ClusterProbe.MAX_LAG, timeout);
+        try (ClusterProbe probe = new ClusterProbe(globals, timeout)) {
+            ClusterView view = probe.look(ClusterProbe.MAX_LAG, timeout);
             NodeView member = member(view);
-            SnapshotSent sent = send(lookout, member);
+            SnapshotSent sent = send(probe, member);
             if (!sent.getUnchanged()) {
-                await(lookout, member, sent.getSnapshot());
+                await(probe, member, sent.getSnapshot());
             }
             globals.output().print(document(member.name(), sent));
             return 0;
@@ -77,26 +80,29 @@ final class SnapshotInstallCommand implements Verb, Callable<Integer> {
         return member;
     }
 
-    private static SnapshotSent send(ClusterProbe lookout, NodeView member) {
+    private static SnapshotSent send(ClusterProbe probe, NodeView member) {
         SnapshotSend.Builder send = SnapshotSend.newBuilder().setNode(String.valueOf(member.id()));
         if (member.diskId() != null) {
             send.setDisk(Uuids.bytes(UUID.fromString(member.diskId())));
         }
         Request request = Request.newBuilder().setSnapshotSend(send).build();
-        return Failure.check(lookout.client().call(request, ByteString.EMPTY))
+        return Failure.check(probe.client().call(request, ByteString.EMPTY))
                 .response()
                 .getSnapshotSent();
     }
 
-    /** Another leader has to be told as well; it may have another snapshot. */
-    private void await(ClusterProbe lookout, NodeView member, SnapshotInfo snapshot) {
-        Deadline endurance = patience.begin(globals);
+    /**
+     * Waits until the member reaches the snapshot's index. The request is repeated to each new
+     * leader, which may send a different snapshot.
+     */
+    private void await(ClusterProbe probe, NodeView member, SnapshotInfo snapshot) {
+        Deadline deadline = timeouts.begin(globals);
         String askedLeader = null;
         Long askedTerm = null;
         long reached = -1;
         try (ProgressReporter progress = globals.progress()) {
             while (true) {
-                ClusterView view = lookout.tryLook(ClusterProbe.MAX_LAG, endurance.request());
+                ClusterView view = probe.tryLook(ClusterProbe.MAX_LAG, deadline.requestTimeout());
                 NodeView now = view.member(member.name());
                 NodeView.Progress match = now == null ? null : now.progress();
                 if (match != null && match.matchIndex() >= snapshot.getIndex()) {
@@ -105,7 +111,7 @@ final class SnapshotInstallCommand implements Verb, Callable<Integer> {
                 if (view.leader() != null
                         && !(Objects.equals(view.leader(), askedLeader)
                                 && Objects.equals(view.term(), askedTerm))) {
-                    if (send(lookout, member).getUnchanged()) {
+                    if (send(probe, member).getUnchanged()) {
                         return;
                     }
                     askedLeader = view.leader();
@@ -113,10 +119,10 @@ final class SnapshotInstallCommand implements Verb, Callable<Integer> {
                 }
                 long further = show(progress, member.name(), now);
                 if (further > reached) {
-                    endurance.moved();
+                    deadline.recordProgress();
                     reached = further;
                 }
-                endurance.check(new Failure(
+                deadline.check(new Failure(
                         ErrorCode.WAIT_TIMED_OUT,
                         member.name() + " has not acknowledged all up to index "
                                 + snapshot.getIndex()));
@@ -125,7 +131,7 @@ final class SnapshotInstallCommand implements Verb, Callable<Integer> {
         }
     }
 
-    /** Returns how far it is, as a number that grows. */
+    /** Shows the transfer's progress, and returns a number that grows as the member advances. */
     private static long show(ProgressReporter progress, String name, @Nullable NodeView node) {
         Transfer transfer = node == null ? null : node.transfer();
         NodeView.Progress match = node == null ? null : node.progress();

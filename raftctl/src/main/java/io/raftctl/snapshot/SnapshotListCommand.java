@@ -18,7 +18,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl snapshot list}. */
+/** {@code raftctl snapshot list}: lists the snapshots of running nodes or of a data directory. */
 final class SnapshotListCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 
@@ -65,15 +65,15 @@ final class SnapshotListCommand implements Verb, Callable<Integer> {
 
     private void listRunning() {
         Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
-        try (ClusterProbe lookout = new ClusterProbe(globals, timeout)) {
-            ClusterView view = lookout.look(ClusterProbe.MAX_LAG, timeout);
+        try (ClusterProbe probe = new ClusterProbe(globals, timeout)) {
+            ClusterView view = probe.look(ClusterProbe.MAX_LAG, timeout);
             List<NodeView> nodes =
-                    node == null ? view.nodes() : List.of(SnapshotSourceOptions.named(view, node));
+                    node == null ? view.nodes() : List.of(SnapshotNodeSelector.named(view, node));
             Listing<SnapshotRow> listing = globals.output().listing(SnapshotRow.SHAPE);
             for (NodeView each : nodes) {
                 if (each.isReachable()) {
                     RemoteSnapshots snapshots = new RemoteSnapshots(
-                            globals, lookout, each.name(), new Deadline(timeout, timeout));
+                            probe, each.name(), new Deadline(globals, timeout, timeout));
                     listing.add(snapshots.list().stream()
                             .map(info -> SnapshotRow.of(each.name(), info))
                             .toList());
@@ -92,13 +92,12 @@ final class SnapshotListCommand implements Verb, Callable<Integer> {
                 .map(entry -> SnapshotRow.of(contents.node(), entry))
                 .toList());
         listing.end();
-        String flaws = contents.snapshots().stream()
-                .map(StoppedNode.SnapshotEntry::flaw)
+        String defects = contents.snapshots().stream()
+                .map(StoppedNode.SnapshotEntry::defect)
                 .filter(Objects::nonNull)
-                .map(Object::toString)
                 .collect(Collectors.joining("\n  "));
-        if (!flaws.isEmpty()) {
-            throw new Failure(ErrorCode.CORRUPT, flaws);
+        if (!defects.isEmpty()) {
+            throw new Failure(ErrorCode.CORRUPT, defects);
         }
     }
 }

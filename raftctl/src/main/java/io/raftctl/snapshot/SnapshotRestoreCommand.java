@@ -9,7 +9,10 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl snapshot restore}. */
+/**
+ * {@code raftctl snapshot restore}: restores a snapshot file into a running cluster, or into the
+ * data directory of a new cluster.
+ */
 final class SnapshotRestoreCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 
@@ -20,7 +23,7 @@ final class SnapshotRestoreCommand implements Verb, Callable<Integer> {
     private @Nullable String listen;
     private boolean dryRun;
 
-    private final SnapshotTimeouts patience = new SnapshotTimeouts();
+    private final SnapshotTimeouts timeouts = new SnapshotTimeouts();
 
     SnapshotRestoreCommand(Globals globals) {
         this.globals = globals;
@@ -54,7 +57,7 @@ final class SnapshotRestoreCommand implements Verb, Callable<Integer> {
         syntax.option("--dry-run")
                 .about("say what would be done, and do nothing")
                 .flag(on -> dryRun = on);
-        patience.describe(syntax);
+        timeouts.describe(syntax);
         syntax.examples(
                 "raftctl snapshot restore backup.snap",
                 "raftctl snapshot restore backup.snap --yes -o json",
@@ -68,13 +71,13 @@ final class SnapshotRestoreCommand implements Verb, Callable<Integer> {
                 throw Failure.usage("--data-dir needs --id and --listen: who is to be the voter");
             }
             OfflineRestore.run(
-                    globals, new OfflineRestore.Wish(file, directory, id, listen, dryRun));
+                    globals, new OfflineRestore.Arguments(file, directory, id, listen, dryRun));
         } else if (id != null || listen != null) {
             throw Failure.usage("--id and --listen are of a new cluster, in --data-dir");
         } else {
             RestoreSource source = RestoreSource.read(file);
             globals.output()
-                    .print(new OnlineRestore(globals, patience, file).carryOut(source, dryRun));
+                    .print(new OnlineRestore(globals, timeouts, file).execute(source, dryRun));
         }
         return 0;
     }

@@ -1,7 +1,7 @@
 package io.raftctl.snapshot;
 
 import io.raftctl.offline.StoppedNode.SnapshotEntry;
-import io.raftctl.offline.StoppedNode.Taken;
+import io.raftctl.offline.StoppedNode.SnapshotMetadata;
 import io.raftctl.output.Column;
 import io.raftctl.output.Json;
 import io.raftctl.output.Listing;
@@ -11,12 +11,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snapshot that a node has. What is unknown is null: of a running node's, the file; of a damaged
- * one, where it stands.
+ * One snapshot in the output of {@code raftctl snapshot list} or {@code take}. The file name is
+ * null for a running node. The index, term, checksum and time are null for a damaged snapshot.
  *
- * @param timeMs when the last entry in it was made, since 1970
- * @param valid whether it is sound; null where that was not looked at
- * @param error why it is not sound
+ * @param timeMs the creation time of the snapshot's last entry, in milliseconds since the epoch
+ * @param valid whether the file is intact, or null if it was not verified
+ * @param error a description of the damage, if any
  */
 record SnapshotRow(
         @Nullable String node,
@@ -54,17 +54,17 @@ record SnapshotRow(
     }
 
     static SnapshotRow of(@Nullable String node, SnapshotEntry entry) {
-        Taken taken = entry.taken();
+        SnapshotMetadata metadata = entry.metadata();
         return new SnapshotRow(
                 node,
                 entry.file(),
-                taken == null ? null : taken.index(),
-                taken == null ? null : taken.term(),
+                metadata == null ? null : metadata.index(),
+                metadata == null ? null : metadata.term(),
                 entry.bytes(),
-                taken == null ? null : taken.checksum(),
-                taken == null ? null : taken.timeMs(),
-                taken != null,
-                entry.flaw() == null ? null : entry.flaw().toString());
+                metadata == null ? null : metadata.checksum(),
+                metadata == null ? null : metadata.timeMs(),
+                metadata != null,
+                entry.defect());
     }
 
     private static void json(Json json, SnapshotRow row) {

@@ -20,9 +20,9 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl snapshot save}. */
+/** {@code raftctl snapshot save}: downloads and verifies a current snapshot as a backup file. */
 final class SnapshotSaveCommand implements Verb, Callable<Integer> {
-    /** So often a snapshot may be gone before it was read. */
+    /** The maximum number of downloads. A download fails if the node deletes the snapshot. */
     private static final int ATTEMPTS = 5;
 
     private final Globals globals;
@@ -32,7 +32,7 @@ final class SnapshotSaveCommand implements Verb, Callable<Integer> {
     private @Nullable String node;
     private boolean overwrite;
 
-    private final SnapshotTimeouts patience = new SnapshotTimeouts();
+    private final SnapshotTimeouts timeouts = new SnapshotTimeouts();
 
     SnapshotSaveCommand(Globals globals) {
         this.globals = globals;
@@ -50,7 +50,7 @@ final class SnapshotSaveCommand implements Verb, Callable<Integer> {
                 .about("from which node (default: a follower, if one is fresh)")
                 .takes(String.class, value -> node = value);
         syntax.option("--overwrite").about("replace FILE if it exists").flag(on -> overwrite = on);
-        patience.describe(syntax);
+        timeouts.describe(syntax);
         syntax.examples(
                 "raftctl snapshot save backup.snap",
                 "raftctl snapshot save backup.snap --overwrite -q",
@@ -60,12 +60,12 @@ final class SnapshotSaveCommand implements Verb, Callable<Integer> {
     @Override
     public Integer call() {
         Path target = AtomicFile.target(file, overwrite);
-        Deadline endurance = patience.begin(globals);
-        try (ClusterProbe lookout = new ClusterProbe(globals, Globals.REQUEST_TIMEOUT)) {
-            ClusterView view = SnapshotSourceOptions.confirmed(globals, lookout, endurance);
-            String source = SnapshotSourceOptions.orFollower(view, node).name();
-            RemoteSnapshots snapshots = new RemoteSnapshots(globals, lookout, source, endurance);
-            Contents saved = save(snapshots, SnapshotSourceOptions.commit(view), target);
+        Deadline deadline = timeouts.begin(globals);
+        try (ClusterProbe probe = new ClusterProbe(globals, Globals.REQUEST_TIMEOUT)) {
+            ClusterView view = SnapshotNodeSelector.confirmed(globals, probe, deadline);
+            String source = SnapshotNodeSelector.orFollower(view, node).name();
+            RemoteSnapshots snapshots = new RemoteSnapshots(probe, source, deadline);
+            Contents saved = save(snapshots, SnapshotNodeSelector.commit(view), target);
             SnapshotDocument document = new SnapshotDocument(file.toString(), saved);
             globals.output()
                     .print(Document.line(
@@ -83,7 +83,10 @@ final class SnapshotSaveCommand implements Verb, Callable<Integer> {
         }
     }
 
-    /** A newer one may take the place of a snapshot that was not read for a while. */
+    /**
+     * Takes and downloads a snapshot. Starts over if the node replaces the snapshot, which it may
+     * do when the download pauses for a while.
+     */
     private Contents save(
             RemoteSnapshots snapshots, long commit, Path target, ProgressReporter progress) {
         for (int attempt = 1; ; attempt++) {
@@ -109,14 +112,14 @@ final class SnapshotSaveCommand implements Verb, Callable<Integer> {
             RemoteSnapshots snapshots, SnapshotInfo taken, Path target, ProgressReporter progress) {
         String name = "snapshot (" + taken.getIndex() + "," + taken.getTerm() + ") of "
                 + snapshots.node();
-        try (AtomicFile aside = AtomicFile.create(target)) {
-            Contents contents = SnapshotFile.read(
-                    name, new SnapshotDownload(snapshots, taken, aside, progress));
+        try (AtomicFile out = AtomicFile.create(target)) {
+            Contents contents =
+                    SnapshotFile.read(name, new SnapshotDownload(snapshots, taken, out, progress));
             if (!contents.checksum().equals(taken.getDigest())) {
                 throw new DamageException(name + ": its SHA-256 is " + contents.checksum()
                         + ", not " + taken.getDigest() + " as the node has it");
             }
-            aside.publish();
+            out.publish();
             return contents;
         } catch (DamageException e) {
             throw new Failure(

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl snapshot take}. */
+/** {@code raftctl snapshot take}: makes one node or all members take a snapshot now. */
 final class SnapshotTakeCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 
@@ -24,7 +24,7 @@ final class SnapshotTakeCommand implements Verb, Callable<Integer> {
     private boolean all;
     private boolean dryRun;
 
-    private final SnapshotTimeouts patience = new SnapshotTimeouts();
+    private final SnapshotTimeouts timeouts = new SnapshotTimeouts();
 
     SnapshotTakeCommand(Globals globals) {
         this.globals = globals;
@@ -44,7 +44,7 @@ final class SnapshotTakeCommand implements Verb, Callable<Integer> {
         syntax.option("--dry-run")
                 .about("say what would be done, and do nothing")
                 .flag(on -> dryRun = on);
-        patience.describe(syntax);
+        timeouts.describe(syntax);
         syntax.examples(
                 "raftctl snapshot take",
                 "raftctl snapshot take --node n2",
@@ -57,22 +57,23 @@ final class SnapshotTakeCommand implements Verb, Callable<Integer> {
         if (all && node != null) {
             throw Failure.usage("--node and --all exclude each other");
         }
-        try (ClusterProbe lookout = new ClusterProbe(globals, Globals.REQUEST_TIMEOUT)) {
+        try (ClusterProbe probe = new ClusterProbe(globals, Globals.REQUEST_TIMEOUT)) {
             ClusterView view =
-                    lookout.look(ClusterProbe.MAX_LAG, globals.timeout(Globals.REQUEST_TIMEOUT));
-            List<NodeView> members = all ? view.members() : List.of();
-            if (all && members.isEmpty()) {
+                    probe.look(ClusterProbe.MAX_LAG, globals.timeout(Globals.REQUEST_TIMEOUT));
+            List<NodeView> nodes =
+                    all ? view.members() : List.of(SnapshotNodeSelector.orLeader(view, node));
+            if (nodes.isEmpty()) {
                 throw new Failure(ErrorCode.NO_QUORUM, view.reasons().get(0).message());
             }
             if (dryRun) {
-                plan(all ? members : List.of(SnapshotSourceOptions.orLeader(view, node)));
+                plan(nodes);
                 return 0;
             }
             Listing<SnapshotRow> listing = globals.output().listing(SnapshotRow.SHAPE);
             if (all) {
-                takeAll(lookout, view, members, listing);
+                takeAll(probe, view, listing);
             } else {
-                listing.add(List.of(take(lookout, SnapshotSourceOptions.orLeader(view, node))));
+                listing.add(List.of(take(probe, nodes.get(0))));
                 listing.end();
             }
             return 0;
@@ -85,27 +86,22 @@ final class SnapshotTakeCommand implements Verb, Callable<Integer> {
         listing.end();
     }
 
-    private SnapshotRow take(ClusterProbe lookout, NodeView from) {
+    private SnapshotRow take(ClusterProbe probe, NodeView from) {
         RemoteSnapshots snapshots =
-                new RemoteSnapshots(globals, lookout, from.name(), patience.begin(globals));
+                new RemoteSnapshots(probe, from.name(), timeouts.begin(globals));
         try (ProgressReporter progress = globals.progress()) {
-            SnapshotInfo taken = snapshots.take(SnapshotSourceOptions.applied(from), progress);
+            SnapshotInfo taken = snapshots.take(SnapshotNodeSelector.applied(from), progress);
             return SnapshotRow.of(from.name(), taken);
         }
     }
 
-    private void takeAll(
-            ClusterProbe lookout,
-            ClusterView view,
-            List<NodeView> members,
-            Listing<SnapshotRow> listing) {
+    private void takeAll(ClusterProbe probe, ClusterView view, Listing<SnapshotRow> listing) {
         List<String> done = new ArrayList<>();
         List<String> failed = new ArrayList<>();
         Failure first = null;
-        for (NodeView member : members) {
+        for (NodeView member : view.members()) {
             try {
-                listing.add(
-                        List.of(take(lookout, SnapshotSourceOptions.named(view, member.name()))));
+                listing.add(List.of(take(probe, SnapshotNodeSelector.named(view, member.name()))));
                 done.add(member.name());
             } catch (Failure e) {
                 first = first == null ? e : first;

@@ -4,9 +4,9 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import java.time.Duration;
 
-/** How long is waited for a node that is at work on a snapshot. */
+/** The {@code --stall-timeout} option, which limits how long a snapshot verb waits for progress. */
 final class SnapshotTimeouts {
-    /** More than any system stays up. */
+    /** A duration longer than any system's uptime. */
     private static final Duration NO_LIMIT = Duration.ofDays(10_000);
 
     private Duration stallTimeout = Duration.ofSeconds(30);
@@ -19,8 +19,8 @@ final class SnapshotTimeouts {
                 .takes(Duration.class, value -> stallTimeout = value);
     }
 
-    /** For as long as it gets further; with {@code --timeout}, for no longer than that. */
+    /** Starts a deadline. It has an overall limit only if {@code --timeout} is given. */
     Deadline begin(Globals globals) {
-        return new Deadline(stallTimeout, globals.timeout(NO_LIMIT));
+        return new Deadline(globals, stallTimeout, globals.timeout(NO_LIMIT));
     }
 }

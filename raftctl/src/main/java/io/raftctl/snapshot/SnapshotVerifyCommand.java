@@ -8,7 +8,7 @@ import io.raftctl.output.Document;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl snapshot verify}. */
+/** {@code raftctl snapshot verify}: checks that a snapshot file is intact. */
 final class SnapshotVerifyCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 
@@ -31,8 +31,9 @@ final class SnapshotVerifyCommand implements Verb, Callable<Integer> {
 
     @Override
     public Integer call() {
-        SnapshotDocument sound = new SnapshotDocument(file.toString(), SnapshotFile.read(file));
-        globals.output().print(Document.line(file + " is sound: " + sound.summary(), sound::json));
+        SnapshotDocument intact = new SnapshotDocument(file.toString(), SnapshotFile.read(file));
+        globals.output()
+                .print(Document.line(file + " is sound: " + intact.summary(), intact::json));
         return 0;
     }
 }

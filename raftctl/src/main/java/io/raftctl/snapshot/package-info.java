@@ -1,4 +1,4 @@
-/** Snapshots of the state: on nodes, and as files that are kept elsewhere. */
+/** {@code raftctl snapshot}: manages snapshots on nodes, and saves and restores backup files. */
 @NullMarked
 package io.raftctl.snapshot;
 

@@ -29,10 +29,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests {@code raftctl log show}, {@code stats} and {@code verify} against fake nodes and data
+ * directories.
+ */
 class LogCommandTest {
     private static final String FILE = "log/00000000000000000001.log";
 
-    /** Of a segment's header. */
+    /** The offset of the first record, which follows the segment header. */
     private static final int FIRST_RECORD = 4096;
 
     private final FakeCluster cluster = new FakeCluster();
@@ -86,7 +90,7 @@ class LogCommandTest {
     }
 
     @Test
-    void showAsLinesHasEveryKeyInOrder() {
+    void showAsJsonLinesHasEveryKeyInOrder() {
         assertThat(cluster.cli()
                         .run("log", "show", "--last", "1", "-o", "jsonl")
                         .out())
@@ -98,7 +102,7 @@ class LogCommandTest {
     }
 
     @Test
-    void showKeepsToTheRange() {
+    void showPrintsOnlyTheRequestedRange() {
         assertThat(indexes("--from", "2", "--to", "3")).containsExactly("2", "3");
         assertThat(indexes("--from", "4")).containsExactly("4", "5");
         assertThat(indexes("--to", "1")).containsExactly("1");
@@ -139,7 +143,7 @@ class LogCommandTest {
         assertThat(followed("--follow", "--from", "5")).containsExactly("5");
     }
 
-    /** What is shown while the commit index goes from 3 to 5, and until the node fails then. */
+    /** Returns the indexes printed while the commit index goes from 3 to 5. The node then fails. */
     private List<String> followed(String... range) {
         AtomicLong committed = new AtomicLong(3);
         cluster.on(OpCase.LOG_STATS, (node, request, body) -> {
@@ -170,7 +174,7 @@ class LogCommandTest {
     }
 
     @Test
-    void statsShowTheExtent() {
+    void statsShowIndexRangeAndSegments() {
         assertThat(cluster.cli().run("log", "stats").out())
                 .isEqualTo("n1: index 1 to 5, committed 4, applied 3, 8.0KiB\n\n"
                         + "FILE                          FIRST  LAST  SIZE\n"
@@ -188,7 +192,7 @@ class LogCommandTest {
     }
 
     @Test
-    void verifyGoesOnUntilTheNodeIsDone() {
+    void verifyContinuesUntilTheNodeIsDone() {
         cluster.on(OpCase.LOG_VERIFY, (node, request, body) -> {
             long next = request.getLogVerify().getFrom() + 2;
             return Answer.of(Response.newBuilder()
@@ -199,7 +203,7 @@ class LogCommandTest {
     }
 
     @Test
-    void damageThatTheNodeFindsIs9() {
+    void damageReportedByNodeExitsWith9() {
         cluster.on(
                 OpCase.LOG_VERIFY,
                 (node, request, body) -> Answer.failed(ErrorCode.CORRUPT, "n1, entry 3: checksum"));
@@ -209,7 +213,7 @@ class LogCommandTest {
     }
 
     @Test
-    void recordsThatArriveDamagedAre9() {
+    void recordsDamagedInTransitExitWith9() {
         cluster.on(OpCase.LOG_READ, (node, request, body) -> {
             byte[] records = log.records(1);
             records[records.length - 1] ^= 1;
@@ -221,7 +225,7 @@ class LogCommandTest {
     }
 
     @Test
-    void recordsOfOtherIndexesAreNotTaken() {
+    void rejectsRecordsWithWrongIndexes() {
         cluster.on(
                 OpCase.LOG_READ,
                 (node, request, body) -> new Answer(Response.newBuilder(), log.records(2)));
@@ -236,7 +240,7 @@ class LogCommandTest {
     }
 
     @Test
-    void aStoppedNodesLogReadsTheSame() throws IOException {
+    void readsLogOfStoppedNode() throws IOException {
         String data = SampleLog.stoppedNode(dir.resolve("data")).toString();
         Result result = new Cli().run("log", "show", "--data-dir", data, "--no-headers");
         assertThat(result.exit()).isZero();
@@ -267,7 +271,7 @@ class LogCommandTest {
     }
 
     @Test
-    void aDirectoryInUseIsLeftAlone() throws IOException {
+    void refusesDirectoryInUse() throws IOException {
         Path data = SampleLog.stoppedNode(dir.resolve("data"));
         try (DataDirectory running = SampleLog.open(data)) {
             assertThat(running.stats()).isNotNull();
@@ -280,7 +284,7 @@ class LogCommandTest {
     }
 
     @Test
-    void damageOnTheDiskIs9AndNamesTheFileAndOffset() throws IOException {
+    void damageOnDiskExitsWith9AndNamesFileAndOffset() throws IOException {
         Path data = SampleLog.stoppedNode(dir.resolve("data"));
         try (FileChannel file = FileChannel.open(data.resolve(FILE), StandardOpenOption.WRITE)) {
             file.write(ByteBuffer.wrap(new byte[] {1, 2, 3, 4}), FIRST_RECORD + 60);
@@ -293,7 +297,7 @@ class LogCommandTest {
     }
 
     @Test
-    void whatIsNoDataDirectoryIs7() throws IOException {
+    void missingOrEmptyDirectoryExitsWith7() throws IOException {
         assertThat(new Cli().run("log", "show", "--data-dir", dir + "/none").exit())
                 .isEqualTo(7);
         Path empty = Files.createDirectory(dir.resolve("empty"));

@@ -26,15 +26,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code log compare}: of nodes that run, and of directories. */
+/** Tests {@code raftctl log compare} against fake nodes and data directories. */
 class LogCompareCommandTest {
     private static final UUID DISK = new UUID(3, 3);
 
-    /** What a node has: a log, up to an index, and how much of it is committed. */
-    private record Held(SampleLog log, long last, long commit) {}
+    /** A fake node's log, with its last index and commit index. */
+    private record FakeLog(SampleLog log, long last, long commit) {}
 
     private final FakeCluster cluster = new FakeCluster();
-    private final Map<String, Held> held = new HashMap<>();
+    private final Map<String, FakeLog> logs = new HashMap<>();
 
     @TempDir
     private Path dir;
@@ -42,25 +42,25 @@ class LogCompareCommandTest {
     @BeforeEach
     void nodes() {
         cluster.on(OpCase.LOG_STATS, (node, request, body) -> {
-            Held its = requireNonNull(held.get(node.id()));
+            FakeLog fake = requireNonNull(logs.get(node.id()));
             return Answer.of(Response.newBuilder()
                     .setLogStats(LogStatsResult.newBuilder()
                             .setFirstIndex(1)
-                            .setLastIndex(its.last)
-                            .setCommitIndex(its.commit)));
+                            .setLastIndex(fake.last)
+                            .setCommitIndex(fake.commit)));
         });
         cluster.on(OpCase.LOG_READ, this::read);
-        held.put("n1", new Held(new SampleLog(DISK).fill(9, 3), 9, 7));
-        held.put("n2", new Held(new SampleLog(DISK).fill(9, 3), 8, 7));
-        held.put("n3", new Held(new SampleLog(DISK), 5, 4));
+        logs.put("n1", new FakeLog(new SampleLog(DISK).fill(9, 3), 9, 7));
+        logs.put("n2", new FakeLog(new SampleLog(DISK).fill(9, 3), 8, 7));
+        logs.put("n3", new FakeLog(new SampleLog(DISK), 5, 4));
     }
 
     private Answer read(FakeNode node, Request request, byte[] body) {
-        Held its = requireNonNull(held.get(node.id()));
+        FakeLog fake = requireNonNull(logs.get(node.id()));
         long from = request.getLogRead().getFrom();
-        return from > its.last
+        return from > fake.last
                 ? Answer.failed(ErrorCode.INVALID, "index " + from + " is not within the log")
-                : new Answer(Response.newBuilder(), its.log.records(from));
+                : new Answer(Response.newBuilder(), fake.log.records(from));
     }
 
     @AfterEach
@@ -73,7 +73,7 @@ class LogCompareCommandTest {
     }
 
     @Test
-    void logsThatAgree() {
+    void reportsThatLogsAgree() {
         Result result = cluster.cli().run("log", "compare");
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(lines(result))
@@ -109,8 +109,8 @@ class LogCompareCommandTest {
     }
 
     @Test
-    void tailsThatAreNotCommittedMayDiffer() {
-        held.put("n3", new Held(new SampleLog(DISK).fill(9, 4), 7, 5));
+    void uncommittedTailsMayDiffer() {
+        logs.put("n3", new FakeLog(new SampleLog(DISK).fill(9, 4), 7, 5));
         Result result = cluster.cli().run("log", "compare");
         assertThat(result.exit()).isZero();
         assertThat(lines(result))
@@ -119,8 +119,8 @@ class LogCompareCommandTest {
     }
 
     @Test
-    void whatIsCommittedTwiceIsDivergence() {
-        held.put("n3", new Held(new SampleLog(DISK).fill(9, 4), 7, 6));
+    void differentCommittedEntriesAreDivergence() {
+        logs.put("n3", new FakeLog(new SampleLog(DISK).fill(9, 4), 7, 6));
         Result result = cluster.cli().run("log", "compare");
         assertThat(result.exit()).isEqualTo(9);
         assertThat(lines(result)).contains("1 6 6 true n3");
@@ -133,7 +133,7 @@ class LogCompareCommandTest {
     }
 
     @Test
-    void whoDoesNotAnswerIsNamed() {
+    void reportsUnreachableNodes() {
         cluster.node(3).close();
         Result result = cluster.cli().run("log", "compare");
         assertThat(result.exit()).isZero();

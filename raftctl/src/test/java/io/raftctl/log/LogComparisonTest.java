@@ -2,7 +2,7 @@ package io.raftctl.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.log.LogComparison.Stretch;
+import io.raftctl.log.LogComparison.EntryRange;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,10 +14,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Tests that {@link LogComparison} finds where logs differ, and reads few entries to do so. */
 class LogComparisonTest {
-    /** All records of a log, the first of them compacted; each names those before by its crc. */
+    /**
+     * An in-memory log that records which indexes are read. Records before {@code firstIndex} count
+     * as compacted.
+     */
     private record Sample(
-            String name, long firstIndex, List<Stamp> records, long commitIndex, Set<Long> looked)
+            String name,
+            long firstIndex,
+            List<Fingerprint> records,
+            long commitIndex,
+            Set<Long> indexesRead)
             implements ComparedLog {
         @Override
         public long lastIndex() {
@@ -25,86 +33,86 @@ class LogComparisonTest {
         }
 
         @Override
-        public Stamp at(long index) {
+        public Fingerprint at(long index) {
             assertThat(index).isBetween(firstIndex, lastIndex());
-            looked.add(index);
+            indexesRead.add(index);
             return records.get((int) index - 1);
         }
     }
 
     private static Sample log(String name, long first, long commit, int... terms) {
-        List<ComparedLog.Stamp> records = new ArrayList<>();
+        List<ComparedLog.Fingerprint> records = new ArrayList<>();
         for (int term : terms) {
             append(records, term, 0);
         }
         return new Sample(name, first, records, commit, new HashSet<>());
     }
 
-    /** The salt tells apart what is alike but for its payload. */
-    private static void append(List<ComparedLog.Stamp> records, int term, int salt) {
+    /** Appends a record with a chained checksum. Different salts stand for different payloads. */
+    private static void append(List<ComparedLog.Fingerprint> records, int term, int salt) {
         long crc = records.isEmpty() ? 0 : records.get(records.size() - 1).crc();
         long chained = (crc << 32) + term * 16L + salt;
-        records.add(new ComparedLog.Stamp(term, new SplittableRandom(chained).nextInt()));
+        records.add(new ComparedLog.Fingerprint(term, new SplittableRandom(chained).nextInt()));
     }
 
     @Test
-    void logsThatReachDifferentlyFarAgree() {
+    void logsOfDifferentLengthsAgree() {
         LogComparison found = new LogComparison(List.of(
                 log("n1", 1, 4, 0, 1, 1, 2, 2), log("n2", 3, 3, 0, 1, 1, 2), log("n3", 1, 0)));
-        assertThat(found.stretches())
+        assertThat(found.ranges())
                 .containsExactly(
-                        new Stretch(1, 1, 0, true, List.of("n1")),
-                        new Stretch(2, 2, 1, true, List.of("n1")),
-                        new Stretch(3, 3, 1, true, List.of("n1", "n2")),
-                        new Stretch(4, 4, 2, true, List.of("n1", "n2")),
-                        new Stretch(5, 5, 2, false, List.of("n1")));
-        assertThat(found.partsAt()).isZero();
+                        new EntryRange(1, 1, 0, true, List.of("n1")),
+                        new EntryRange(2, 2, 1, true, List.of("n1")),
+                        new EntryRange(3, 3, 1, true, List.of("n1", "n2")),
+                        new EntryRange(4, 4, 2, true, List.of("n1", "n2")),
+                        new EntryRange(5, 5, 2, false, List.of("n1")));
+        assertThat(found.firstDifference()).isZero();
         assertThat(found.divergesAt()).isZero();
         assertThat(found.agreesTo()).isEqualTo(5);
     }
 
     @Test
-    void tailsThatAreNotCommittedMayDiffer() {
+    void uncommittedTailsMayDiffer() {
         LogComparison found = new LogComparison(
                 List.of(log("n1", 1, 4, 1, 1, 1, 3, 3), log("n2", 1, 2, 1, 1, 2, 2)));
-        assertThat(found.stretches())
+        assertThat(found.ranges())
                 .containsExactly(
-                        new Stretch(1, 2, 1, true, List.of("n1", "n2")),
-                        new Stretch(3, 3, 1, true, List.of("n1")),
-                        new Stretch(3, 4, 2, false, List.of("n2")),
-                        new Stretch(4, 4, 3, true, List.of("n1")),
-                        new Stretch(5, 5, 3, false, List.of("n1")));
-        assertThat(found.partsAt()).isEqualTo(3);
+                        new EntryRange(1, 2, 1, true, List.of("n1", "n2")),
+                        new EntryRange(3, 3, 1, true, List.of("n1")),
+                        new EntryRange(3, 4, 2, false, List.of("n2")),
+                        new EntryRange(4, 4, 3, true, List.of("n1")),
+                        new EntryRange(5, 5, 3, false, List.of("n1")));
+        assertThat(found.firstDifference()).isEqualTo(3);
         assertThat(found.agreesTo()).isEqualTo(2);
         assertThat(found.divergesAt()).isZero();
     }
 
     @Test
-    void whatBothKnowAsCommittedMustNotDiffer() {
+    void differentCommittedEntriesAreDivergence() {
         LogComparison found = new LogComparison(
                 List.of(log("n1", 1, 3, 1, 1, 1, 3), log("n2", 1, 3, 1, 1, 2, 3)));
         assertThat(found.divergesAt()).isEqualTo(3);
     }
 
     @Test
-    void littleIsLookedAt() {
+    void readsFewEntries() {
         int[] terms = new int[100_000];
         for (int i = 0; i < terms.length; i++) {
             terms[i] = i / 30_000;
         }
-        List<ComparedLog.Stamp> records = new ArrayList<>();
+        List<ComparedLog.Fingerprint> records = new ArrayList<>();
         for (int i = 0; i < terms.length; i++) {
-            records.add(new ComparedLog.Stamp(terms[i], i));
+            records.add(new ComparedLog.Fingerprint(terms[i], i));
         }
         Sample one = new Sample("n1", 1, records, 0, new HashSet<>());
         Sample two = new Sample("n2", 1, records.subList(0, 90_000), 0, new HashSet<>());
-        assertThat(new LogComparison(List.of(one, two)).partsAt()).isZero();
-        assertThat(one.looked.size() + two.looked.size()).isLessThan(250);
+        assertThat(new LogComparison(List.of(one, two)).firstDifference()).isZero();
+        assertThat(one.indexesRead.size() + two.indexesRead.size()).isLessThan(250);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void findsWhatLookingAtAllFinds(long seed) {
+    void matchesExhaustiveComparison(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         int diverged = 0;
         for (int round = 0; round < 1_000; round++) {
@@ -115,7 +123,7 @@ class LogComparisonTest {
             LogComparison found = new LogComparison(logs);
             Map<String, Long> expected = byIndex(logs);
             Map<String, Long> actual = new HashMap<>();
-            for (Stretch s : found.stretches()) {
+            for (EntryRange s : found.ranges()) {
                 for (long i = s.firstIndex(); i <= s.lastIndex(); i++) {
                     String what = i + " term " + s.term() + " committed " + s.committed() + " "
                             + s.nodes();
@@ -129,9 +137,9 @@ class LogComparisonTest {
         assertThat(diverged).isBetween(50, 950);
     }
 
-    /** Branches off from a log that is there. */
+    /** Returns a random log that shares a prefix with one of the others. */
     private static Sample random(SplittableRandom random, String name, List<Sample> others) {
-        List<ComparedLog.Stamp> records = new ArrayList<>();
+        List<ComparedLog.Fingerprint> records = new ArrayList<>();
         if (!others.isEmpty()) {
             Sample other = others.get(random.nextInt(others.size()));
             records.addAll(other.records.subList(0, random.nextInt(other.records.size() + 1)));
@@ -150,14 +158,14 @@ class LogComparisonTest {
         Map<String, Long> all = new HashMap<>();
         for (long i = 1; i <= 200; i++) {
             long index = i;
-            Map<ComparedLog.Stamp, List<Sample>> holders = new HashMap<>();
+            Map<ComparedLog.Fingerprint, List<Sample>> holders = new HashMap<>();
             logs.stream()
                     .filter(log -> log.firstIndex <= index && index <= log.lastIndex())
                     .forEach(log -> holders.computeIfAbsent(
-                                    log.at(index), stamp -> new ArrayList<>())
+                                    log.at(index), fingerprint -> new ArrayList<>())
                             .add(log));
-            holders.forEach((stamp, having) -> all.put(
-                    index + " term " + stamp.term() + " committed "
+            holders.forEach((fingerprint, having) -> all.put(
+                    index + " term " + fingerprint.term() + " committed "
                             + having.stream().anyMatch(log -> log.commitIndex >= index) + " "
                             + having.stream().map(Sample::name).toList(),
                     1L));

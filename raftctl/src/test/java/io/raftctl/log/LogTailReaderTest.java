@@ -23,15 +23,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The log of n1, as it is and as it is read. */
+/** Tests that {@link LogTailReader} follows the changing log of a fake node, n1. */
 class LogTailReaderTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final FakeCluster cluster = new FakeCluster();
-    private final ClusterProbe lookout = new ClusterProbe(cluster.cli().globals(), TIMEOUT);
-    private final LogTailReader tails = new LogTailReader(lookout, TIMEOUT);
+    private final ClusterProbe probe = new ClusterProbe(cluster.cli().globals(), TIMEOUT);
+    private final LogTailReader tails = new LogTailReader(probe, TIMEOUT);
 
-    /** What was asked of n1: from which index on. */
+    /** The start index of each read request that n1 received. */
     private final List<Long> asked = new CopyOnWriteArrayList<>();
 
     private volatile SampleLog log = new SampleLog(new UUID(1, 3));
@@ -53,7 +53,7 @@ class LogTailReaderTest {
 
     @AfterEach
     void close() {
-        lookout.close();
+        probe.close();
         cluster.close();
     }
 
@@ -78,7 +78,7 @@ class LogTailReaderTest {
     }
 
     private LogTail tail() {
-        LogTail tail = tails.read(lookout.look(ClusterProbe.MAX_LAG, TIMEOUT)).get("n1");
+        LogTail tail = tails.read(probe.look(ClusterProbe.MAX_LAG, TIMEOUT)).get("n1");
         assertThat(tail).isNotNull();
         return tail;
     }
@@ -94,7 +94,7 @@ class LogTailReaderTest {
     }
 
     @Test
-    void theEndIsReadAtFirstAndThenWhatIsNew() {
+    void readsTailOnceAndThenOnlyNewEntries() {
         fill(300, 10);
         assertThat(indexes()).containsExactly(range(101, 300));
         assertThat(tail().commitIndex()).isEqualTo(299);
@@ -105,7 +105,7 @@ class LogTailReaderTest {
     }
 
     @Test
-    void aLineSaysWhatItsEntryIs() {
+    void lineDescribesItsEntry() {
         fill(5, 0);
         List<Line> lines = tail().lines();
         assertThat(lines).extracting(Line::type).startsWith("config", "noop", "command");
@@ -117,7 +117,7 @@ class LogTailReaderTest {
     }
 
     @Test
-    void aLogThatWasCutIsBegunAnew() {
+    void startsOverAfterTruncation() {
         fill(300, 10);
         tail();
         int crc = tail().lines().get(0).crc();
@@ -133,7 +133,7 @@ class LogTailReaderTest {
     }
 
     @Test
-    void whatHasMovedOnTooFarIsBegunAnew() {
+    void startsOverWhenLogAdvancedTooFar() {
         fill(10, 10);
         assertThat(indexes()).containsExactly(range(1, 10));
         fill(400, 10);
@@ -142,7 +142,7 @@ class LogTailReaderTest {
     }
 
     @Test
-    void whatIsCompactedIsNotShown() {
+    void dropsCompactedEntries() {
         fill(300, 10);
         tail();
         first = 250;
@@ -154,12 +154,12 @@ class LogTailReaderTest {
     }
 
     @Test
-    void ofLargeEntriesThereAreFewerAndThenAllThatCome() {
+    void largeEntriesShortenTheTailButNewOnesAreRead() {
         fill(60, 100_000);
         assertThat(indexes()).hasSizeLessThan(60).allMatch(index -> index > 50);
         int requests = asked.size();
         assertThat(requests).isEqualTo(2);
-        for (int looks = 0; looks < 10; looks++) {
+        for (int polls = 0; polls < 10; polls++) {
             tail();
         }
         assertThat(indexes()).endsWith(60L);
@@ -173,14 +173,14 @@ class LogTailReaderTest {
     }
 
     @Test
-    void aNodeThatDoesNotLetItBeReadHasNone() {
+    void omitsNodeWithUnreadableLog() {
         fill(20, 10);
         tail();
         cluster.on(
                 OpCase.LOG_READ,
                 (node, request, body) -> Answer.failed(ErrorCode.FAILED, "the disk is gone"));
         fill(21, 10);
-        assertThat(tails.read(lookout.look(ClusterProbe.MAX_LAG, TIMEOUT))).isEmpty();
+        assertThat(tails.read(probe.look(ClusterProbe.MAX_LAG, TIMEOUT))).isEmpty();
         cluster.on(OpCase.LOG_READ, this::read);
         assertThat(indexes()).containsExactly(range(1, 21));
     }

@@ -18,11 +18,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The verbs that mend the log of a stopped node. */
+/** Tests {@code raftctl log repair} and {@code log rebuild} on a stopped node's directory. */
 class RepairAndRebuildTest {
     private static final String FILE = "log/00000000000000000001.log";
 
-    /** Of a segment's header. */
+    /** The offset of the first record, which follows the segment header. */
     private static final int FIRST_RECORD = 4096;
 
     @TempDir
@@ -52,7 +52,7 @@ class RepairAndRebuildTest {
         write(FIRST_RECORD + 60, (byte) 1, (byte) 2, (byte) 3, (byte) 4);
     }
 
-    /** Behind the last mark, where nobody relies on anything. */
+    /** Simulates a torn write by adding a stray byte after the last fsync mark. */
     private long tear() throws IOException {
         byte[] bytes = Files.readAllBytes(data.resolve(FILE));
         int end = bytes.length;
@@ -95,7 +95,7 @@ class RepairAndRebuildTest {
     }
 
     @Test
-    void repairLeavesAWholeLogAlone() {
+    void repairLeavesIntactLogUnchanged() {
         Result result = run("repair");
         assertThat(result.exit()).isZero();
         assertThat(result.out()).isEqualTo("unchanged\n");
@@ -142,7 +142,7 @@ class RepairAndRebuildTest {
     }
 
     @Test
-    void rebuildAsJson() throws IOException {
+    void rebuildPrintsJson() throws IOException {
         damage();
         JsonObject json = run("rebuild", "--yes", "-o", "json").json();
         assertThat(json.keySet())
@@ -162,7 +162,7 @@ class RepairAndRebuildTest {
     }
 
     @Test
-    void rebuildRefusesASoundLog() {
+    void rebuildRefusesIntactLog() {
         Result result = run("rebuild", "--yes");
         assertThat(result.exit()).isEqualTo(6);
         assertThat(result.err()).contains("nothing is damaged");
@@ -181,7 +181,7 @@ class RepairAndRebuildTest {
     }
 
     @Test
-    void rebuildDoesNotReplaceTheHardState() throws IOException {
+    void rebuildRefusesWhenHardStateIsLost() throws IOException {
         damage();
         Files.delete(data.resolve("hardstate"));
         Result result = run("rebuild", "--yes");
@@ -191,7 +191,7 @@ class RepairAndRebuildTest {
     }
 
     @Test
-    void aDirectoryInUseIsLeftAlone() throws IOException {
+    void refusesDirectoryInUse() throws IOException {
         try (DataDirectory running = SampleLog.open(data)) {
             assertThat(running.stats()).isNotNull();
             for (String verb : List.of("repair", "rebuild")) {

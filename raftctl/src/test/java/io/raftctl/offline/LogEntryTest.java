@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** What is said of entries that no client wrote. */
+/** Tests the one-line summaries of no-op and configuration entries. */
 class LogEntryTest {
     private static final String N1 = "026e31" + "00".repeat(16);
     private static final String N2 = "026e32" + "00".repeat(16);
@@ -28,12 +28,12 @@ class LogEntryTest {
     }
 
     @Test
-    void itNamesTheLeaderAndItsVotes() {
+    void noopNamesLeaderAndVotes() {
         assertThat(summary(result("01"))).isEqualTo("term 1 begins: n1 elected by n1 n2");
     }
 
     @Test
-    void aConfigurationTellsOfItsMembersLeaseAndFeatureLevel() {
+    void configurationShowsMembersLeaseAndFeatureLevel() {
         Configuration plain = Configuration.of(
                 List.of(new Member(new ReplicaId("n1", new UUID(3, 3)), "127.0.0.1:7001")));
         Configuration leased =
@@ -48,7 +48,7 @@ class LogEntryTest {
     }
 
     @Test
-    void aFormThatIsNotKnownTellsNothing() {
+    void omitsElectionResultInUnknownFormat() {
         assertThat(summary(result("02"))).isEqualTo("term 1 begins");
         assertThat(summary("")).isEqualTo("term 1 begins");
     }

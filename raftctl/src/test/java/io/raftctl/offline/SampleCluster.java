@@ -11,7 +11,6 @@ import io.raftd.raft.Write;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.DiskFiles;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Iterator;
@@ -19,7 +18,10 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** A cluster of the voters n1, n2 and n3, whose nodes stopped with more or less of one log. */
+/**
+ * Creates data directories for the voters n1, n2 and n3 of a test cluster. Each directory holds a
+ * prefix of the same log.
+ */
 public final class SampleCluster {
     public static final String ID = SampleLog.CLUSTER.toString();
 
@@ -31,12 +33,12 @@ public final class SampleCluster {
         return new Member(new ReplicaId(node, disk(node)), "127.0.0.1:700" + number);
     }
 
-    /** The disk of n1, n2 or n3. */
+    /** Returns the disk id of a node. */
     public static UUID disk(String node) {
         return new UUID(4, Long.parseLong(node.substring(1)));
     }
 
-    /** The directory of a node that has the first {@code count} entries, at most 40. */
+    /** Creates a node's directory with the first {@code count} entries, at most 40. */
     public Path stopped(Path directory, String node, int count) throws IOException {
         try (DataDirectory storage = open(directory, node).storage()) {
             List<Entry> entries = log.entries();
@@ -47,7 +49,7 @@ public final class SampleCluster {
         return directory;
     }
 
-    /** It takes a snapshot behind an entry that it has. */
+    /** Writes a snapshot at {@code index}, which must be in the node's log. */
     public void snapshot(Path directory, String node, int index) throws IOException {
         try (DataDirectory storage = open(directory, node).storage()) {
             Entry last = log.entries().get(index - 1);
@@ -65,7 +67,7 @@ public final class SampleCluster {
         }
     }
 
-    /** The state behind the first {@code count} entries. */
+    /** Returns the state after the first {@code count} entries. */
     public KeyValueStore state(int count) {
         KeyValueStore store = new KeyValueStore();
         log.entries().subList(0, count).forEach(store::apply);

@@ -24,7 +24,7 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** A log of five entries: the first configuration, a term's beginning, and three commands. */
+/** A log for tests. It starts with five entries: a configuration, a no-op and three commands. */
 public final class SampleLog {
     static final UUID CLUSTER = new UUID(7, 7);
 
@@ -33,12 +33,12 @@ public final class SampleLog {
 
     private final List<Entry> entries = new ArrayList<>();
 
-    /** For a node n1 on the given disk. */
+    /** Creates the log of a cluster whose only voter is n1, with the given disk id. */
     public SampleLog(UUID disk) {
         this(Configuration.of(List.of(new Member(new ReplicaId("n1", disk), "127.0.0.1:7001"))));
     }
 
-    /** With these members. */
+    /** Creates a log that starts with the given configuration. */
     SampleLog(Configuration configuration) {
         entries.add(Entry.genesis(CLUSTER, configuration, 1_700_000_000_123L));
         add(NOOP, new byte[0]);
@@ -47,7 +47,7 @@ public final class SampleLog {
         command(new Command.Increment(bytes("c"), -3));
     }
 
-    /** Goes on to an index, with a key and a value of so many bytes each. */
+    /** Appends puts with values of {@code valueBytes} bytes until the log reaches {@code index}. */
     public SampleLog fill(long index, int valueBytes) {
         while (entries.size() < index) {
             command(new Command.Put(bytes("key-" + entries.size()), new byte[valueBytes]));
@@ -55,7 +55,7 @@ public final class SampleLog {
         return this;
     }
 
-    /** Goes on with the entry of another new leader, which tells of its election. */
+    /** Appends a new leader's no-op entry with the given encoded election result. */
     SampleLog elected(byte[] result) {
         add(NOOP, result);
         return this;
@@ -95,7 +95,7 @@ public final class SampleLog {
         entries.add(Entry.view(record.array(), 0));
     }
 
-    /** The records from an index on, as a node sends them. */
+    /** Returns the records starting at {@code from}, encoded as a node sends them. */
     public byte[] records(long from) {
         ByteArrayOutputStream records = new ByteArrayOutputStream();
         for (Entry e : entries.subList((int) from - 1, entries.size())) {
@@ -104,12 +104,12 @@ public final class SampleLog {
         return records.toByteArray();
     }
 
-    /** A data directory with this log, of a node that was stopped. */
+    /** Creates the data directory of a stopped single voter with the five entries. */
     public static Path stoppedNode(Path directory) throws IOException {
         return stopped(directory, new SampleLog(new UUID(3, 3)).entries);
     }
 
-    /** As {@link #stoppedNode}, of a cluster that has two other voters. */
+    /** Works like {@link #stoppedNode}, but the cluster has three voters. */
     public static Path stoppedMember(Path directory) throws IOException {
         List<Member> voters = new ArrayList<>();
         for (int i = 1; i <= 3; i++) {

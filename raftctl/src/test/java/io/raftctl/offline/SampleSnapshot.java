@@ -7,7 +7,6 @@ import io.raftd.raft.Entry;
 import io.raftd.raft.Snapshot;
 import io.raftd.raft.SnapshotPoint;
 import io.raftd.storage.SnapshotWriter;
-
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,17 +14,17 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * A snapshot of the state behind a log, as a node writes it.
+ * A snapshot for tests, made by applying a {@link SampleLog}.
  *
- * @param bytes of its file
+ * @param bytes the contents of the snapshot file
  */
 public record SampleSnapshot(SnapshotInfo info, byte[] bytes) {
-    /** Of the five entries. */
+    /** Returns a snapshot of the default five-entry log. */
     public static SampleSnapshot small() {
         return of(new SampleLog(new UUID(3, 3)));
     }
 
-    /** Of the state behind the whole log. */
+    /** Returns a snapshot of the state after the whole log. */
     public static SampleSnapshot of(SampleLog log) {
         List<Entry> entries = log.entries();
         Entry last = entries.get(entries.size() - 1);
@@ -41,7 +40,7 @@ public record SampleSnapshot(SnapshotInfo info, byte[] bytes) {
                         ConfigurationCodec.decode(entries.get(0).payload())));
     }
 
-    /** Of the state behind the whole log, as if it stood at another point. */
+    /** Returns a snapshot of the state after the whole log, with {@code point} in its header. */
     static SampleSnapshot of(SampleLog log, SnapshotPoint point) {
         KeyValueStore store = new KeyValueStore();
         log.entries().forEach(store::apply);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftctl.offline.SnapshotFile.Contents;
-import io.raftctl.offline.SnapshotFile.Seat;
+import io.raftctl.offline.SnapshotFile.MemberInfo;
 import io.raftd.raft.Configuration;
 import io.raftd.raft.ConfigurationCodec;
 import io.raftd.raft.Member;
@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests that {@link SnapshotFile} summarizes valid files and detects damaged ones. */
 class SnapshotFileTest {
     private static final SampleSnapshot SAMPLE = SampleSnapshot.small();
 
@@ -34,13 +35,14 @@ class SnapshotFileTest {
     }
 
     @Test
-    void aSoundFileSaysWhatItHolds() throws IOException {
+    void summarizesValidFile() throws IOException {
         Contents contents = SnapshotFile.read(file(SAMPLE.bytes()));
         assertThat(contents.index()).isEqualTo(5);
         assertThat(contents.term()).isEqualTo(1);
         assertThat(contents.clusterId()).isEqualTo(SampleLog.CLUSTER.toString());
         assertThat(contents.members())
-                .containsExactly(new Seat("n1", "127.0.0.1:7001", new UUID(3, 3).toString(), true));
+                .containsExactly(
+                        new MemberInfo("n1", "127.0.0.1:7001", new UUID(3, 3).toString(), true));
         assertThat(contents.timeMs()).isEqualTo(1_700_000_000_456L);
         assertThat(contents.keys()).isEqualTo(3);
         assertThat(contents.sessions()).isEqualTo(1);
@@ -52,7 +54,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void everyCutAndEveryFlipIsFound() {
+    void detectsEveryTruncationAndBitFlip() {
         byte[] bytes = SAMPLE.bytes();
         for (int at = 0; at < bytes.length; at++) {
             byte[] flipped = bytes.clone();
@@ -70,7 +72,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void theLeaseOfItsConfigurationIsTold() throws IOException {
+    void reportsReadLease() throws IOException {
         Configuration plain = Configuration.of(
                 List.of(new Member(new ReplicaId("n1", new UUID(3, 3)), "127.0.0.1:7001")));
         Configuration leased =
@@ -85,7 +87,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void theStateMustBeThatOfTheHeader() {
+    void rejectsStateThatDoesNotMatchHeader() {
         SampleLog log = new SampleLog(new UUID(3, 3));
         SnapshotPoint elsewhere = new SnapshotPoint(
                 9, 1, 0, 0, 0, 1, ConfigurationCodec.decode(log.entries().get(0).payload()));
@@ -96,7 +98,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void whatCannotBeReadIsNotDamaged() throws IOException {
+    void readErrorsAreNotReportedAsDamage() throws IOException {
         assertThatThrownBy(() -> SnapshotFile.read(dir.resolve("none")))
                 .isInstanceOfSatisfying(
                         DirectoryException.class,

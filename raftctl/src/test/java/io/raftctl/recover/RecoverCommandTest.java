@@ -31,7 +31,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A quorum that is lost: n1 has 40 entries, n2 has 30, and n3 is gone. */
+/**
+ * Tests {@code raftctl recover} on real data directories. In the sample cluster, n1 has 40 entries,
+ * n2 has 30, and n3 is lost.
+ */
 class RecoverCommandTest {
     private final SampleCluster cluster = new SampleCluster();
 
@@ -58,7 +61,7 @@ class RecoverCommandTest {
         return result;
     }
 
-    /** The file of a survey, whatever its exit code. */
+    /** Surveys a directory into a file, ignoring the exit code. */
     private Path survey(Path directory) throws IOException {
         Path file = dir.resolve(directory.getFileName() + ".survey");
         Files.writeString(
@@ -66,7 +69,7 @@ class RecoverCommandTest {
         return file;
     }
 
-    /** A plan that chooses n1, the only survivor. */
+    /** Writes a plan in which n1 is the only survivor. */
     private Path plan() throws IOException {
         Path plan = dir.resolve("plan");
         succeed("recover", "plan", survey(n1), "-o", plan, "--overwrite");
@@ -80,7 +83,7 @@ class RecoverCommandTest {
         return run(words.toArray());
     }
 
-    private Path beside(Path directory, String infix) throws IOException {
+    private Path sibling(Path directory, String infix) throws IOException {
         try (Stream<Path> files = Files.list(dir)) {
             return files.filter(file -> file.getFileName()
                             .toString()
@@ -90,7 +93,7 @@ class RecoverCommandTest {
         }
     }
 
-    /** All files under a directory, and their bytes. */
+    /** Returns a hash of each file under a directory, by relative path. */
     private static Map<String, Integer> content(Path directory) throws IOException {
         Map<String, Integer> content = new TreeMap<>();
         try (Stream<Path> files = Files.walk(directory)) {
@@ -111,7 +114,7 @@ class RecoverCommandTest {
         }
     }
 
-    /** The id of the new one. */
+    /** Returns the id of the plan's new cluster. */
     private static String cluster(Path plan) throws IOException {
         return JsonParser.parseString(Files.readString(plan))
                 .getAsJsonObject()
@@ -119,7 +122,7 @@ class RecoverCommandTest {
                 .getAsString();
     }
 
-    private void assertFounded(Path plan, int entries) throws IOException {
+    private void assertNewCluster(Path plan, int entries) throws IOException {
         Opened opened = SampleCluster.open(n1, "n1");
         try (DataDirectory storage = opened.storage()) {
             assertThat(storage.stats()).isNotNull();
@@ -162,7 +165,7 @@ class RecoverCommandTest {
     }
 
     @Test
-    void aSurveyThatCannotBeMade() throws IOException {
+    void surveyFailsForUnusableDirectories() throws IOException {
         assertThat(run("recover", "survey").exit()).isEqualTo(2);
         assertThat(run("recover", "survey", "--data-dir", dir.resolve("no")).exit())
                 .isEqualTo(7);
@@ -200,9 +203,9 @@ class RecoverCommandTest {
     }
 
     @Test
-    void whatLiesBeforeTheDamageLivesOn() throws IOException {
+    void recoversEntriesBeforeTheDamage() throws IOException {
         flip(n1.resolve("log/00000000000000000001.log"), 4096 + 600);
-        int sound = run("recover", "survey", "--data-dir", n1)
+        int intact = run("recover", "survey", "--data-dir", n1)
                 .json()
                 .get("lastIndex")
                 .getAsInt();
@@ -211,19 +214,19 @@ class RecoverCommandTest {
         assertThat(planned.out())
                 .contains(
                         "  missing: n1 (damaged), n2, n3\n",
-                        "may be lost: whatever was acknowledged after index " + sound + "\n",
+                        "may be lost: whatever was acknowledged after index " + intact + "\n",
                         "  n1 is damaged: log/00000000000000000001.log: offset ");
         Cli terminal = new Cli().with("RAFTCTL_STDIN_TTY", "1").stdin("n\n");
         Result asked =
                 terminal.run("recover", "apply", plan.toString(), "--data-dir", n1.toString());
         assertThat(asked.exit()).isEqualTo(1);
         assertThat(asked.err())
-                .contains("whatever was acknowledged after index " + sound + " may be lost");
+                .contains("whatever was acknowledged after index " + intact + " may be lost");
         Map<String, Integer> before = content(n1);
         Result applied = apply(plan, n1, "--yes");
         assertThat(applied.exit()).as("%s", applied).isZero();
-        assertThat(content(beside(n1, ".parent-"))).isEqualTo(before);
-        assertFounded(plan, sound);
+        assertThat(content(sibling(n1, ".parent-"))).isEqualTo(before);
+        assertNewCluster(plan, intact);
     }
 
     private static void flip(Path file, int at) throws IOException {
@@ -279,7 +282,7 @@ class RecoverCommandTest {
     }
 
     @Test
-    void aFormatIsNotTakenForTheFileOfThePlan() throws IOException {
+    void rejectsFormatNameAsPlanFile() throws IOException {
         for (String format : List.of("json", "jsonl", "table", "wide")) {
             Result result = run("recover", "plan", survey(n1), "-o", format);
             assertThat(result.exit()).isEqualTo(2);
@@ -331,7 +334,7 @@ class RecoverCommandTest {
     }
 
     @Test
-    void theChosenOneHasAllThatItHad() throws IOException {
+    void chosenSurvivorKeepsAllItsData() throws IOException {
         cluster.snapshot(n1, "n1", 20);
         Path plan = plan();
         Map<String, Integer> before = content(n1);
@@ -343,8 +346,8 @@ class RecoverCommandTest {
                         "  raftd --id n1 --listen 127.0.0.1:7001 --data " + n1,
                         "  raftd --id n2 --listen 127.0.0.1:7002 --data DIR --join 127.0.0.1:7001",
                         "  raftctl -e 127.0.0.1:7001 member add n2 127.0.0.1:7002");
-        assertThat(content(beside(n1, ".parent-"))).isEqualTo(before);
-        assertFounded(plan, 40);
+        assertThat(content(sibling(n1, ".parent-"))).isEqualTo(before);
+        assertNewCluster(plan, 40);
         JsonObject survey = run("recover", "survey", "--data-dir", n1).json();
         assertThat(survey.getAsJsonObject("parent").get("clusterId").getAsString())
                 .isEqualTo(SampleCluster.ID);
@@ -354,7 +357,7 @@ class RecoverCommandTest {
     }
 
     @Test
-    void anotherSurvivorMovesAside() throws IOException {
+    void directoryOfOtherSurvivorIsRenamed() throws IOException {
         flip(n1.resolve("log/00000000000000000001.log"), 4096 + 600);
         Path plan = dir.resolve("plan");
         succeed("recover", "plan", survey(n1), survey(n2), "-o", plan);
@@ -366,7 +369,7 @@ class RecoverCommandTest {
                         "moved the old directory of n1 aside",
                         "start n1 again, with --join 127.0.0.1:7002");
         assertThat(n1).doesNotExist();
-        assertThat(content(beside(n1, ".parent-"))).isEqualTo(before);
+        assertThat(content(sibling(n1, ".parent-"))).isEqualTo(before);
         assertThat(apply(plan, n1, "--yes").out()).isEqualTo("unchanged\n");
         try (DataDirectory waiting = SampleCluster.open(n1, "n1").storage()) {
             waiting.idle();
@@ -375,7 +378,7 @@ class RecoverCommandTest {
     }
 
     @Test
-    void nothingIsDoneWithoutConsent() throws IOException {
+    void changesNothingWithoutConfirmation() throws IOException {
         Path plan = plan();
         Map<String, Integer> before = content(dir);
         Result asked = apply(plan, n1);
@@ -395,7 +398,7 @@ class RecoverCommandTest {
     }
 
     @Test
-    void onlyTheVeryDirectoryOfTheSurveyIsTaken() throws IOException {
+    void acceptsOnlyTheUnchangedSurveyedDirectory() throws IOException {
         Path plan = plan();
         assertThat(apply(plan, dir.resolve("no"), "--yes").exit()).isEqualTo(7);
         assertThat(apply(plan, n2, "--yes").exit()).isEqualTo(6);
@@ -423,7 +426,7 @@ class RecoverCommandTest {
     }
 
     @Test
-    void whereTheOldOneIsToBeMovedMustBeFree() throws IOException {
+    void refusesWhenBackupPathIsOccupied() throws IOException {
         Path plan = plan();
         Path taken = dir.resolve("n1.parent-" + SampleCluster.ID.substring(0, 8));
         Files.createDirectory(taken);
@@ -433,12 +436,12 @@ class RecoverCommandTest {
         assertThat(content(dir)).isEqualTo(before);
     }
 
-    /** What a crash may leave is done anew, or finished. */
+    /** Simulates a crash between the two moves, and a crash while the new directory is written. */
     @Test
-    void aCrashIsMendedByRunningItAgain() throws IOException {
+    void secondRunResumesAfterCrash() throws IOException {
         Path plan = plan();
         assertThat(apply(plan, n1, "--yes").exit()).isZero();
-        Path old = beside(n1, ".parent-");
+        Path old = sibling(n1, ".parent-");
         Path fresh = dir.resolve("n1.new-" + cluster(plan).substring(0, 8));
         Files.move(n1, fresh);
         assertThat(apply(plan, n1, "--dry-run", "-o", "json")
@@ -449,19 +452,19 @@ class RecoverCommandTest {
         Result finished = apply(plan, n1, "--yes");
         assertThat(finished.exit()).as("%s", finished).isZero();
         assertThat(fresh).doesNotExist();
-        assertFounded(plan, 40);
+        assertNewCluster(plan, 40);
         Files.move(n1, fresh);
         Files.delete(fresh.resolve("identity"));
         Files.move(old, n1);
         Result anew = apply(plan, n1, "--yes");
         assertThat(anew.exit()).as("%s", anew).isZero();
         assertThat(fresh).doesNotExist();
-        assertFounded(plan, 40);
+        assertNewCluster(plan, 40);
         assertThat(apply(plan, n1, "--yes").out()).isEqualTo("unchanged\n");
     }
 
     @Test
-    void twoDoNotWorkOnOneDirectory() throws IOException {
+    void refusesConcurrentRun() throws IOException {
         Path plan = plan();
         Path fresh = dir.resolve("n1.new-" + cluster(plan).substring(0, 8));
         Map<String, Integer> before = content(n1);
@@ -474,21 +477,21 @@ class RecoverCommandTest {
         }
         assertThat(content(n1)).isEqualTo(before);
         assertThat(apply(plan, n1, "--yes").exit()).isZero();
-        assertFounded(plan, 40);
+        assertNewCluster(plan, 40);
     }
 
     @Test
-    void aDirectoryBehindALinkStaysBehindIt() throws IOException {
+    void keepsSymbolicLinkToDirectory() throws IOException {
         Path plan = plan();
         Path link = Files.createSymbolicLink(dir.resolve("link"), n1);
         assertThat(apply(plan, link, "--yes").exit()).isZero();
         assertThat(link).isSymbolicLink();
-        assertFounded(plan, 40);
+        assertNewCluster(plan, 40);
         assertThat(apply(plan, link, "--yes").out()).isEqualTo("unchanged\n");
     }
 
     @Test
-    void theNewDirectoryHasAccessAndOwnerOfTheOld() throws IOException {
+    void newDirectoryKeepsPermissionsAndOwner() throws IOException {
         Path plan = plan();
         Files.setPosixFilePermissions(n1, PosixFilePermissions.fromString("rwxr-x---"));
         boolean root = Files.getOwner(n1).getName().equals("root");

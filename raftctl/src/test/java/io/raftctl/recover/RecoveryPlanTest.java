@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.recover.Survivor.Place;
-import io.raftctl.recover.Survivor.Roster;
-import io.raftctl.recover.Survivor.Seat;
+import io.raftctl.recover.Survivor.LogExtent;
+import io.raftctl.recover.Survivor.MemberInfo;
+import io.raftctl.recover.Survivor.Membership;
+import io.raftctl.recover.Survivor.Position;
+import io.raftctl.recover.Survivor.Replica;
+import io.raftctl.recover.Survivor.Vote;
 import io.raftd.protocol.ErrorCode;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -14,49 +17,42 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
+/** Tests which survivor {@link RecoveryPlan} chooses, and when it warns of lost writes. */
 class RecoveryPlanTest {
     private static final String NOBODY = "nobody";
 
-    private static List<Seat> seats(int from, int to) {
+    private static List<MemberInfo> members(int from, int to) {
         return IntStream.rangeClosed(from, to)
-                .mapToObj(i -> new Seat("n" + i, "127.0.0.1:700" + i, "d" + i))
+                .mapToObj(i -> new MemberInfo("n" + i, "127.0.0.1:700" + i, "d" + i))
                 .toList();
     }
 
-    /** Voters n1 to n{@code voters}. */
-    private static Roster voters(int voters) {
-        return new Roster(1, seats(1, voters), List.of(), null);
+    /** Returns a configuration with the given number of voters, named n1, n2 and so on. */
+    private static Membership voters(int voters) {
+        return new Membership(1, members(1, voters), List.of(), null);
     }
 
-    private static Survivor survivor(String node, long term, long index, Roster roster) {
-        return survivor(node, term, index, roster, null);
+    private static Survivor survivor(String node, long term, long index, Membership membership) {
+        return survivor(node, term, index, membership, null);
     }
 
     private static Survivor survivor(
-            String node, long term, long index, Roster roster, @Nullable String damage) {
+            String node, long term, long index, Membership membership, @Nullable String damage) {
         return new Survivor(
-                "c1",
-                null,
-                node,
-                "d" + node.substring(1),
+                new Replica("c1", null, node, "d" + node.substring(1), false, false),
                 "/data",
-                false,
-                false,
-                term,
-                null,
-                1,
-                new Place(index, term, 1000 + index),
-                null,
-                roster,
+                new Vote(term, null),
+                new LogExtent(1, new Position(index, term, 1000 + index), null),
+                membership,
                 damage == null ? List.of() : List.of(damage));
     }
 
-    private static RecoveryPlan verdict(Survivor... survivors) {
+    private static RecoveryPlan plan(Survivor... survivors) {
         return RecoveryPlan.of(List.of(survivors));
     }
 
     private static void assertRefused(ErrorCode code, String message, Survivor... survivors) {
-        assertThatThrownBy(() -> verdict(survivors))
+        assertThatThrownBy(() -> plan(survivors))
                 .isInstanceOf(Failure.class)
                 .hasMessageContaining(message)
                 .extracting(e -> ((Failure) e).code())
@@ -64,29 +60,29 @@ class RecoveryPlanTest {
     }
 
     @Test
-    void oneOfThreeMayHaveLostWhatTheOthersAloneHad() {
-        RecoveryPlan verdict = verdict(survivor("n2", 3, 120, voters(3)));
-        assertThat(verdict.chosen().node()).isEqualTo("n2");
-        assertThat(verdict.missing()).extracting(Seat::id).containsExactly("n1", "n3");
-        assertThat(verdict.arithmetic()).isEqualTo("3 voters, 2 needed, 1 here and sound");
-        assertThat(verdict.mayHaveLost()).isTrue();
-        assertThat(verdict.others()).extracting(Seat::id).containsExactly("n1", "n3");
+    void singleSurvivorOfThreeMayLackWrites() {
+        RecoveryPlan plan = plan(survivor("n2", 3, 120, voters(3)));
+        assertThat(plan.chosen().node()).isEqualTo("n2");
+        assertThat(plan.missing()).extracting(MemberInfo::id).containsExactly("n1", "n3");
+        assertThat(plan.arithmetic()).isEqualTo("3 voters, 2 needed, 1 here and sound");
+        assertThat(plan.mayHaveLost()).isTrue();
+        assertThat(plan.others()).extracting(MemberInfo::id).containsExactly("n1", "n3");
     }
 
     @Test
-    void theTermComesBeforeTheIndex() {
-        Roster five = voters(5);
-        RecoveryPlan verdict = verdict(survivor("n4", 6, 130, five), survivor("n1", 7, 120, five));
-        assertThat(verdict.chosen().node()).isEqualTo("n1");
-        assertThat(verdict.ranked()).extracting(Survivor::node).containsExactly("n1", "n4");
-        RecoveryPlan longer = verdict(survivor("n4", 6, 130, five), survivor("n1", 6, 131, five));
+    void ranksByTermThenIndex() {
+        Membership five = voters(5);
+        RecoveryPlan plan = plan(survivor("n4", 6, 130, five), survivor("n1", 7, 120, five));
+        assertThat(plan.chosen().node()).isEqualTo("n1");
+        assertThat(plan.ranked()).extracting(Survivor::node).containsExactly("n1", "n4");
+        RecoveryPlan longer = plan(survivor("n4", 6, 130, five), survivor("n1", 6, 131, five));
         assertThat(longer.chosen().node()).isEqualTo("n1");
-        RecoveryPlan equal = verdict(survivor("n4", 6, 130, five), survivor("n3", 6, 130, five));
+        RecoveryPlan equal = plan(survivor("n4", 6, 130, five), survivor("n3", 6, 130, five));
         assertThat(equal.chosen().node()).isEqualTo("n3");
     }
 
     @Test
-    void whoLostNoQuorumNeedsNoPlan() {
+    void refusesWhenQuorumSurvives() {
         assertRefused(
                 ErrorCode.REFUSED,
                 "no quorum is lost: 3 voters, 2 needed, 2 here and sound; start n1 and n3",
@@ -98,29 +94,29 @@ class RecoveryPlanTest {
                 survivor("n1", 1, 9, voters(1)));
     }
 
-    /** Of four voters any three, a quorum, hold one of any two. */
+    /** With four voters, every quorum of three includes at least one of the two survivors. */
     @Test
-    void halfOfTheVotersHaveAllThatWasAcknowledged() {
-        Roster four = voters(4);
-        RecoveryPlan verdict = verdict(survivor("n1", 2, 50, four), survivor("n2", 2, 49, four));
-        assertThat(verdict.arithmetic()).isEqualTo("4 voters, 3 needed, 2 here and sound");
-        assertThat(verdict.mayHaveLost()).isFalse();
-        assertThat(verdict(survivor("n1", 2, 50, four)).mayHaveLost()).isTrue();
-        assertThat(verdict(survivor("n1", 2, 50, voters(2))).mayHaveLost()).isFalse();
+    void halfOfTheVotersHaveEveryAcknowledgedWrite() {
+        Membership four = voters(4);
+        RecoveryPlan plan = plan(survivor("n1", 2, 50, four), survivor("n2", 2, 49, four));
+        assertThat(plan.arithmetic()).isEqualTo("4 voters, 3 needed, 2 here and sound");
+        assertThat(plan.mayHaveLost()).isFalse();
+        assertThat(plan(survivor("n1", 2, 50, four)).mayHaveLost()).isTrue();
+        assertThat(plan(survivor("n1", 2, 50, voters(2))).mayHaveLost()).isFalse();
     }
 
-    /** Up to the damage it is as good as any, but it would not start, so it is no quorum's. */
+    /** The intact prefix of a damaged log is usable, but its node cannot start and vote. */
     @Test
-    void aDamagedOneCanBeChosenAndDoesNotCount() {
+    void damagedNodeIsEligibleButNotCountedForQuorum() {
         String damage = "log/1.log: offset 9: flipped";
-        RecoveryPlan verdict = verdict(
-                survivor("n1", 3, 100, voters(3)), survivor("n2", 3, 140, voters(3), damage));
-        assertThat(verdict.chosen().node()).isEqualTo("n2");
-        assertThat(verdict.missing()).extracting(Seat::id).containsExactly("n2", "n3");
-        assertThat(verdict.absent()).extracting(Seat::id).containsExactly("n3");
-        assertThat(verdict.mayHaveLost()).isTrue();
-        RecoveryPlan equal = verdict(
-                survivor("n1", 3, 100, voters(3), damage), survivor("n2", 3, 100, voters(3)));
+        RecoveryPlan plan =
+                plan(survivor("n1", 3, 100, voters(3)), survivor("n2", 3, 140, voters(3), damage));
+        assertThat(plan.chosen().node()).isEqualTo("n2");
+        assertThat(plan.missing()).extracting(MemberInfo::id).containsExactly("n2", "n3");
+        assertThat(plan.absent()).extracting(MemberInfo::id).containsExactly("n3");
+        assertThat(plan.mayHaveLost()).isTrue();
+        RecoveryPlan equal =
+                plan(survivor("n1", 3, 100, voters(3), damage), survivor("n2", 3, 100, voters(3)));
         assertThat(equal.chosen().node()).isEqualTo("n2");
         assertRefused(
                 ErrorCode.REFUSED,
@@ -129,170 +125,134 @@ class RecoveryPlanTest {
     }
 
     @Test
-    void theOnlyVoterIsTakenUpToItsDamage() {
-        RecoveryPlan verdict = verdict(survivor("n1", 3, 100, voters(1), "flipped"));
-        assertThat(verdict.chosen().node()).isEqualTo("n1");
-        assertThat(verdict.arithmetic()).isEqualTo("1 voter, 1 needed, 0 here and sound");
-        assertThat(verdict.mayHaveLost()).isTrue();
-        assertThat(verdict.absent()).isEmpty();
+    void damagedSingleVoterIsChosen() {
+        RecoveryPlan plan = plan(survivor("n1", 3, 100, voters(1), "flipped"));
+        assertThat(plan.chosen().node()).isEqualTo("n1");
+        assertThat(plan.arithmetic()).isEqualTo("1 voter, 1 needed, 0 here and sound");
+        assertThat(plan.mayHaveLost()).isTrue();
+        assertThat(plan.absent()).isEmpty();
     }
 
     @Test
-    void anotherDiskOfTheSameNameIsNoVoter() {
-        Roster other = new Roster(
-                1, List.of(new Seat("n1", "a", "old"), seats(2, 2).get(0)), List.of(), null);
+    void nodeWithDifferentDiskIdIsNotAVoter() {
+        Membership other = new Membership(
+                1,
+                List.of(new MemberInfo("n1", "a", "old"), members(2, 2).get(0)),
+                List.of(),
+                null);
         assertRefused(ErrorCode.REFUSED, "n1 is unlisted", survivor("n1", 3, 100, other));
-        RecoveryPlan verdict = verdict(survivor("n1", 3, 90, other), survivor("n2", 3, 80, other));
-        assertThat(verdict.chosen().node()).isEqualTo("n2");
-        assertThat(verdict.missing()).extracting(Seat::disk).containsExactly("old");
+        RecoveryPlan plan = plan(survivor("n1", 3, 90, other), survivor("n2", 3, 80, other));
+        assertThat(plan.chosen().node()).isEqualTo("n2");
+        assertThat(plan.missing()).extracting(MemberInfo::disk).containsExactly("old");
     }
 
     @Test
-    void aLearnerCanBeChosenAndCountsNowhere() {
-        Roster roster = new Roster(8, seats(1, 3), seats(4, 4), null);
-        RecoveryPlan verdict =
-                verdict(survivor("n4", 3, 120, roster), survivor("n1", 3, 110, roster));
-        assertThat(verdict.chosen().node()).isEqualTo("n4");
-        assertThat(verdict.isVoter(verdict.chosen())).isFalse();
-        assertThat(verdict.arithmetic()).isEqualTo("3 voters, 2 needed, 1 here and sound");
-        assertThat(verdict.others()).extracting(Seat::id).containsExactly("n1", "n2", "n3");
+    void learnerIsEligibleButNotCountedForQuorum() {
+        Membership membership = new Membership(8, members(1, 3), members(4, 4), null);
+        RecoveryPlan plan =
+                plan(survivor("n4", 3, 120, membership), survivor("n1", 3, 110, membership));
+        assertThat(plan.chosen().node()).isEqualTo("n4");
+        assertThat(plan.isVoter(plan.chosen())).isFalse();
+        assertThat(plan.arithmetic()).isEqualTo("3 voters, 2 needed, 1 here and sound");
+        assertThat(plan.others()).extracting(MemberInfo::id).containsExactly("n1", "n2", "n3");
     }
 
-    /** Leaving n1, n2, n3 for n3, n4, n5: a decision needs two of each. */
+    /** The voters change from n1, n2, n3 to n3, n4, n5. A quorum needs two of each set. */
     @Test
     void aJointConfigurationNeedsBothHalves() {
-        Roster joint = new Roster(30, seats(3, 5), List.of(), seats(1, 3));
-        RecoveryPlan one = verdict(survivor("n3", 3, 40, joint), survivor("n4", 3, 40, joint));
+        Membership joint = new Membership(30, members(3, 5), List.of(), members(1, 3));
+        RecoveryPlan one = plan(survivor("n3", 3, 40, joint), survivor("n4", 3, 40, joint));
         assertThat(one.arithmetic())
                 .isEqualTo("3 voters, 2 needed, 2 here and sound; and of the old 3 voters,"
                         + " 2 needed, 1 here and sound");
-        assertThat(one.missing()).extracting(Seat::id).containsExactly("n5", "n1", "n2");
+        assertThat(one.missing()).extracting(MemberInfo::id).containsExactly("n5", "n1", "n2");
         assertThat(one.mayHaveLost()).isFalse();
-        assertThat(verdict(survivor("n3", 3, 40, joint)).mayHaveLost()).isTrue();
+        assertThat(plan(survivor("n3", 3, 40, joint)).mayHaveLost()).isTrue();
         assertRefused(
                 ErrorCode.REFUSED,
                 "no quorum is lost",
                 survivor("n1", 3, 40, joint),
                 survivor("n3", 3, 40, joint),
                 survivor("n5", 3, 40, joint));
-        RecoveryPlan leaving = verdict(survivor("n1", 3, 41, joint), survivor("n2", 3, 41, joint));
+        RecoveryPlan leaving = plan(survivor("n1", 3, 41, joint), survivor("n2", 3, 41, joint));
         assertThat(leaving.mayHaveLost()).isFalse();
         assertThat(leaving.isVoter(leaving.chosen())).isTrue();
     }
 
-    /** Who counts is told by the log that is chosen, not by an older one. */
+    /** The chosen log defines the voters, even if other logs have older configurations. */
     @Test
     void theNewestConfigurationCounts() {
         Survivor old = survivor("n2", 3, 40, voters(3));
         Survivor newer = survivor("n1", 3, 50, voters(5));
-        assertThat(verdict(old, newer).arithmetic())
-                .isEqualTo("5 voters, 3 needed, 2 here and sound");
+        assertThat(plan(old, newer).arithmetic()).isEqualTo("5 voters, 3 needed, 2 here and sound");
     }
 
     @Test
-    void emptyAndRemovedOnesAreNotChosen() {
-        Survivor empty = survivor("n2", 0, 0, new Roster(0, List.of(), List.of(), null));
+    void emptyAndRemovedNodesAreNotChosen() {
+        Survivor empty = survivor("n2", 0, 0, new Membership(0, List.of(), List.of(), null));
         assertRefused(ErrorCode.REFUSED, "n2 is empty", empty);
         Survivor s = survivor("n3", 9, 99, voters(3));
-        Survivor removed = new Survivor(
-                s.cluster(),
-                null,
-                s.node(),
-                s.disk(),
-                s.dataDir(),
-                true,
-                false,
-                s.term(),
-                null,
-                1,
-                s.last(),
-                null,
-                s.roster(),
-                List.of());
+        Survivor removed = with(s, new Replica("c1", null, "n3", "d3", true, false));
         assertRefused(ErrorCode.REFUSED, "n3 is removed", removed);
-        RecoveryPlan verdict = verdict(removed, survivor("n1", 3, 40, voters(3)));
-        assertThat(verdict.chosen().node()).isEqualTo("n1");
-        assertThat(verdict.missing()).extracting(Seat::id).containsExactly("n2", "n3");
+        RecoveryPlan plan = plan(removed, survivor("n1", 3, 40, voters(3)));
+        assertThat(plan.chosen().node()).isEqualTo("n1");
+        assertThat(plan.missing()).extracting(MemberInfo::id).containsExactly("n2", "n3");
     }
 
-    /** What it has is good, but it may have acknowledged more, and would not vote. */
+    /** A rebuilding node's entries are valid, but the node may lack some and does not vote. */
     @Test
-    void oneThatRebuildsItsLogIsNoVoterThatIsHere() {
+    void rebuildingNodeIsNotCountedForQuorum() {
         Survivor rebuilding = rebuilding("n2", 50);
-        RecoveryPlan verdict = verdict(survivor("n1", 3, 40, voters(3)), rebuilding);
-        assertThat(verdict.chosen().node()).isEqualTo("n2");
+        RecoveryPlan plan = plan(survivor("n1", 3, 40, voters(3)), rebuilding);
+        assertThat(plan.chosen().node()).isEqualTo("n2");
         assertThat(RecoveryPlan.state(rebuilding)).isEqualTo("rebuilding");
-        assertThat(verdict.arithmetic()).isEqualTo("3 voters, 2 needed, 1 here and sound");
-        assertThat(verdict.mayHaveLost()).isTrue();
+        assertThat(plan.arithmetic()).isEqualTo("3 voters, 2 needed, 1 here and sound");
+        assertThat(plan.mayHaveLost()).isTrue();
     }
 
-    /** All are there, and too many have lost what they acknowledged to elect a leader. */
+    /** All nodes survive, but too many are rebuilding to elect a leader. */
     @Test
-    void aQuorumThatRebuildsIsLost() {
-        RecoveryPlan verdict = verdict(
-                survivor("n1", 3, 40, voters(3)), rebuilding("n2", 30), rebuilding("n3", 20));
-        assertThat(verdict.chosen().node()).isEqualTo("n1");
-        assertThat(verdict.missing()).extracting(Seat::id).containsExactly("n2", "n3");
-        assertThat(verdict.absent()).isEmpty();
-        assertThat(verdict.mayHaveLost()).isTrue();
+    void quorumIsLostWhenMajorityIsRebuilding() {
+        RecoveryPlan plan =
+                plan(survivor("n1", 3, 40, voters(3)), rebuilding("n2", 30), rebuilding("n3", 20));
+        assertThat(plan.chosen().node()).isEqualTo("n1");
+        assertThat(plan.missing()).extracting(MemberInfo::id).containsExactly("n2", "n3");
+        assertThat(plan.absent()).isEmpty();
+        assertThat(plan.mayHaveLost()).isTrue();
     }
 
     private static Survivor rebuilding(String node, long index) {
         Survivor s = survivor(node, 3, index, voters(3));
-        return new Survivor(
-                s.cluster(),
-                null,
-                s.node(),
-                s.disk(),
-                s.dataDir(),
-                false,
-                true,
-                s.term(),
-                null,
-                1,
-                s.last(),
-                null,
-                s.roster(),
-                List.of());
+        return with(s, new Replica("c1", null, node, s.replica().disk(), false, true));
+    }
+
+    private static Survivor with(Survivor s, Replica replica) {
+        return new Survivor(replica, s.dataDir(), s.vote(), s.log(), s.membership(), s.damage());
     }
 
     @Test
-    void oneClusterAndNobodyTwice() {
+    void rejectsDuplicateAndForeignSurveys() {
         Survivor n1 = survivor("n1", 1, 9, voters(3));
         assertRefused(ErrorCode.USAGE, "n1 is surveyed twice", n1, n1);
-        Survivor foreign = new Survivor(
-                NOBODY,
-                null,
-                "n2",
-                "d2",
-                "/data",
-                false,
-                false,
-                1L,
-                null,
-                1,
-                n1.last(),
-                null,
-                n1.roster(),
-                List.of());
+        Survivor foreign = with(n1, new Replica(NOBODY, null, "n2", "d2", false, false));
         assertRefused(ErrorCode.REFUSED, "not of one cluster: n1 of c1, n2 of nobody", n1, foreign);
     }
 
     @Test
-    void theArithmeticIsThatOfMajorities() {
+    void appliesMajorityRuleForAllClusterSizes() {
         for (int voters = 1; voters <= 7; voters++) {
-            for (int sound = 1; sound <= voters; sound++) {
-                Roster roster = voters(voters);
-                Survivor[] survivors = Stream.of(seats(1, sound))
+            for (int intact = 1; intact <= voters; intact++) {
+                Membership membership = voters(voters);
+                Survivor[] survivors = Stream.of(members(1, intact))
                         .flatMap(List::stream)
-                        .map(seat -> survivor(seat.id(), 1, 9, roster))
+                        .map(member -> survivor(member.id(), 1, 9, membership))
                         .toArray(Survivor[]::new);
-                if (2 * sound > voters) {
+                if (2 * intact > voters) {
                     assertRefused(ErrorCode.REFUSED, "no quorum is lost", survivors);
                 } else {
-                    assertThat(verdict(survivors).mayHaveLost())
-                            .as("%d of %d", sound, voters)
-                            .isEqualTo(2 * (voters - sound) > voters);
+                    assertThat(plan(survivors).mayHaveLost())
+                            .as("%d of %d", intact, voters)
+                            .isEqualTo(2 * (voters - intact) > voters);
                 }
             }
         }

@@ -14,9 +14,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Gives each node of a cluster one and the same snapshot, of index 120 and more. */
+/** Makes every node of a fake cluster answer snapshot requests with the same sample snapshot. */
 final class FakeSnapshots {
-    /** What was asked for, such as {@code n2 take 120} or {@code n2 read 0}. */
+    /** The requests received, such as {@code n2 take 120} or {@code n2 read 0}. */
     final List<String> asked = new CopyOnWriteArrayList<>();
 
     private volatile SampleSnapshot sample;
@@ -28,7 +28,7 @@ final class FakeSnapshots {
         cluster.on(OpCase.SNAPSHOT_READ, this::read);
     }
 
-    /** A newer one takes the place of the snapshot. */
+    /** Replaces the snapshot on all nodes. */
     void replace(SampleSnapshot by) {
         sample = by;
     }

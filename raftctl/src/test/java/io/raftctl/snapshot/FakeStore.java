@@ -14,15 +14,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** What a cluster has of keys, 7 at revision 40 in the beginning, and the restore of them. */
+/**
+ * Makes a fake cluster accept and record restore requests. The cluster reports 7 keys at revision
+ * 40 before the restore.
+ */
 final class FakeStore {
-    /** What was asked for, such as {@code begin 3}, {@code batch 0 of 2}, {@code commit}. */
+    /** The requests received, such as {@code begin 3}, {@code batch 0 of 2} or {@code commit}. */
     final List<String> asked = new CopyOnWriteArrayList<>();
 
-    /** The keys that came. */
+    /** The keys received. */
     final List<String> keys = new ArrayList<>();
 
-    /** The values that came, one behind the other. */
+    /** The values received, concatenated. */
     private final StringBuilder values = new StringBuilder();
 
     private long batches;
@@ -42,7 +45,7 @@ final class FakeStore {
         return Answer.of(response);
     }
 
-    /** As the leader carries a step out. */
+    /** Handles one step of a restore. Only the leader, n1, accepts it. */
     synchronized Answer restore(FakeNode node, Request request, byte[] body) {
         if (!node.id().equals("n1")) {
             return Answer.failed(ErrorCode.NOT_LEADER, "n1 leads");

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests {@code raftctl snapshot restore --data-dir}, which creates a new cluster from a file. */
 class OfflineRestoreTest {
     private final SampleSnapshot snapshot =
             SampleSnapshot.of(new SampleLog(new UUID(3, 3)).fill(400, 2000));
@@ -57,7 +58,7 @@ class OfflineRestoreTest {
         return restore(file, "127.0.0.1:7009", more);
     }
 
-    private List<String> made() throws IOException {
+    private List<String> createdFiles() throws IOException {
         try (Stream<Path> files = Files.exists(data) ? Files.list(data) : Stream.empty()) {
             return files.map(path -> path.getFileName().toString()).toList();
         }
@@ -91,14 +92,14 @@ class OfflineRestoreTest {
     }
 
     @Test
-    void anEmptyDirectoryWillDoAndNoOther() throws IOException {
+    void acceptsOnlyEmptyUnlockedDirectory() throws IOException {
         Files.createDirectory(data);
         assertThat(restore("--yes").exit()).isZero();
-        List<String> before = made();
+        List<String> before = createdFiles();
         Result taken = restore("--yes");
         assertThat(taken.exit()).isEqualTo(6);
         assertThat(taken.err()).contains("is not empty: ", "identity");
-        assertThat(made()).isEqualTo(before);
+        assertThat(createdFiles()).isEqualTo(before);
         data = dir.resolve("other");
         Files.createDirectory(data);
         try (DiskFiles running = DiskFiles.open(data, nanos -> {})) {
@@ -111,7 +112,7 @@ class OfflineRestoreTest {
     }
 
     @Test
-    void aDamagedFileMakesNothing() throws IOException {
+    void damagedFileCreatesNoDirectory() throws IOException {
         for (int at = 0; at < snapshot.bytes().length; at += snapshot.bytes().length / 23) {
             byte[] damaged = snapshot.bytes().clone();
             damaged[at] ^= 4;
@@ -127,7 +128,7 @@ class OfflineRestoreTest {
     }
 
     @Test
-    void badWishesAreRefused() {
+    void rejectsInvalidArguments() {
         assertThat(restore(file, "0.0.0.0:7001", "--yes").exit()).isEqualTo(2);
         assertThat(restore(file, "[::]:7001", "--yes").exit()).isEqualTo(2);
         assertThat(restore(file, "7001", "--yes").exit()).isEqualTo(2);
@@ -138,7 +139,7 @@ class OfflineRestoreTest {
     }
 
     @Test
-    void itAsksBefore() {
+    void asksForConfirmation() {
         Result asked = restore();
         assertThat(asked.exit()).isEqualTo(2);
         assertThat(asked.err()).contains("needs --yes where nobody can be asked");

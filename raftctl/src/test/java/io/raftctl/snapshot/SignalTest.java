@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A process that is ended in the middle of a save. */
+/** Tests that {@code raftctl snapshot save} removes its temporary file on SIGTERM. */
 class SignalTest {
     private static final SampleSnapshot SAMPLE =
             SampleSnapshot.of(new SampleLog(new UUID(3, 3)).fill(120, 22_000));
@@ -33,7 +33,7 @@ class SignalTest {
     }
 
     @Test
-    void terminationLeavesNothing() throws Exception {
+    void sigtermLeavesNoFile() throws Exception {
         CountDownLatch half = new CountDownLatch(1);
         CountDownLatch ended = new CountDownLatch(1);
         cluster.on(OpCase.SNAPSHOT_READ, (node, request, body) -> {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code snapshot install}. */
+/** Tests {@code raftctl snapshot install} against a fake cluster with a lagging follower. */
 class SnapshotInstallCommandTest {
     private static final SnapshotInfo SNAPSHOT = SnapshotInfo.newBuilder()
             .setIndex(150)
@@ -31,7 +31,7 @@ class SnapshotInstallCommandTest {
     private final FakeCluster cluster = new FakeCluster();
     private final List<String> asked = new CopyOnWriteArrayList<>();
 
-    /** The leader's log ends at 220, n3 has acknowledged 120. */
+    /** The leader's log ends at index 220, and n3 has acknowledged index 120. */
     @BeforeEach
     void leaveN3Behind() {
         cluster.lag(cluster.node(2), 100).lag(cluster.node(3), 100);
@@ -54,7 +54,7 @@ class SnapshotInstallCommandTest {
     }
 
     @Test
-    void itIsWaitedForUntilTheMemberHasAll() {
+    void waitsUntilMemberCatchesUp() {
         cluster.on(OpCase.SNAPSHOT_SEND, (node, request, body) -> {
             Answer answer = send(node, request, false);
             if (asked.size() == 2) {
@@ -75,7 +75,7 @@ class SnapshotInstallCommandTest {
     }
 
     @Test
-    void whatIsThereIsUnchanged() {
+    void upToDateMemberIsUnchanged() {
         cluster.on(OpCase.SNAPSHOT_SEND, (node, request, body) -> send(node, request, true));
         Result result = cluster.cli().run("snapshot", "install", "n3");
         assertThat(result.exit()).isZero();
@@ -84,7 +84,7 @@ class SnapshotInstallCommandTest {
     }
 
     @Test
-    void whoGetsNoFurtherIsNotWaitedForForEver() {
+    void timesOutWhenMemberStalls() {
         Result result = cluster.cli()
                 .run("snapshot", "install", "n3", "--stall-timeout", "600ms", "--timeout", "20s");
         assertThat(result.exit()).isEqualTo(5);
@@ -93,7 +93,7 @@ class SnapshotInstallCommandTest {
     }
 
     @Test
-    void whatTheLeaderRefusesIsSaid() {
+    void reportsRefusalByLeader() {
         cluster.on(
                 OpCase.SNAPSHOT_SEND,
                 (node, request, body) -> node.id().equals("n1")

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** {@code snapshot restore} of a running cluster. */
+/** Tests {@code raftctl snapshot restore} against a fake running cluster. */
 class SnapshotRestoreCommandTest {
     private static final SampleSnapshot SAMPLE = SampleSnapshot.small();
 
@@ -59,7 +59,7 @@ class SnapshotRestoreCommandTest {
         return cli.run(all);
     }
 
-    /** At this step the leader does otherwise. */
+    /** Overrides the cluster's answer to one kind of restore step. */
     private void at(StepCase step, Behaviour behaviour) {
         cluster.on(
                 OpCase.RESTORE,
@@ -69,7 +69,7 @@ class SnapshotRestoreCommandTest {
     }
 
     @Test
-    void theKeysComeInOrderAndAreCommitted() {
+    void sendsKeysInOrderAndCommits() {
         Result result = restore("--yes");
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(result.out()).isEqualTo("restored " + file + ": 3 keys, revision 42\n");
@@ -109,7 +109,7 @@ class SnapshotRestoreCommandTest {
     }
 
     @Test
-    void aDryRunTellsAndDoesNothing() {
+    void dryRunOnlyPrintsThePlan() {
         Result result = restore("--dry-run");
         assertThat(result.exit()).isZero();
         assertThat(result.out())
@@ -119,7 +119,7 @@ class SnapshotRestoreCommandTest {
     }
 
     @Test
-    void itAsksBefore() {
+    void asksForConfirmation() {
         Result nobody = restore();
         assertThat(nobody.exit()).isEqualTo(2);
         assertThat(nobody.err()).contains("needs --yes");
@@ -135,7 +135,7 @@ class SnapshotRestoreCommandTest {
     }
 
     @Test
-    void nothingIsProposedOfAFileThatIsNotSound() throws IOException {
+    void sendsNothingFromDamagedFile() throws IOException {
         Files.write(file, Arrays.copyOf(SAMPLE.bytes(), SAMPLE.bytes().length - 1));
         assertThat(restore("--yes").exit()).isEqualTo(9);
         byte[] flipped = SAMPLE.bytes().clone();
@@ -153,7 +153,7 @@ class SnapshotRestoreCommandTest {
     }
 
     @Test
-    void aLargeFileComesInBatches() throws IOException {
+    void sendsLargeFileInBatches() throws IOException {
         SampleLog log = new SampleLog(new UUID(3, 3)).fill(120, 22_000);
         Files.write(file, SampleSnapshot.of(log).bytes());
         Result result = restore("--yes");
@@ -165,9 +165,9 @@ class SnapshotRestoreCommandTest {
         assertThat(restore("--yes", "-q").err()).isEmpty();
     }
 
-    /** The fake nodes take the halves of what they first refuse. */
+    /** The fake nodes reject every batch with more than one key. */
     @Test
-    void whatIsTooMuchForOneRequestIsSentInParts() {
+    void splitsOversizedBatch() {
         at(
                 StepCase.BATCH,
                 (node, request, body) -> request.getRestore().getBatch().getKeysCount() > 1
@@ -184,7 +184,7 @@ class SnapshotRestoreCommandTest {
     @EnumSource(
             value = StepCase.class,
             names = {"BEGIN", "BATCH", "COMMIT"})
-    void whatCameToNothingIsTriedAgain(StepCase step) {
+    void retriesStepWithUnknownOutcome(StepCase step) {
         AtomicInteger tries = new AtomicInteger();
         at(step, (node, request, body) -> {
             Answer answer = store.restore(node, request, body);
@@ -199,7 +199,7 @@ class SnapshotRestoreCommandTest {
     }
 
     @Test
-    void anotherRestoreEndsThisOne() {
+    void failsWhenSupersededByAnotherRestore() {
         at(
                 StepCase.BATCH,
                 (node, request, body) ->
@@ -211,7 +211,7 @@ class SnapshotRestoreCommandTest {
     }
 
     @Test
-    void withoutALeaderItIsGivenUpBeforeTheCommit() {
+    void abortsBeforeCommitWithoutLeader() {
         at(
                 StepCase.BATCH,
                 (node, request, body) -> Answer.failed(ErrorCode.NO_LEADER, "no leader is known"));
@@ -224,7 +224,7 @@ class SnapshotRestoreCommandTest {
     }
 
     @Test
-    void aBatchOfUnknownFateIsOfNoEffect() {
+    void batchWithUnknownOutcomeChangesNoKey() {
         at(
                 StepCase.BATCH,
                 (node, request, body) ->
@@ -235,7 +235,7 @@ class SnapshotRestoreCommandTest {
     }
 
     @Test
-    void aCommitOfUnknownFateSaysHowToFindOut() {
+    void commitWithUnknownOutcomeExplainsHowToCheck() {
         at(
                 StepCase.COMMIT,
                 (node, request, body) ->
@@ -259,7 +259,7 @@ class SnapshotRestoreCommandTest {
     }
 
     @Test
-    void withoutAClusterNothingIsDone() {
+    void failsWhenClusterIsUnreachable() {
         for (int i = 1; i <= 3; i++) {
             cluster.node(i).close();
         }

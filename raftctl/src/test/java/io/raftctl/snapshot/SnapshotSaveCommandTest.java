@@ -27,8 +27,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests {@code raftctl snapshot save} against a fake cluster. */
 class SnapshotSaveCommandTest {
-    /** Three pieces. */
+    /** A snapshot that takes three requests to download. */
     private static final SampleSnapshot SAMPLE = sample(120);
 
     private static final int PIECE = 1 << 20;
@@ -68,7 +69,7 @@ class SnapshotSaveCommandTest {
     }
 
     @Test
-    void theFileIsTheNodesOwnAndForItsOwnerOnly() throws IOException {
+    void savesExactCopyWithOwnerOnlyPermissions() throws IOException {
         Result result = save();
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(result.out())
@@ -97,7 +98,7 @@ class SnapshotSaveCommandTest {
     }
 
     @Test
-    void progressIsToldToPeopleOnly() {
+    void hidesProgressInQuietAndJsonModes() {
         assertThat(save().err()).isEqualTo("snapshot (120,1) of n2, 1.4MiB left (41%)\n");
         assertThat(save("--overwrite", "-q").err()).isEmpty();
         assertThat(save("--overwrite", "-o", "json").err()).isEmpty();
@@ -117,7 +118,7 @@ class SnapshotSaveCommandTest {
     }
 
     @Test
-    void aLinkStaysALink() throws IOException {
+    void writesThroughSymbolicLink() throws IOException {
         Path kept = Files.writeString(dir.resolve("kept"), "old");
         Files.createSymbolicLink(file(), kept);
         assertThat(save().exit()).isEqualTo(6);
@@ -127,7 +128,7 @@ class SnapshotSaveCommandTest {
     }
 
     @Test
-    void whereNoFileCanBeNothingIsAsked() throws IOException {
+    void rejectsInvalidTargetBeforeAnyRequest() throws IOException {
         Files.createDirectory(file());
         Result directory = save("--overwrite");
         assertThat(directory.exit()).isEqualTo(2);
@@ -144,14 +145,14 @@ class SnapshotSaveCommandTest {
     }
 
     @Test
-    void theLeaderIsAskedWhereNoFollowerIsFresh() {
+    void usesLeaderWhenAllFollowersLag() {
         cluster.lag(cluster.node(2), 5000).lag(cluster.node(3), 5000);
         assertThat(save().exit()).isZero();
         assertThat(snapshots.asked).contains("n1 take 120");
     }
 
     @Test
-    void theNodeMayBeNamed() {
+    void usesNamedNode() {
         assertThat(save("--node", cluster.node(3).address()).exit()).isZero();
         assertThat(snapshots.asked).startsWith("n3 take 120");
         assertThat(save("--overwrite", "--node", "n9").exit()).isEqualTo(7);
@@ -162,7 +163,7 @@ class SnapshotSaveCommandTest {
     }
 
     @Test
-    void itWaitsUntilTheNodeHasAppliedWhatWasCommitted() {
+    void waitsUntilNodeAppliesCommittedEntries() {
         AtomicLong applied = new AtomicLong(110);
         cluster.on(
                 OpCase.STATUS,
@@ -178,7 +179,7 @@ class SnapshotSaveCommandTest {
     }
 
     @Test
-    void aNodeThatDoesNotGetThereIsGivenUp() {
+    void timesOutWhenNodeStopsApplying() {
         cluster.on(
                 OpCase.STATUS,
                 (node, request, body) -> Answer.of(
@@ -203,7 +204,7 @@ class SnapshotSaveCommandTest {
     }
 
     @Test
-    void aNodeThatIsAtWorkIsWaitedFor() {
+    void waitsForBusyNode() {
         AtomicLong takes = new AtomicLong();
         AtomicLong reads = new AtomicLong();
         cluster.on(
@@ -222,7 +223,7 @@ class SnapshotSaveCommandTest {
     }
 
     @Test
-    void aSnapshotThatIsGoneIsNotTheEnd() {
+    void startsOverWhenSnapshotIsReplaced() {
         SampleSnapshot newer = sample(121);
         cluster.on(OpCase.SNAPSHOT_READ, (node, request, body) -> {
             if (request.getSnapshotRead().getOffset() > 0) {
@@ -238,7 +239,7 @@ class SnapshotSaveCommandTest {
     }
 
     @Test
-    void oneThatIsAlwaysGoneIs() {
+    void failsWhenSnapshotKeepsDisappearing() {
         cluster.on(
                 OpCase.SNAPSHOT_READ,
                 (node, request, body) -> Answer.failed(ErrorCode.NOT_FOUND, "gone"));
@@ -249,7 +250,7 @@ class SnapshotSaveCommandTest {
     }
 
     @Test
-    void anOlderSnapshotWillNotDo() {
+    void rejectsOutdatedSnapshot() {
         snapshots.replace(SampleSnapshot.small());
         Result result = save();
         assertThat(result.exit()).isEqualTo(1);
@@ -271,22 +272,22 @@ class SnapshotSaveCommandTest {
         assertThat(foreign.err()).contains("not a snapshot");
     }
 
-    private interface Harm {
-        void to(byte[] bytes);
+    private interface Corruption {
+        void apply(byte[] bytes);
     }
 
-    private Result saveOf(Harm harm) {
+    private Result saveOf(Corruption corruption) {
         byte[] bytes = SAMPLE.bytes().clone();
-        harm.to(bytes);
+        corruption.apply(bytes);
         snapshots.replace(new SampleSnapshot(SAMPLE.info(), bytes));
         Result result = save();
         assertNothingIsLeft();
         return result;
     }
 
-    /** Whole and sound by itself, and still not what the node says that it has. */
+    /** The file is valid in itself, but its digest differs from the one that the node announced. */
     @Test
-    void aSnapshotOfAnotherDigestIsRefused() {
+    void rejectsSnapshotWithWrongDigest() {
         snapshots.replace(new SampleSnapshot(
                 SAMPLE.info().toBuilder().setDigest("0".repeat(64)).build(), SAMPLE.bytes()));
         Result result = save();
@@ -296,7 +297,7 @@ class SnapshotSaveCommandTest {
     }
 
     @Test
-    void piecesThatAreNotTheSnapshotsAreRefused() {
+    void rejectsChunksThatDoNotMatchSnapshot() {
         for (Answer answer : List.of(
                 new Answer(Response.newBuilder().setSnapshotRead(SAMPLE.info()), new byte[0]),
                 new Answer(
@@ -315,7 +316,7 @@ class SnapshotSaveCommandTest {
     }
 
     @Test
-    void aNodeThatFallsSilentIsGivenUp() {
+    void timesOutWhenNodeStopsAnswering() {
         CountDownLatch never = new CountDownLatch(1);
         cluster.on(OpCase.SNAPSHOT_READ, (node, request, body) -> {
             if (request.getSnapshotRead().getOffset() > 0) {
@@ -339,7 +340,7 @@ class SnapshotSaveCommandTest {
     }
 
     @Test
-    void anInterruptLeavesNothing() throws Exception {
+    void interruptLeavesNoFile() throws Exception {
         CountDownLatch half = new CountDownLatch(1);
         CountDownLatch never = new CountDownLatch(1);
         cluster.on(OpCase.SNAPSHOT_READ, (node, request, body) -> {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Of the verbs all but {@code save}. */
+/** Tests {@code raftctl snapshot take}, {@code list}, {@code inspect} and {@code verify}. */
 class SnapshotTest {
     private static final SampleSnapshot SAMPLE = SampleSnapshot.small();
 
@@ -48,7 +48,7 @@ class SnapshotTest {
     }
 
     @Test
-    void takeAsksTheLeaderForWhatItHasApplied() {
+    void takeDefaultsToLeaderAtItsAppliedIndex() {
         Result result = cluster.cli().run("snapshot", "take");
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(result.err()).isEmpty();
@@ -97,7 +97,7 @@ class SnapshotTest {
     }
 
     @Test
-    void whatNotAllCouldTakeIsPartlyDone() {
+    void takeAllReportsPartialSuccess() {
         cluster.on(
                 OpCase.SNAPSHOT_TAKE,
                 (node, request, body) -> node.id().equals("n2")
@@ -121,7 +121,7 @@ class SnapshotTest {
     }
 
     @Test
-    void listHasARowANode() {
+    void listPrintsOneRowPerNode() {
         cluster.on(
                 OpCase.SNAPSHOT_LIST,
                 (node, request, body) -> node.id().equals("n2")
@@ -172,7 +172,7 @@ class SnapshotTest {
     }
 
     @Test
-    void ofAStoppedNodeAllSnapshotsAreListedAndVerified() throws IOException {
+    void listVerifiesAllSnapshotsOfStoppedNode() throws IOException {
         SampleSnapshot newer = SampleSnapshot.of(new SampleLog(new UUID(3, 3)).fill(8, 10));
         String data = directoryWith(SAMPLE, newer).toString();
         Result result = new Cli().run("snapshot", "list", "--data-dir", data, "-o", "jsonl");
@@ -195,7 +195,7 @@ class SnapshotTest {
     }
 
     @Test
-    void ofAStoppedNodeDamagedOnesAreNamed() throws IOException {
+    void listReportsDamagedSnapshotsOfStoppedNode() throws IOException {
         byte[] bytes = SAMPLE.bytes().clone();
         bytes[200] ^= 1;
         SampleSnapshot newer = SampleSnapshot.of(new SampleLog(new UUID(3, 3)).fill(8, 10));
@@ -244,7 +244,7 @@ class SnapshotTest {
     }
 
     @Test
-    void whatIsNotSoundIs9AndNamesFileOffsetAndReason() throws IOException {
+    void damagedFileExitsWith9AndNamesOffsetAndReason() throws IOException {
         byte[] bytes = SAMPLE.bytes();
         byte[] flipped = bytes.clone();
         flipped[bytes.length - 60] ^= 1;
@@ -270,7 +270,7 @@ class SnapshotTest {
     }
 
     @Test
-    void aFileThatIsNotThereIs7() {
+    void missingFileExitsWith7() {
         for (String verb : List.of("inspect", "verify")) {
             Result result = new Cli().run("snapshot", verb, dir + "/none");
             assertThat(result.exit()).isEqualTo(7);

@@ -12,43 +12,41 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Whose snapshots a verb is about. */
-final class SnapshotSourceOptions {
-    /** A follower is fresh that is no more entries behind the leader. */
-    private static final long FRESH = 1000;
+/** Selects the node on which a snapshot verb operates. */
+final class SnapshotNodeSelector {
+    /** A follower is fresh if it lags the leader by at most this many entries. */
+    private static final long MAX_FRESH_LAG = 1000;
 
-    private static final Duration INTERVAL = Duration.ofMillis(100);
-
-    private SnapshotSourceOptions() {}
+    private SnapshotNodeSelector() {}
 
     /**
-     * A cluster whose leader had committed, at some moment behind the call, what it says now: a
-     * quorum confirmed it in that term between two looks at it.
+     * Returns a view in which the leader's commit index covers all writes committed before this
+     * call. To ensure this, a read barrier must succeed between two probes that show the same
+     * leader and term.
      */
-    static ClusterView confirmed(Globals globals, ClusterProbe lookout, Deadline endurance) {
+    static ClusterView confirmed(Globals globals, ClusterProbe probe, Deadline deadline) {
         Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
         while (true) {
-            ClusterView before = lookout.look(ClusterProbe.MAX_LAG, timeout);
-            Failure.check(lookout.client().barrier());
-            ClusterView after = lookout.look(ClusterProbe.MAX_LAG, timeout);
+            ClusterView before = probe.look(ClusterProbe.MAX_LAG, timeout);
+            Failure.check(probe.client().barrier());
+            ClusterView after = probe.look(ClusterProbe.MAX_LAG, timeout);
             if (after.leaderNode() != null
                     && Objects.equals(after.leader(), before.leader())
                     && Objects.equals(after.term(), before.term())) {
-                endurance.moved();
+                deadline.recordProgress();
                 return after;
             }
-            endurance.check(new Failure(ErrorCode.NO_LEADER, "no leader lasts"));
-            globals.pause(INTERVAL);
+            deadline.awaitRetry(new Failure(ErrorCode.NO_LEADER, "no leader lasts"));
         }
     }
 
-    /** What the leader says that it has committed. */
+    /** Returns the leader's commit index, or 0 if it is unknown. */
     static long commit(ClusterView view) {
         NodeView leader = view.leaderNode();
         return leader == null || leader.status() == null ? 0 : leader.status().getCommitIndex();
     }
 
-    /** The node of that name; fails when there is none, or it does not answer. */
+    /** Returns the named node. Fails if the node is unknown or unreachable. */
     static NodeView named(ClusterView view, String name) {
         NodeView member = view.member(name);
         NodeView node = member != null
@@ -67,7 +65,7 @@ final class SnapshotSourceOptions {
         return node;
     }
 
-    /** The node of that name, by default the leader, else one that answers. */
+    /** Returns the named node. The default is the leader, or else any reachable node. */
     static NodeView orLeader(ClusterView view, @Nullable String name) {
         if (name != null) {
             return named(view, name);
@@ -82,15 +80,15 @@ final class SnapshotSourceOptions {
     }
 
     /**
-     * The follower that has applied most, if one is fresh, so that the leader is spared; else the
-     * leader.
+     * Returns the named node. The default is the fresh follower with the highest applied index,
+     * which keeps load off the leader. If no follower is fresh, the default is the leader.
      */
     static NodeView orFollower(ClusterView view, @Nullable String name) {
         return name != null
                 ? named(view, name)
                 : view.members().stream()
                         .filter(node -> isFresh(view, node))
-                        .max(Comparator.comparingLong(SnapshotSourceOptions::applied))
+                        .max(Comparator.comparingLong(SnapshotNodeSelector::applied))
                         .orElseGet(() -> orLeader(view, null));
     }
 
@@ -101,10 +99,10 @@ final class SnapshotSourceOptions {
                 && node.transfer() == null
                 && progress != null
                 && progress.reachable()
-                && progress.lagEntries() <= FRESH;
+                && progress.lagEntries() <= MAX_FRESH_LAG;
     }
 
-    /** How far the node has come; 0 where it does not say so. */
+    /** Returns the node's applied index, or 0 if it is unknown. */
     static long applied(NodeView node) {
         return node.status() == null ? 0 : node.status().getAppliedIndex();
     }
