@@ -12,11 +12,11 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * Which cases there are and what becomes of them.
+ * Matches the acceptance cases with the tests that prove them. All maps are keyed by case name.
  *
- * @param rules by case, in order, what must hold
- * @param pending by case what it waits for
- * @param proofs by case the tests that name it
+ * @param rules the requirement of each case, in file order
+ * @param pending the missing feature for each case that has no test yet
+ * @param proofs the tests of each case
  */
 record Acceptance(
         Map<String, String> rules,
@@ -24,7 +24,7 @@ record Acceptance(
         Map<String, SortedSet<String>> proofs) {
     private static final int LAST = 52;
 
-    /** Of lines that begin with the name of a case; empty ones and those with # are skipped. */
+    /** Parses lines of the form "name text". Blank lines and lines starting with # are skipped. */
     static Acceptance of(List<String> rules, List<String> pending, List<Proof> proofs) {
         Map<String, SortedSet<String>> byCase = new TreeMap<>();
         for (Proof p : proofs) {
@@ -46,7 +46,7 @@ record Acceptance(
         return texts;
     }
 
-    /** Everything that keeps the table from being the whole truth. */
+    /** Returns all inconsistencies between the cases, the pending list and the tests. */
     List<String> flaws() {
         List<String> flaws = new ArrayList<>();
         IntStream.rangeClosed(1, LAST)
@@ -69,7 +69,7 @@ record Acceptance(
         return flaws;
     }
 
-    /** All cases with their tests, for readers. */
+    /** Returns a Markdown table of all cases and their tests. */
     String table() {
         StringBuilder table = new StringBuilder(
                         "| case | what must hold | proven by |%n".formatted())

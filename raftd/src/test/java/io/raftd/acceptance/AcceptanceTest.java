@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
+/** Checks that every case in {@code acceptance/cases.txt} has a test or is listed as pending. */
 class AcceptanceTest {
     private static final List<String> RULES = Stream.concat(
                     IntStream.rangeClosed(1, 52).mapToObj(n -> "S" + n + " must hold."),
@@ -46,7 +47,7 @@ class AcceptanceTest {
     }
 
     @Test
-    void whatIsMissingTwiceOrUnknownIsTold() {
+    void reportsMissingConflictingAndUnknownCases() {
         List<Proof> proofs = IntStream.rangeClosed(3, 53)
                 .mapToObj(n -> new Proof("S" + n, "T.t"))
                 .toList();
@@ -63,7 +64,7 @@ class AcceptanceTest {
     }
 
     @Test
-    void aCaseIsListedOnceAndWithWords() {
+    void rejectsDuplicateCaseAndCaseWithoutText() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Acceptance.of(List.of("S1 a", "S1 b"), List.of(), List.of()));
         assertThatIllegalArgumentException()

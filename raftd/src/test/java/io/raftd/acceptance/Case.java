@@ -6,11 +6,11 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** On a test: the acceptance cases that it proves, alone or with others. */
+/** Marks a test as proving one or more acceptance cases, alone or together with other tests. */
 @Documented
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Case {
-    /** Names out of {@code acceptance/cases.txt}. */
+    /** The names of the cases, from {@code acceptance/cases.txt}. */
     String[] value();
 }

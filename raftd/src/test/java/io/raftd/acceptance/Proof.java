@@ -12,15 +12,15 @@ import org.junit.platform.commons.annotation.Testable;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
- * A test that names a case.
+ * Links an acceptance case to a test method that names the case in a {@link Case} annotation.
  *
- * @param name of the case
- * @param test simple class name and method
+ * @param name the name of the case
+ * @param test the test's simple class name and method name
  */
 record Proof(String name, String test) {
     private static final String SUFFIX = ".class";
 
-    /** All of the compiled classes under {@code root}. */
+    /** Finds the annotated tests in all compiled classes under {@code root}. */
     static List<Proof> in(Path root) throws IOException, ClassNotFoundException {
         List<Proof> proofs = new ArrayList<>();
         for (String type : types(root)) {

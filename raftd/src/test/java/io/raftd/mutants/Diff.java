@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A unified diff of one file. It is applied strictly: the lines that a hunk expects must stand in
- * the file, all of them, and at one place only; where that is does not matter, so that the diff
- * outlives changes elsewhere in the file.
+ * Parses and applies a unified diff of one file, for mutation testing. The original lines of each
+ * hunk must occur exactly once in the file. Line numbers are ignored, so a diff still applies after
+ * changes elsewhere in the file.
  */
 record Diff(String file, List<Hunk> hunks) {
     private static final String FROM = "--- a/";
@@ -14,7 +14,7 @@ record Diff(String file, List<Hunk> hunks) {
     /** Replaces {@code before} by {@code after}. */
     private record Hunk(String header, String before, String after) {}
 
-    /** The diffs in a text; what stands before the first is not looked at. */
+    /** Parses all diffs in a text, ignoring any lines before the first diff. */
     static List<Diff> parse(List<String> lines) {
         List<Diff> diffs = new ArrayList<>();
         for (int i = start(lines); i < lines.size(); ) {
@@ -30,7 +30,7 @@ record Diff(String file, List<Hunk> hunks) {
         return diffs;
     }
 
-    /** The first line of the first diff. */
+    /** Returns the index of the line that starts the first diff, or the line count if none does. */
     static int start(List<String> lines) {
         for (int i = 0; i < lines.size(); i++) {
             if (lines.get(i).startsWith(FROM)) {
@@ -68,7 +68,7 @@ record Diff(String file, List<Hunk> hunks) {
         return hunks;
     }
 
-    /** The text of the file with all hunks in; throws IllegalArgumentException that names one. */
+    /** Returns the patched text. Throws IllegalArgumentException if a hunk does not apply. */
     String apply(String text) {
         String changed = "\n" + text;
         for (Hunk hunk : hunks) {

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The mutants keep up with the code. */
+/** Tests {@link Diff}, and checks that every mutant still applies to the current code. */
 class DiffTest {
     private static final List<String> DIFF = List.of(
             "what it is about",
@@ -41,7 +41,7 @@ class DiffTest {
     }
 
     @Test
-    void aHunkAppliesWhereverItsLinesStand() {
+    void hunkAppliesAtAnyLineNumber() {
         Diff diff = Diff.parse(DIFF).get(0);
         assertThat(diff.file()).isEqualTo("x/A.java");
         assertThat(diff.apply("{\n    a();\n}\n")).isEqualTo("{\n    b();\n}\n");
@@ -50,7 +50,7 @@ class DiffTest {
     }
 
     @Test
-    void aHunkWhoseLinesAreNotThereIsNamed() {
+    void errorNamesHunkThatDoesNotMatch() {
         Diff diff = Diff.parse(DIFF).get(0);
         for (String other :
                 List.of("", "{\n    a();  \n}\n", "{\n\n    a();\n}\n", "{\n    b();\n}\n")) {
@@ -60,7 +60,7 @@ class DiffTest {
     }
 
     @Test
-    void aHunkWithTwoPlacesIsRefused() {
+    void rejectsHunkThatMatchesTwice() {
         Diff diff = Diff.parse(DIFF).get(0);
         assertThatThrownBy(() -> diff.apply("{\n    a();\n}\n{\n    a();\n}\n"))
                 .hasMessageContaining("more than once");

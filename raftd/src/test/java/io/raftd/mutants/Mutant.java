@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
@@ -21,30 +20,30 @@ import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
 /**
- * One fault that is put into the code.
+ * A deliberate bug, stored as a diff against the production code, that the tests must detect.
  *
- * @param name of its file, which begins with the acceptance case
- * @param fault in words
- * @param killers the tests that are to find it, {@code package.Class} or
- *     {@code package.Class#method} below {@code io.raftd}
+ * @param name the name of the diff file, which starts with the acceptance case
+ * @param fault a description of the bug
+ * @param killers the tests that should fail, as {@code package.Class} or
+ *     {@code package.Class#method} relative to {@code io.raftd}
  */
 record Mutant(String name, String fault, List<String> killers, List<Diff> diffs) {
     private static final Path TOP = Path.of("..").toAbsolutePath().normalize();
     private static final Path DIRECTORY = TOP.resolve("raftd/src/test/resources/mutants");
     private static final String KILLERS = "Killed by:";
 
-    /** What no simulated node runs: sockets, frames and the real disk. */
+    /** Matches the code that the simulator does not run: sockets, framing and real disk access. */
     private static final Pattern UNSIMULATED =
             Pattern.compile(".*/(transport|server|protocol)/.*|.*/DiskFiles\\.java");
 
     private static final JavaCompiler COMPILER =
             Objects.requireNonNull(ToolProvider.getSystemJavaCompiler(), "needs a JDK");
 
-    /** Shared, for it remembers what is in the jars. */
+    /** The file manager is shared because it caches the contents of the jars. */
     private static final StandardJavaFileManager FILES =
             COMPILER.getStandardFileManager(null, null, StandardCharsets.UTF_8);
 
-    /** By name. */
+    /** Returns all mutants, sorted by name. */
     static List<Mutant> all() {
         try (Stream<Path> files = Files.list(DIRECTORY)) {
             return files.sorted().map(Mutant::read).toList();
@@ -72,12 +71,12 @@ record Mutant(String name, String fault, List<String> killers, List<Diff> diffs)
         }
     }
 
-    /** Some simulated node runs the changed code. */
+    /** Returns whether the simulator runs any of the changed files. */
     boolean isSimulated() {
         return diffs.stream().anyMatch(d -> !UNSIMULATED.matcher(d.file()).matches());
     }
 
-    /** Compiles the changed sources against all others. */
+    /** Compiles the mutated sources against the current class path. */
     void compileTo(Path classes) {
         try {
             List<JavaFileObject> sources = new ArrayList<>();
@@ -88,11 +87,11 @@ record Mutant(String name, String fault, List<String> killers, List<Diff> diffs)
             FILES.setLocation(
                     StandardLocation.CLASS_OUTPUT,
                     List.of(Files.createDirectories(classes).toFile()));
-            StringWriter complaints = new StringWriter();
+            StringWriter diagnostics = new StringWriter();
             List<String> options = List.of("-nowarn", "-proc:none");
-            if (!COMPILER.getTask(complaints, FILES, null, options, null, sources)
+            if (!COMPILER.getTask(diagnostics, FILES, null, options, null, sources)
                     .call()) {
-                throw new IllegalArgumentException("does not compile: " + complaints);
+                throw new IllegalArgumentException("does not compile: " + diagnostics);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

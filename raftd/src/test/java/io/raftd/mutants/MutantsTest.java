@@ -25,11 +25,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every mutant is killed: by the tests that its diff names, else by the other tests that take no
- * processes, else by random seeds of the simulator. Whether those alone would find it is told
- * besides. {@code -Dmutant=S01} takes the mutants whose names begin so; {@code -Dmutants.budget}
- * and {@code -Dmutants.alone} are the seconds that seeds get for a mutant that all tests let live,
- * and for any.
+ * Checks that the tests detect, or kill, every deliberate bug in the {@code mutants} resources.
+ *
+ * <p>Each mutant faces up to three stages: the tests that its diff names, all other in-process
+ * tests, and random simulator seeds. The report also shows whether the seeds alone find the bug.
+ *
+ * <p>{@code -Dmutant=S01} selects mutants by name prefix. {@code -Dmutants.budget} sets the seconds
+ * of simulation for a mutant that survived the tests. {@code -Dmutants.alone} sets them for a
+ * mutant that is already killed.
  */
 @Tag("gate")
 @Timeout(value = 1, unit = HOURS)
@@ -48,7 +51,9 @@ class MutantsTest {
     /** The seconds that each stage takes without a mutant. */
     private final Map<String, Double> controls = new HashMap<>();
 
-    /** {@code alone}: what random seeds found, null if they were not asked. */
+    /**
+     * A row of the report. {@code alone} is the result of the random seeds, or null if none ran.
+     */
     private record Row(
             Mutant mutant, Verdict killed, @Nullable Verdict alone) {}
 
@@ -69,7 +74,7 @@ class MutantsTest {
         int seconds = killed.failed() == null ? BUDGET : ALONE;
         Verdict alone = null;
         if (mutant.isSimulated() && seconds > 0) {
-            alone = hunt(mutant, seconds);
+            alone = searchSeeds(mutant, seconds);
             killed = killed.failed() == null ? killed.then(alone) : killed;
         }
         rows.add(new Row(mutant, killed, alone));
@@ -82,7 +87,7 @@ class MutantsTest {
         return OUTPUT.resolve(mutant.name()).resolve("classes");
     }
 
-    /** It hangs when it takes ten times as long as the whole stage takes without a mutant. */
+    /** Runs one stage. It counts as hung after ten times the stage's duration without a mutant. */
     private Verdict test(String stage, List<String> whole, Mutant mutant, List<String> tests) {
         double control = control(stage, whole);
         return TestProcess.run(
@@ -93,7 +98,7 @@ class MutantsTest {
                 Duration.ofSeconds(10 + (long) (10 * control)));
     }
 
-    private Verdict hunt(Mutant mutant, int seconds) {
+    private Verdict searchSeeds(Mutant mutant, int seconds) {
         control("seeds", SEEDS);
         long from = new SecureRandom().nextLong(1, Long.MAX_VALUE / 2);
         return TestProcess.run(
@@ -104,7 +109,7 @@ class MutantsTest {
                 Duration.ofSeconds(seconds + 60L));
     }
 
-    /** Nothing fails without a mutant. */
+    /** Checks once that a stage passes without a mutant, and returns its duration in seconds. */
     private double control(String stage, List<String> tests) {
         return controls.computeIfAbsent(stage, name -> {
             Verdict verdict = TestProcess.run(

@@ -35,8 +35,8 @@ import org.junit.platform.launcher.core.LauncherExecutionRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /**
- * Tests in a process of their own, on one core, with some classes in front of the shipped ones. The
- * first failure ends it.
+ * Runs tests in a separate JVM on one core, with a mutant's classes first on the class path. The
+ * run stops at the first failure.
  */
 final class TestProcess {
     private static final String ROOT = "io.raftd";
@@ -45,25 +45,25 @@ final class TestProcess {
     private TestProcess() {}
 
     /**
-     * How it ended.
+     * The result of a run.
      *
-     * @param failed the first test that did, or "hangs"; null if all passed
-     * @param seconds from the start of the process to that failure, or to its end
-     * @param message of the failure
+     * @param failed the first failing test, "hangs" after a timeout, or null if all tests passed
+     * @param seconds the time from the start of the process to the failure or the last test
+     * @param message the failure's message
      */
     record Verdict(@Nullable String failed, double seconds, String message) {
-        /** What comes of both, one after the other. */
+        /** Returns the result of the next run, with the durations of both runs added up. */
         Verdict then(Verdict next) {
             return new Verdict(next.failed, seconds + next.seconds, next.message);
         }
     }
 
     /**
-     * Runs tests, named as in {@link Mutant#killers}, or all below a package.
+     * Runs tests, given as package names or in the form of {@link Mutant#killers}.
      *
-     * @param directory for what the process writes, created, and kept
-     * @param properties of the process, {@code -Dname=value}
-     * @param limit when it is ended, and counts as hanging
+     * @param directory the directory to create for the process's output, which is kept
+     * @param properties system properties in the form {@code -Dname=value}
+     * @param limit the time after which the process is killed and counts as hung
      */
     static Verdict run(
             Path directory,
@@ -98,7 +98,7 @@ final class TestProcess {
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile())
                     .start();
-            boolean ended = end(process, limit);
+            boolean ended = awaitAndKill(process, limit);
             double seconds = (System.nanoTime() - start) / 1e9;
             if (!ended) {
                 return new Verdict("hangs", seconds, lastLine(output));
@@ -112,7 +112,8 @@ final class TestProcess {
         }
     }
 
-    private static boolean end(Process process, Duration limit) throws InterruptedException {
+    private static boolean awaitAndKill(Process process, Duration limit)
+            throws InterruptedException {
         try {
             return process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS);
         } finally {
@@ -121,7 +122,7 @@ final class TestProcess {
         }
     }
 
-    /** The first core that this process may use. */
+    /** Returns a command prefix that pins a process to the first allowed core, if possible. */
     private static List<String> onOneCore() throws IOException {
         Path status = Path.of("/proc/self/status");
         if (!Files.isExecutable(TASKSET) || !Files.exists(status)) {
@@ -149,7 +150,7 @@ final class TestProcess {
         return new Verdict(failed, Double.parseDouble(lines.get(0)), message);
     }
 
-    /** The process: the file for the verdict, then the tests. */
+    /** Runs in the child JVM. The arguments are the result file, followed by the tests. */
     public static void main(String[] args) throws IOException {
         List<DiscoverySelector> tests =
                 Stream.of(args).skip(1).map(TestProcess::selector).toList();
@@ -175,13 +176,14 @@ final class TestProcess {
             throw new IllegalStateException("no tests in " + List.of(args));
         }
         Files.writeString(Path.of(args[0]), first.toString());
-        // A mutant may leave threads behind that never end.
+        // A mutant may leave threads running that would keep the JVM alive.
         System.exit(0);
     }
 
     /**
-     * Of a package only what the build runs, and every class that is named. Campaigns of seeds are
-     * left out: they take their time to explain a failure, and {@code SeedHunt} does not.
+     * Returns patterns that match the unit tests and any class named explicitly. The caller
+     * excludes the seed campaigns, which spend a long time minimizing a failure. {@code SeedSearch}
+     * replaces them.
      */
     private static String[] patterns(String... args) {
         return Stream.concat(
@@ -190,7 +192,9 @@ final class TestProcess {
                 .toArray(String[]::new);
     }
 
-    /** Of a test that must exist. */
+    /**
+     * Returns the selector for a package, class or method. Fails for an unknown class or method.
+     */
     static DiscoverySelector selector(String test) {
         int hash = test.indexOf('#');
         String type = ROOT + "." + (hash < 0 ? test : test.substring(0, hash));

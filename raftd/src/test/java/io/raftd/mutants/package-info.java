@@ -1,16 +1,17 @@
 /**
- * Shows that the tests bite: each diff in {@code src/test/resources/mutants} puts one fault into
- * the shipped code, named by the acceptance case that it belongs to, and the tests must find it.
+ * Mutation tests, which show that the test suite detects bugs. Each diff in
+ * {@code src/test/resources/mutants} adds one bug to the production code. Its file name starts with
+ * the acceptance case that the bug violates.
  *
  * <pre>
  *   S01-vote-forgotten.diff
- *     A restarted node does not remember its vote.              what the fault is
- *     Killed by: raft.RestartTest#theVoteOutlivesACrash         tests, without io.raftd
- *     --- a/raftd/src/main/java/io/raftd/raft/Raft.java         git apply takes it as it is
+ *     A restarted node does not remember its vote.         describes the bug
+ *     Killed by: package.Class#method                      names tests, relative to io.raftd
+ *     --- a/raftd/src/main/java/io/raftd/raft/Raft.java    starts a patch for git apply
  * </pre>
  *
- * Every build compiles them all ({@link io.raftd.mutants.DiffTest}), so that they keep up with the
- * code; the gate runs them ({@link io.raftd.mutants.MutantsTest}).
+ * <p>{@link io.raftd.mutants.DiffTest} compiles all mutants in every build, so that they stay up to
+ * date. {@link io.raftd.mutants.MutantsTest} runs them in the release gate.
  */
 @NullMarked
 package io.raftd.mutants;

@@ -9,10 +9,10 @@ import io.raftd.node.NodeStatus;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** How a cluster comes to be, and who belongs to it. */
+/** Simulated scenarios for bootstrapping a cluster from a list of initial members. */
 class BootstrapScenarioTest {
     @Test
-    void itWaitsForAll() {
+    void bootstrapWaitsForAllNodes() {
         Simulator world = new Simulator(SimPlan.calm(1, 3));
         world.nodes().get(0).start();
         world.nodes().get(1).start();
@@ -38,7 +38,7 @@ class BootstrapScenarioTest {
     }
 
     @Test
-    void aWipedNodeStaysOutside() {
+    void wipedNodeDoesNotRejoinByItself() {
         Scenario cluster = Scenario.of(3);
         SimNode wiped = cluster.followers().get(0);
         UUID lost = replica(wiped).disk();
@@ -53,7 +53,7 @@ class BootstrapScenarioTest {
     }
 
     @Test
-    void aNodeRestsWhileASlowDiskTakesInItsBirth() {
+    void nodeDoesNotSpinWhileBootstrapWaitsForDisk() {
         Simulator world = new Simulator(SimPlan.calm(1, 3));
         world.start();
         world.nodes().forEach(node -> node.stallDisk(5 * SECOND, () -> {}));

@@ -4,24 +4,24 @@ import io.raftd.node.Refusal;
 import io.raftd.node.Reply;
 import org.jspecify.annotations.Nullable;
 
-/** Remembers the one answer to a request. */
+/** Records the reply to a request so that a test can inspect it. A second reply fails the test. */
 final class CapturedReply<T> implements Reply<T> {
     private @Nullable T value;
     private @Nullable Refusal refusal;
 
     @Override
     public void done(T answer) {
-        once();
+        checkUnanswered();
         value = answer;
     }
 
     @Override
     public void refused(Refusal reason) {
-        once();
+        checkUnanswered();
         refusal = reason;
     }
 
-    private void once() {
+    private void checkUnanswered() {
         Violation.unless(
                 !isAnswered(), "a request has two answers, the first %s %s", value, refusal);
     }
@@ -30,13 +30,13 @@ final class CapturedReply<T> implements Reply<T> {
         return value != null || refusal != null;
     }
 
-    /** What was done; null while there is no answer, or it was refused. */
+    /** Returns the result, or null if the request is pending or was refused. */
     @Nullable
     T value() {
         return value;
     }
 
-    /** Why it was refused, null if it was not. */
+    /** Returns the reason for the refusal, or null if the request was not refused. */
     Refusal.@Nullable Reason refusal() {
         return refusal == null ? null : refusal.reason();
     }

@@ -1,7 +1,6 @@
 package io.raftd.sim;
 
 import io.raftd.sim.SimFiles.Operation;
-
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -9,24 +8,24 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What processes did to files, by operation and kind of file, and how often a process died at it:
- * before it, or in the middle of a write.
+ * Counts simulated crashes by file operation and kind of file, to show that crash injection covers
+ * every combination. A crash happens just before an operation, or in the middle of a write.
  */
 final class CrashPoints {
-    /** Files of a data directory that are treated alike. */
+    /** The kinds of files in a data directory. */
     enum Kind {
         IDENTITY,
         HARD_STATE,
         SEGMENT,
         SNAPSHOT,
-        /** A snapshot that is coming in. */
+        /** A snapshot that is being received. */
         STAGED,
-        ASIDE,
+        TEMPORARY,
         DIRECTORY;
 
         static Kind of(String file) {
             if (file.endsWith(".tmp")) {
-                return ASIDE;
+                return TEMPORARY;
             }
             if (file.endsWith(".log")) {
                 return SEGMENT;
@@ -46,7 +45,7 @@ final class CrashPoints {
     /** One kind of operation on one kind of file. */
     record Point(Operation operation, Kind kind) {}
 
-    /** How often a process died there, for each that was reached. */
+    /** The number of crashes at each point that has been reached. */
     private final Map<Operation, Map<Kind, Long>> deaths = new EnumMap<>(Operation.class);
 
     void count(Operation operation, String file, boolean death) {
@@ -54,7 +53,7 @@ final class CrashPoints {
                 .merge(Kind.of(file), death ? 1L : 0L, Long::sum);
     }
 
-    /** The points that processes have reached. */
+    /** Returns the points that any process has reached. */
     List<Point> reached() {
         List<Point> points = new ArrayList<>();
         deaths.forEach((operation, kinds) ->
@@ -62,7 +61,7 @@ final class CrashPoints {
         return points;
     }
 
-    /** Deaths at every point that was reached. */
+    /** Returns the number of crashes at each point reached, by the point's name. */
     Map<String, Long> deaths() {
         Map<String, Long> byName = new TreeMap<>();
         deaths.forEach((operation, kinds) ->

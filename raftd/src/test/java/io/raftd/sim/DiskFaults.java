@@ -13,96 +13,100 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * What disks may do, at work and, to the files of a node that is down, at rest. A node whose files
- * were changed at rest refuses to start, and then gets them back as they were: its operator has a
- * good copy. Or it starts, and then lacks nothing that it had vouched for.
+ * The simulator's disk faults: slow, full or failing disks under a running node, and corrupted
+ * files of a stopped node.
+ *
+ * <p>A node with corrupted files must either refuse to start, or start with all the data that it
+ * had reported as durable. If it refuses, the simulator restores the original files, as an operator
+ * with a good copy would.
  */
 final class DiskFaults {
     private DiskFaults() {}
 
-    static void slow(FaultInstance harm) {
-        SimNode node = harm.victim();
-        node.slowDisk(harm.chance().between(MILLISECOND, 300 * MILLISECOND), harm::felt);
-        harm.undo(node::calmDisk);
+    static void slow(FaultInstance fault) {
+        SimNode node = fault.victim();
+        node.slowDisk(fault.random().between(MILLISECOND, 300 * MILLISECOND), fault::tookEffect);
+        fault.undo(node::resetDisk);
     }
 
-    static void stalled(FaultInstance harm) {
-        harm.victim().stallDisk(harm.chance().between(SECOND / 10, 10 * SECOND), harm::felt);
+    static void stalled(FaultInstance fault) {
+        fault.victim()
+                .stallDisk(fault.random().between(SECOND / 10, 10 * SECOND), fault::tookEffect);
     }
 
-    static void full(FaultInstance harm) {
-        SimNode node = harm.victim();
-        node.files().setFree(harm.chance().exponential(10_000), harm::felt);
-        harm.undo(() -> {
-            node.files().setFree(SimFiles.ROOM);
+    static void full(FaultInstance fault) {
+        SimNode node = fault.victim();
+        node.files().setFree(fault.random().exponential(10_000), fault::tookEffect);
+        fault.undo(() -> {
+            node.files().setFree(SimFiles.AMPLE_SPACE);
             node.startIfDown();
         });
     }
 
-    static void failingFsync(FaultInstance harm) {
-        failing(harm, EnumSet.of(Operation.FSYNC, Operation.FSYNC_DIRECTORY));
+    static void failingFsync(FaultInstance fault) {
+        failing(fault, EnumSet.of(Operation.FSYNC, Operation.FSYNC_DIRECTORY));
     }
 
-    static void failingWrite(FaultInstance harm) {
-        failing(harm, EnumSet.of(Operation.WRITE));
+    static void failingWrite(FaultInstance fault) {
+        failing(fault, EnumSet.of(Operation.WRITE));
     }
 
-    static void failingRead(FaultInstance harm) {
-        failing(harm, EnumSet.of(Operation.READ));
+    static void failingRead(FaultInstance fault) {
+        failing(fault, EnumSet.of(Operation.READ));
     }
 
-    private static void failing(FaultInstance harm, Set<Operation> operations) {
-        SimNode node = harm.victim();
-        node.files().fail(operations, harm::felt);
-        harm.undo(() -> {
+    private static void failing(FaultInstance fault, Set<Operation> operations) {
+        SimNode node = fault.victim();
+        node.files().fail(operations, fault::tookEffect);
+        fault.undo(() -> {
             node.files().fail(Set.of(), () -> {});
             node.startIfDown();
         });
     }
 
-    static void flip(FaultInstance harm) {
-        damage(harm, (image, chance) -> {
-            Place place = image.place(chance);
-            byte[] bytes = image.files.get(place.file);
-            if (bytes != null && place.from < place.to) {
-                int at = (int) chance.between(place.from, place.to - 1);
-                bytes[at] ^= (byte) (1 << chance.below(8));
+    static void flip(FaultInstance fault) {
+        damage(fault, (image, random) -> {
+            ByteRange target = image.target(random);
+            byte[] bytes = image.files.get(target.file);
+            if (bytes != null && target.from < target.to) {
+                int at = (int) random.between(target.from, target.to - 1);
+                bytes[at] ^= (byte) (1 << random.below(8));
             }
         });
     }
 
-    static void misdirected(FaultInstance harm) {
-        damage(harm, (image, chance) -> {
-            Place place = image.place(chance);
-            byte[] to = image.files.get(place.file);
-            byte[] from = image.files.get(chance.pick(List.copyOf(image.files.keySet())));
-            int most = Math.min(place.to - place.from, chance.pick(List.of(28, 100, 512, 4096)));
+    static void misdirected(FaultInstance fault) {
+        damage(fault, (image, random) -> {
+            ByteRange target = image.target(random);
+            byte[] to = image.files.get(target.file);
+            byte[] from = image.files.get(random.pick(List.copyOf(image.files.keySet())));
+            int most = Math.min(target.to - target.from, random.pick(List.of(28, 100, 512, 4096)));
             if (to != null && from != null && from.length > 0 && most > 0) {
-                int at = (int) chance.between(place.from, place.to - most);
-                int source = chance.below(from.length);
+                int at = (int) random.between(target.from, target.to - most);
+                int source = random.below(from.length);
                 int length = Math.min(most, from.length - source);
                 System.arraycopy(from.clone(), source, to, at, length);
             }
         });
     }
 
-    static void shortened(FaultInstance harm) {
-        damage(harm, (image, chance) -> {
-            Place place = image.place(chance);
-            byte[] bytes = image.files.get(place.file);
-            if (bytes != null && place.to == bytes.length && place.from < place.to) {
-                int length = (int) chance.between(place.from, place.to - 1);
-                image.files.put(place.file, Arrays.copyOf(bytes, length));
+    static void shortened(FaultInstance fault) {
+        damage(fault, (image, random) -> {
+            ByteRange target = image.target(random);
+            byte[] bytes = image.files.get(target.file);
+            if (bytes != null && target.to == bytes.length && target.from < target.to) {
+                int length = (int) random.between(target.from, target.to - 1);
+                image.files.put(target.file, Arrays.copyOf(bytes, length));
             }
         });
     }
 
-    static void filesChanged(FaultInstance harm) {
-        damage(harm, (image, chance) -> {
-            String some = chance.pick(List.copyOf(image.files.keySet()));
+    static void filesChanged(FaultInstance fault) {
+        damage(fault, (image, random) -> {
+            String some = random.pick(List.copyOf(image.files.keySet()));
             byte[] bytes = image.files.getOrDefault(some, new byte[0]);
             String next = image.nextSegment();
-            switch (chance.below(4)) {
+            switch (random.below(4)) {
                 case 0 -> image.remove(some);
                 case 1 -> image.files.put(next, new byte[0]);
                 case 2 -> image.files.put(next, bytes.clone());
@@ -111,61 +115,61 @@ final class DiskFaults {
         });
     }
 
-    static void foreignDirectory(FaultInstance harm) {
-        SimNode other = harm.world().anyNode(harm.chance());
+    static void foreignDirectory(FaultInstance fault) {
+        SimNode other = fault.world().anyNode(fault.random());
         if (isMember(other)) {
-            damage(harm, (image, chance) -> {
+            damage(fault, (image, random) -> {
                 image.files.clear();
                 image.files.putAll(other.files().image());
             });
         }
     }
 
-    static void wipe(FaultInstance harm) {
-        SimNode node = harm.victim();
-        if (!node.isLost() && harm.world().mayLose(node)) {
-            node.lose();
-            harm.felt();
-            harm.world().operator().replace(node);
-            harm.undo(() -> harm.world().operator().bringBack(node));
+    static void wipe(FaultInstance fault) {
+        SimNode node = fault.victim();
+        if (!node.isLost() && fault.world().mayLose(node)) {
+            node.loseDisk();
+            fault.tookEffect();
+            fault.world().operator().replace(node);
+            fault.undo(() -> fault.world().operator().bringBack(node));
         }
     }
 
-    static void rebuild(FaultInstance harm) {
-        SimNode node = harm.victim();
+    static void rebuild(FaultInstance fault) {
+        SimNode node = fault.victim();
         NodeStatus status = node.status();
         if (!isMember(node)
                 || node.files().isFailing()
                 || node.files().isFull()
-                || !harm.world().canDoWithout(Objects.requireNonNull(status))) {
+                || !fault.world().canDoWithout(Objects.requireNonNull(status))) {
             return;
         }
         node.losePower();
         SortedMap<String, byte[]> good = node.files().image();
         Image image = new Image(node.files());
-        image.damageLog(harm.chance());
+        image.damageLog(fault.random());
         node.files().replace(image.files);
-        if (node.giveUpLog(status.self(), harm.chance())) {
-            harm.felt();
+        if (node.dropLog(status.self(), fault.random())) {
+            fault.tookEffect();
         } else {
             node.files().replace(good);
         }
         node.startIfDown();
-        harm.undo(node::startIfDown);
+        fault.undo(node::startIfDown);
     }
 
-    /** From one byte of a file up to, not including, another. */
-    private record Place(String file, int from, int to) {}
+    /** A byte range of a file. {@code to} is exclusive. */
+    private record ByteRange(String file, int from, int to) {}
 
-    /** Does something to the files of a node. */
+    /** Corrupts the files of a node. */
     private interface Damage {
-        void to(Image image, SeededRandom chance);
+        void to(Image image, SeededRandom random);
     }
 
     /**
-     * What a directory holds, and what of it a change must not reach unnoticed: the end of the
-     * newest segment behind the last mark is not vouched for, and its damage looks like a torn
-     * write; so does the loss of that segment as a whole.
+     * A copy of a node's files, which offers only targets where corruption is detectable or
+     * harmless. It excludes the records after the last fsync mark, and never deletes the newest
+     * segment. A node cannot distinguish either case from a torn write.
      */
     private static final class Image {
         final SortedMap<String, byte[]> files;
@@ -176,26 +180,26 @@ final class DiskFaults {
             log = SegmentExtent.of(disk);
         }
 
-        Place place(SeededRandom chance) {
-            String file = chance.pick(List.copyOf(files.keySet()));
+        ByteRange target(SeededRandom random) {
+            String file = random.pick(List.copyOf(files.keySet()));
             int size = files.getOrDefault(file, new byte[0]).length;
             if (!file.equals(log.newest())) {
-                return new Place(file, 0, size);
+                return new ByteRange(file, 0, size);
             }
-            return chance.once(0.8)
-                    ? new Place(file, 0, log.vouchedTo())
-                    : new Place(file, log.end(), size);
+            return random.withProbability(0.8)
+                    ? new ByteRange(file, 0, log.fsyncedTo())
+                    : new ByteRange(file, log.end(), size);
         }
 
-        /** Where it is vouched for. */
-        void damageLog(SeededRandom chance) {
+        /** Flips a bit in a part of the log that an fsync mark covers. */
+        void damageLog(SeededRandom random) {
             List<String> segments =
                     files.keySet().stream().filter(f -> f.startsWith("log/")).toList();
-            String file = segments.isEmpty() ? "" : chance.pick(segments);
+            String file = segments.isEmpty() ? "" : random.pick(segments);
             byte[] bytes = files.get(file);
-            int to = file.equals(log.newest()) ? log.vouchedTo() : bytes == null ? 0 : bytes.length;
+            int to = file.equals(log.newest()) ? log.fsyncedTo() : bytes == null ? 0 : bytes.length;
             if (bytes != null && to > 0) {
-                bytes[chance.below(to)] ^= (byte) (1 << chance.below(8));
+                bytes[random.below(to)] ^= (byte) (1 << random.below(8));
             }
         }
 
@@ -215,19 +219,19 @@ final class DiskFaults {
         return status != null && status.state() == NodeStatus.State.MEMBER;
     }
 
-    private static void damage(FaultInstance harm, Damage damage) {
-        SimNode node = harm.victim();
+    private static void damage(FaultInstance fault, Damage damage) {
+        SimNode node = fault.victim();
         if (!isMember(node) || node.files().isFailing()) {
             return;
         }
         node.losePower();
         SortedMap<String, byte[]> good = node.files().image();
         Image image = new Image(node.files());
-        damage.to(image, harm.chance());
+        damage.to(image, fault.random());
         node.files().replace(image.files);
-        harm.feltIf(!equal(good, image.files));
+        fault.tookEffectIf(!equal(good, image.files));
         node.startDamaged(good);
-        harm.undo(() -> node.restore(good));
+        fault.undo(() -> node.restore(good));
     }
 
     private static boolean equal(SortedMap<String, byte[]> a, SortedMap<String, byte[]> b) {

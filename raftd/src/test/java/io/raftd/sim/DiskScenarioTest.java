@@ -27,12 +27,12 @@ import java.util.Set;
 import java.util.SortedMap;
 import org.junit.jupiter.api.Test;
 
-/** Disks that fail and fill up under a running node. */
+/** Simulated scenarios in which a node's disk fails or fills up. */
 class DiskScenarioTest {
-    /** The two that have been restarted hold nothing in memory: what is old they must read. */
+    /** The restart empties the leader's memory, so it must read old entries from disk. */
     @Case("S21")
     @Test
-    void aLeaderThatCannotReadItsLogSendsNothingOfItAndStops() {
+    void leaderWithUnreadableLogSendsNoEntriesAndStops() {
         Scenario cluster = Scenario.of(3);
         SimNode behind = cluster.followers().get(0);
         cluster.isolate(behind);
@@ -63,10 +63,10 @@ class DiskScenarioTest {
         cluster.world().agree();
     }
 
-    /** A second attempt would succeed, and prove nothing. */
+    /** A second fsync would succeed, but would not prove that the data reached the disk. */
     @Case("S41")
     @Test
-    void aForceThatFailedOnceIsNotTriedAgain() {
+    void failedFsyncIsNotRetried() {
         Scenario cluster = Scenario.of(1);
         SimNode node = cluster.leader();
         SimFiles files = node.files();
@@ -80,7 +80,7 @@ class DiskScenarioTest {
 
     @Case("S41")
     @Test
-    void whatADiskFailedToForceIsNotAcknowledgedAndARestartIsClean() {
+    void failedFsyncIsNotAcknowledgedAndRestartIsClean() {
         Scenario cluster = Scenario.of(1);
         SimNode node = cluster.leader();
         cluster.write();
@@ -99,10 +99,10 @@ class DiskScenarioTest {
         cluster.write();
     }
 
-    /** A power loss long after the failure shows what the disk really has. */
+    /** A later power loss reveals which data really reached the disk. */
     @Case("S41")
     @Test
-    void whatARestartFoundAfterAFailedForceOutlivesAPowerLoss() {
+    void dataRecoveredAfterFailedFsyncSurvivesPowerLoss() {
         Scenario cluster = Scenario.of(1);
         SimNode node = cluster.leader();
         for (int i = 0; i < 10; i++) {
@@ -123,7 +123,7 @@ class DiskScenarioTest {
 
     @Case("S42")
     @Test
-    void aFullDiskTurnsWritesAwayAndTakesThemAgainWithoutARestart() {
+    void fullDiskRejectsWritesAndRecoversWithoutRestart() {
         Scenario cluster = Scenario.of(1);
         SimNode node = cluster.leader();
         fill(cluster, node);
@@ -133,16 +133,18 @@ class DiskScenarioTest {
         assertThat(refused.refusal()).isEqualTo(Reason.NO_SPACE);
         assertThat(read.value()).isNotNull();
 
-        node.files().setFree(SimFiles.ROOM);
+        node.files().setFree(SimFiles.AMPLE_SPACE);
         cluster.await("there is room", SECOND, () -> !status(node).alarms().full());
         cluster.write();
         assertThat(node.isUp()).isTrue();
     }
 
-    /** It is needed for a quorum, and lacks more than fits. */
+    /**
+     * The follower is needed for a quorum, and the entries that it lacks do not fit on its disk.
+     */
     @Case("S42")
     @Test
-    void aFollowerWithAFullDiskWaitsForRoom() {
+    void followerWithFullDiskWaitsForSpace() {
         Scenario cluster = Scenario.of(3);
         SimNode full = cluster.followers().get(0);
         SimNode other = cluster.followers().get(1);
@@ -165,13 +167,13 @@ class DiskScenarioTest {
         assertThat(status(full).alarms().full()).isTrue();
 
         other.startIfDown();
-        full.files().setFree(SimFiles.ROOM);
+        full.files().setFree(SimFiles.AMPLE_SPACE);
         cluster.world().settle();
         cluster.world().agree();
         assertThat(lastIndex(full)).isEqualTo(lastIndex(cluster.leader()));
     }
 
-    /** Writes to this leader until its disk has no room for new entries. */
+    /** Writes to the leader until its disk has no space for new entries. */
     private static void fill(Scenario cluster, SimNode leader) {
         leader.files().setFree(0);
         List<CapturedReply<Result>> writes = new ArrayList<>();
@@ -183,10 +185,10 @@ class DiskScenarioTest {
         });
     }
 
-    /** Afterwards the full node follows, and is spared until it has room again. */
+    /** The old leader stays up as a follower, and catches up once it has space again. */
     @Case("S49")
     @Test
-    void aLeaderWithAFullDiskHandsOverAndWritesGoOn() {
+    void leaderWithFullDiskTransfersLeadership() {
         Scenario cluster = Scenario.of(3);
         SimNode full = cluster.leader();
         fill(cluster, full);
@@ -202,16 +204,16 @@ class DiskScenarioTest {
         assertThat(full.isUp()).isTrue();
         assertThat(status(full).alarms().full()).isTrue();
 
-        full.files().setFree(SimFiles.ROOM);
+        full.files().setFree(SimFiles.AMPLE_SPACE);
         cluster.world().settle();
         cluster.world().agree();
         assertThat(lastIndex(full)).isEqualTo(lastIndex(cluster.leader()));
     }
 
-    /** What is written in place, and what was zeroed ahead, needs no new room. */
+    /** Votes are written in place and segments are preallocated, so neither needs new space. */
     @Case("S42")
     @Test
-    void aNodeWithAFullDiskVotesAndCommitsWhatIsInHand() {
+    void nodeWithFullDiskVotesAndUsesPreallocatedSpace() {
         Scenario cluster = Scenario.of(3);
         SimNode full = cluster.followers().get(0);
         SimNode other = cluster.followers().get(1);
@@ -232,9 +234,9 @@ class DiskScenarioTest {
         cluster.world().agree();
     }
 
-    /** The simulator's own: seed 6091600371119146520 left such a node down for good. */
+    /** Tests the simulator itself. The node crashes before it can detect the damage. */
     @Test
-    void whoRefusesToStartOnlyAfterADeathHasItsFilesAgainToo() {
+    void filesAreRestoredWhenRefusalFollowsCrash() {
         Scenario cluster = Scenario.of(3);
         SimNode node = cluster.followers().get(0);
         node.losePower();
@@ -251,18 +253,18 @@ class DiskScenarioTest {
         cluster.world().agree();
     }
 
-    /** It stands still from its last write on, until its end. Seed 564 of the gate. */
+    /** The node is paused during shutdown, so that the final fsync is the one that fails. */
     @Case("S41")
     @Test
-    void aForceThatFailsAsTheNodeStopsEndsItAllTheSame() {
+    void nodeExitsWhenFsyncFailsDuringShutdown() {
         Scenario cluster = Scenario.of(3);
         SimNode node = cluster.leader();
         cluster.write();
         node.stop(() -> {});
-        node.halt();
+        node.pause();
         cluster.run(10 * SECOND);
         node.files().failFsyncs(true);
-        node.goOn();
+        node.resume();
         cluster.await("it stops", SECOND, () -> !node.isUp());
         node.files().failFsyncs(false);
         cluster.await("it starts again", 10 * SECOND, node::isUp);
@@ -270,10 +272,10 @@ class DiskScenarioTest {
         cluster.world().agree();
     }
 
-    /** The later one is gone, the earlier one still whole. Seed 4408535902041859670. */
+    /** At the crash, the newer segment is deleted but the older one is not yet truncated. */
     @Case("S14")
     @Test
-    void whoDiesBetweenTwoSegmentsOfACutComesBack() {
+    void recoversFromCrashInTruncationAcrossSegments() {
         int room = write(Scenario.of(3), Integer.MAX_VALUE) - 2;
         Scenario cluster = Scenario.of(3);
         SimNode old = cluster.leader();
@@ -296,7 +298,7 @@ class DiskScenarioTest {
         cluster.network().heal();
         cluster.await("it dies", 10 * SECOND, () -> !old.isUp());
         assertThat(segments(old)).isEqualTo(1);
-        old.dieNot();
+        old.cancelCrash();
         old.startIfDown();
         cluster.world().settle();
         cluster.world().agree();
@@ -308,12 +310,12 @@ class DiskScenarioTest {
                 .count();
     }
 
-    /** So many writes, or as many as it takes to begin a second segment; how many those are. */
+    /** Writes until a second segment starts, at most {@code atMost} times. Returns the count. */
     private static int write(Scenario cluster, int atMost) {
         int written = 0;
         while (written < atMost && segments(cluster.leader()) == 1) {
-            CapturedReply<Result> told = cluster.put(cluster.leader(), "k", new byte[1_000]);
-            cluster.await("a write", SECOND, told::isAnswered);
+            CapturedReply<Result> reply = cluster.put(cluster.leader(), "k", new byte[1_000]);
+            cluster.await("a write", SECOND, reply::isAnswered);
             written++;
         }
         return written;

@@ -17,41 +17,43 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the disk of a replica is bound to hold: all that its storage has reported as done. While a
- * call is under way, and after a crash in it, the disk may have got any way between the state
- * before and the one after. The log is told from its first entry on, though the disk may hold a
- * snapshot in place of its beginning.
+ * The simulator's model of the data that a replica's disk must contain: everything that its storage
+ * has reported as durable. Each restart is checked against this model.
+ *
+ * <p>If the process crashes during a storage call, the disk may be in any state between those
+ * before and after the call. The model keeps the whole log from index 1, even if the disk has
+ * replaced a prefix with a snapshot.
  */
 final class DurableState {
     private final ReplicaId self;
-    private final EntryTree ledger;
+    private final EntryTree entryTree;
     private @Nullable UUID cluster;
     private HardState hardState = HardState.NONE;
     private List<Entry> log = new ArrayList<>();
-    private List<Write> underWay = List.of();
+    private List<Write> inFlight = List.of();
     private @Nullable UUID forming;
     private boolean rebuilding;
 
-    /** It has just been given up, and any beginning of it may be left. */
-    private boolean givenUp;
+    /** Whether the log was dropped since the last start. Any prefix of it may remain on disk. */
+    private boolean dropped;
 
-    /** What the log was when the copy was made that is on the disk now, if there is one. */
+    /** The entries of the older copy that was put back on the disk, if any. */
     private List<Entry> copied = List.of();
 
-    /** Nothing on the disk shows that the copy is an older one. */
+    /** Whether the node has no way to see that its files are an older copy. */
     private boolean unaware;
 
-    /** All that the log ever held that was lost and is not there again, perhaps acknowledged. */
+    /** The entries of a lost log, kept until it is rebuilt. They may have been acknowledged. */
     private final Set<Entry> lost = new HashSet<>();
 
-    /** The newest snapshot; and one that may be there, for all that is known. */
+    /** The newest snapshot that is known to be durable. */
     private @Nullable SnapshotPoint snapshot;
 
-    private @Nullable SnapshotPoint perhaps;
+    private @Nullable SnapshotPoint pendingSnapshot;
 
-    DurableState(ReplicaId self, EntryTree ledger) {
+    DurableState(ReplicaId self, EntryTree entryTree) {
         this.self = self;
-        this.ledger = ledger;
+        this.entryTree = entryTree;
     }
 
     ReplicaId self() {
@@ -62,60 +64,64 @@ final class DurableState {
         return hardState;
     }
 
-    /** By its log, or by a snapshot that has more. */
+    /** Returns the last index covered by the log or the snapshot. */
     long lastIndex() {
         return Math.max(log.size(), snapshot == null ? 0 : snapshot.index());
     }
 
-    /** Null when nothing is stored at {@code index}. */
+    /** Returns the entry at {@code index}, or null if there is none. */
     @Nullable
     Entry at(long index) {
         return index >= 1 && index <= log.size() ? log.get((int) index - 1) : null;
     }
 
-    /** In its log, or in what its snapshot stands for. */
+    /** Returns whether the entry is in the log or is covered by the snapshot. */
     boolean holds(Entry entry) {
         Entry stored = at(entry.index());
         return stored != null && stored.crc() == entry.crc()
                 || snapshot != null
                         && entry.index() <= snapshot.index()
-                        && ledger.committed(entry.index()).entry().crc() == entry.crc();
+                        && entryTree.committed(entry.index()).entry().crc() == entry.crc();
     }
 
-    /** It has lost its log, and its disk says so. */
+    /** Returns whether the replica has lost its log and has not rebuilt it yet. */
     boolean isRebuilding() {
         return rebuilding;
     }
 
-    /** The node's operator gives the log up. */
-    void giveUp() {
+    /** Records that the operator has dropped the log. */
+    void dropLog() {
         lost.addAll(log);
         rebuilding = true;
-        givenUp = true;
+        dropped = true;
     }
 
     List<Entry> log() {
         return List.copyOf(log);
     }
 
-    /** An older copy of the log is put back; whether the disk shows that depends on the rest. */
-    void putBack(List<Entry> older, boolean isShown) {
-        giveUp();
+    /**
+     * Records that the operator has put back an older copy of the log.
+     *
+     * @param detectable whether the node's other files reveal that the log is outdated
+     */
+    void putBack(List<Entry> older, boolean detectable) {
+        dropLog();
         copied = older;
-        unaware = !isShown;
+        unaware = !detectable;
     }
 
-    /** What it has acknowledged of the log that was lost counts, though it is not there. */
+    /** Works like {@link #holds}, but includes lost entries, whose acknowledgements still count. */
     boolean hasHeld(Entry entry) {
         return holds(entry) || rebuilding && lost.contains(entry);
     }
 
-    /** All is there again that anybody may count on, be it committed later. */
+    /** Finishes a rebuild, and checks that every lost entry that is now committed is back. */
     private void rebuilt() {
         for (Entry entry : lost) {
             Violation.unless(
-                    entry.index() > ledger.committedIndex()
-                            || ledger.committed(entry.index()).entry().crc() != entry.crc()
+                    entry.index() > entryTree.committedIndex()
+                            || entryTree.committed(entry.index()).entry().crc() != entry.crc()
                             || holds(entry),
                     "Durability: %s counts as rebuilt, and lacks the committed %s",
                     self,
@@ -126,19 +132,19 @@ final class DurableState {
         unaware = false;
     }
 
-    /** A snapshot is about to be written or installed. It stands for what is committed. */
-    void keeping(SnapshotPoint point) {
-        Entry committed = ledger.committed(point.index()).entry();
+    /** Checks that a snapshot about to be written or installed is at a committed entry. */
+    void aboutToStore(SnapshotPoint point) {
+        Entry committed = entryTree.committed(point.index()).entry();
         Violation.unless(
                 committed.crc() == point.chain() && committed.term() == point.term(),
                 "%s keeps a snapshot at %s, where %s is committed",
                 self,
                 point,
                 committed);
-        perhaps = point;
+        pendingSnapshot = point;
     }
 
-    /** A snapshot is on the disk. */
+    /** Records that a snapshot is durable. */
     void kept(Snapshot kept) {
         if (snapshot == null || snapshot.index() < kept.index()) {
             snapshot = kept.point();
@@ -151,23 +157,23 @@ final class DurableState {
         storage.form(id, genesis);
         cluster = id;
         if (genesis != null) {
-            ledger.seen(self, genesis);
+            entryTree.seen(self, genesis);
             log.add(genesis);
         }
         forming = null;
     }
 
-    /** Lets {@code storage} do {@code writes}, and knows them as done if it returns. */
+    /** Passes the writes to the storage, and records them as durable if the call returns. */
     void persist(List<Write> writes, Storage storage) {
         HardState before = hardState;
         for (Write write : writes) {
             before = checkHardState(before, write.hardState());
-            write.entries().forEach(entry -> ledger.seen(self, entry));
+            write.entries().forEach(entry -> entryTree.seen(self, entry));
         }
-        underWay = writes;
+        inFlight = writes;
         storage.persist(writes);
         writes.forEach(this::apply);
-        underWay = List.of();
+        inFlight = List.of();
     }
 
     private HardState checkHardState(HardState before, @Nullable HardState next) {
@@ -190,7 +196,7 @@ final class DurableState {
             hardState = write.hardState();
         }
         if (write.reset() != null) {
-            log = ledger.path(write.reset().index(), write.reset().term());
+            log = entryTree.path(write.reset().index(), write.reset().term());
         }
         append(log, write.entries());
         if (write.rebuilt() && rebuilding) {
@@ -208,8 +214,8 @@ final class DurableState {
     }
 
     /**
-     * The replica found {@code recovered} and {@code stored} on its disk. All that was reported as
-     * done is there, and of a call that was under way at most what it was to do, in order.
+     * Checks the state that a restarted replica found on disk. All durable writes must be present.
+     * An interrupted call may have added only a prefix of its writes.
      */
     void recovered(RecoveredState recovered, List<Entry> stored) {
         Violation.unless(
@@ -220,12 +226,12 @@ final class DurableState {
                 self,
                 recovered.cluster(),
                 cluster);
-        stored.forEach(entry -> ledger.seen(self, entry));
+        stored.forEach(entry -> entryTree.seen(self, entry));
         SnapshotPoint found =
                 recovered.snapshot() == null ? null : recovered.snapshot().point();
         List<Entry> whole = whole(found, stored);
         if (recovered.cluster() != null) {
-            unlessRebuilt(recovered.rebuilding());
+            checkRebuildingFlag(recovered.rebuilding());
             Violation.unless(
                     cluster == null ? whole.size() <= 1 : isLegal(recovered.hardState(), whole),
                     "%s comes back with %s, %s and a log up to %s; had %s, %s up to %s, under way"
@@ -237,43 +243,43 @@ final class DurableState {
                     hardState,
                     snapshot,
                     at(log.size()),
-                    underWay);
+                    inFlight);
         }
         cluster = recovered.cluster();
         hardState = recovered.hardState();
         log = whole;
         snapshot = found;
-        perhaps = null;
-        underWay = List.of();
+        pendingSnapshot = null;
+        inFlight = List.of();
         forming = null;
-        givenUp = false;
+        dropped = false;
         copied = List.of();
     }
 
-    /** Until the disk was told to say otherwise, the replica knows that it lacks its log. */
-    private void unlessRebuilt(boolean saysRebuilding) {
+    /** Checks that a replica remembers the loss of its log until a write completes the rebuild. */
+    private void checkRebuildingFlag(boolean saysRebuilding) {
         unaware &= !saysRebuilding;
         if (unaware) {
             return;
         }
         if (rebuilding && !saysRebuilding) {
             Violation.unless(
-                    underWay.stream().anyMatch(Write::rebuilt),
+                    inFlight.stream().anyMatch(Write::rebuilt),
                     "%s has lost its log, and comes back without knowing it",
                     self);
-            underWay.forEach(this::apply);
+            inFlight.forEach(this::apply);
         }
         Violation.unless(
                 rebuilding == saysRebuilding, "%s comes back without its log, and had it", self);
     }
 
-    /** With what the snapshot stands for, as far as the log does not reach back to it. */
+    /** Returns the log from index 1, including the prefix that the snapshot has replaced. */
     private List<Entry> whole(@Nullable SnapshotPoint found, List<Entry> stored) {
         if (stored.isEmpty()) {
-            return found == null ? new ArrayList<>() : ledger.path(found.index(), found.term());
+            return found == null ? new ArrayList<>() : entryTree.path(found.index(), found.term());
         }
         Entry last = stored.get(stored.size() - 1);
-        List<Entry> whole = ledger.path(last.index(), last.term());
+        List<Entry> whole = entryTree.path(last.index(), last.term());
         int from = whole.size() - stored.size();
         Violation.unless(
                 whole.subList(from, whole.size()).equals(stored)
@@ -288,41 +294,45 @@ final class DurableState {
 
     private boolean isLegal(HardState found, List<Entry> stored) {
         boolean hard = found.equals(hardState);
-        boolean entries = stored.equals(log) || isSnapshots(stored) || isLeft(stored);
+        boolean entries =
+                stored.equals(log) || isResetToSnapshot(stored) || isRemnantOfDroppedLog(stored);
         List<Entry> reached = new ArrayList<>(log);
         long kept = log.size();
-        for (Write write : underWay) {
+        for (Write write : inFlight) {
             hard |= found.equals(write.hardState());
             if (write.reset() != null) {
-                reached = ledger.path(write.reset().index(), write.reset().term());
+                reached = entryTree.path(write.reset().index(), write.reset().term());
                 kept = reached.size();
             }
             if (!write.entries().isEmpty()) {
                 kept = Math.min(kept, write.entries().get(0).index() - 1);
             }
-            // A cut takes away whole segments, the newest first, before it shortens one.
-            entries |= stored.size() >= kept && isBeginning(stored, reached);
+            // Truncation deletes whole segments, newest first, before it shortens a segment.
+            entries |= stored.size() >= kept && isPrefix(stored, reached);
             append(reached, write.entries());
-            entries |= stored.size() >= kept && isBeginning(stored, reached);
+            entries |= stored.size() >= kept && isPrefix(stored, reached);
         }
         return hard && entries;
     }
 
-    private static boolean isBeginning(List<Entry> stored, List<Entry> of) {
+    private static boolean isPrefix(List<Entry> stored, List<Entry> of) {
         return stored.size() <= of.size() && stored.equals(of.subList(0, stored.size()));
     }
 
-    /** A log that was given up may be gone, but for any beginning of it, or be an older copy. */
-    private boolean isLeft(List<Entry> stored) {
-        return givenUp && (isBeginning(stored, log) || stored.equals(copied));
+    /** Returns whether the log was dropped and the disk has a prefix or an older copy of it. */
+    private boolean isRemnantOfDroppedLog(List<Entry> stored) {
+        return dropped && (isPrefix(stored, log) || stored.equals(copied));
     }
 
-    /** A log that lacks what a snapshot stands for is obsolete, and begins anew behind it. */
-    private boolean isSnapshots(List<Entry> stored) {
-        for (SnapshotPoint point : Arrays.asList(snapshot, perhaps)) {
+    /**
+     * Returns whether the log was reset to a snapshot. That is legal if the log did not contain the
+     * snapshot's last entry.
+     */
+    private boolean isResetToSnapshot(List<Entry> stored) {
+        for (SnapshotPoint point : Arrays.asList(snapshot, pendingSnapshot)) {
             if (point != null
                     && stored.size() == point.index()
-                    && stored.equals(ledger.path(point.index(), point.term()))
+                    && stored.equals(entryTree.path(point.index(), point.term()))
                     && (log.size() < point.index()
                             || log.get((int) point.index() - 1).term() != point.term())) {
                 return true;

@@ -17,14 +17,18 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What must hold of terms, votes and campaigns: I2, I3, I26. */
+/**
+ * Checks the election invariants of a simulated run. A replica votes once per term (I2), persists a
+ * vote before sending it (I3), and raises its term only if it could win (I26). {@link Invariants}
+ * lists all invariants.
+ */
 final class ElectionInvariants {
-    /** What one replica did as a voter and as a candidate, by term. */
+    /** One replica's history as a voter and as a candidate, by term. */
     private static final class Ballots {
         private final Map<Long, ReplicaId> votes = new HashMap<>();
-        /** Who has said that the replica might win. */
+        /** The replicas that granted this replica a pre-vote. */
         private final Map<Long, Set<ReplicaId>> supporters = new HashMap<>();
-        /** The configuration in which its campaign began. */
+        /** The replica's configuration at the start of each campaign. */
         private final Map<Long, Configuration> begun = new HashMap<>();
 
         private @Nullable Configuration now;
@@ -32,23 +36,23 @@ final class ElectionInvariants {
 
     private final Map<ReplicaId, Ballots> ballots = new HashMap<>();
     private long highestTerm;
-    private long highest;
+    private long highestCampaign;
 
     private Ballots of(ReplicaId replica) {
         return ballots.computeIfAbsent(replica, r -> new Ballots());
     }
 
-    /** The highest term that any node was ever in. */
+    /** Returns the highest term that any node has reached. */
     long highestTerm() {
         return highestTerm;
     }
 
-    /** Somebody campaigns in {@code term}. */
+    /** Records that some replica has campaigned in {@code term}. */
     void campaigned(long term) {
-        highest = Math.max(highest, term);
+        highestCampaign = Math.max(highestCampaign, term);
     }
 
-    /** A replica campaigns from now on. */
+    /** Records the configuration with which a replica becomes a candidate. */
     void begins(long term, ReplicaId candidate) {
         Ballots r = of(candidate);
         if (r.now != null) {
@@ -56,8 +60,8 @@ final class ElectionInvariants {
         }
     }
 
-    /** A voter tells a candidate what it thinks of a campaign. */
-    void opinion(PreVoteReply m) {
+    /** Records a pre-vote if it was granted. */
+    void preVoteAnswered(PreVoteReply m) {
         if (m.reason().granted()) {
             of(m.to())
                     .supporters
@@ -66,14 +70,14 @@ final class ElectionInvariants {
         }
     }
 
-    /** {@code m} leaves: its sender's vote for itself, and a campaign that had support. */
-    void campaigns(RequestVote m, HardState disk) {
+    /** Checks an outgoing vote request: the sender's own vote, and its pre-vote quorum. */
+    void voteRequested(RequestVote m, HardState disk) {
         votes(m.from(), m.term(), m.from(), disk);
         campaigned(m.term());
-        supported(m);
+        checkPreVoteQuorum(m);
     }
 
-    /** A vote leaves, of a voter with {@code disk} on its disk. */
+    /** Checks an outgoing vote against earlier votes and the voter's durable hard state. */
     void votes(ReplicaId voter, long term, ReplicaId candidate, HardState disk) {
         ReplicaId other = of(voter).votes.putIfAbsent(term, candidate);
         unless(
@@ -93,11 +97,13 @@ final class ElectionInvariants {
     }
 
     /**
-     * Who campaigns by itself might win: so says a quorum, itself included (9.6). The campaign may
-     * leave late, held for the disk, when the next one is already asked about, or the members have
-     * changed.
+     * Checks that a quorum, counting the candidate, granted pre-votes (dissertation, 9.6).
+     * Leadership transfers are exempt.
+     *
+     * <p>The check uses the records of the request's own term. A slow disk can delay the request
+     * until after the next pre-vote or a membership change.
      */
-    private void supported(RequestVote m) {
+    private void checkPreVoteQuorum(RequestVote m) {
         Ballots r = of(m.from());
         Configuration c = r.begun.getOrDefault(m.term(), r.now);
         Set<ReplicaId> supporters = r.supporters.getOrDefault(m.term(), Set.of());
@@ -111,18 +117,18 @@ final class ElectionInvariants {
                 supporters);
     }
 
-    /** A member has ended a turn. A term begins with a campaign, and is nobody's before. */
+    /** Checks after each turn that a member's term comes from some replica's campaign. */
     void turned(NodeStatus s) {
         of(s.self()).now = s.membership().configuration();
         if (s.self().equals(s.leadership().votedFor())) {
             campaigned(s.term());
         }
         unless(
-                s.term() <= highest || s.term() == 0,
+                s.term() <= highestCampaign || s.term() == 0,
                 "%s is in term %d, the highest that anybody campaigned in is %d",
                 s.self(),
                 s.term(),
-                highest);
+                highestCampaign);
         highestTerm = Math.max(highestTerm, s.term());
     }
 

@@ -29,11 +29,11 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
-/** Who leads while who can talk to whom. */
+/** Simulated election scenarios with crashes, slow disks and network partitions. */
 class ElectionScenarioTest {
     @Case("S1")
     @Test
-    void aVoteOutlivesALossOfPower() {
+    void voteSurvivesPowerLoss() {
         Scenario cluster = Scenario.of(3);
         SimNode voter = cluster.followers().get(0);
         SimNode first = cluster.followers().get(1);
@@ -56,13 +56,17 @@ class ElectionScenarioTest {
         assertThat(seen)
                 .extracting(m -> ((VoteReply) m).reason())
                 .containsExactly(VoteReason.GRANTED, VoteReason.ALREADY_VOTED, VoteReason.GRANTED);
-        assertThat(cluster.world().invariants().watch(replica(voter)).shadow().hardState())
+        assertThat(cluster.world()
+                        .invariants()
+                        .watch(replica(voter))
+                        .durableState()
+                        .hardState())
                 .isEqualTo(new HardState(5, asked.from()));
     }
 
     @Case("S2")
     @Test
-    void noVoteIsToldBeforeItIsWrittenNorWhenThatFails() {
+    void voteIsNotSentUnlessPersisted() {
         Scenario cluster = Scenario.of(3);
         SimNode voter = cluster.followers().get(0);
         SimNode candidate = cluster.followers().get(1);
@@ -87,7 +91,7 @@ class ElectionScenarioTest {
 
     @Case("S2")
     @Test
-    void noCampaignIsToldBeforeItsTermIsWritten() {
+    void voteRequestWaitsUntilTermIsPersisted() {
         Scenario cluster = Scenario.of(3);
         SimNode candidate = cluster.followers().get(0);
         long before = term(candidate);
@@ -108,7 +112,7 @@ class ElectionScenarioTest {
 
     @Case("S2")
     @Test
-    void noCampaignIsToldWhoseTermCouldNotBeWritten() {
+    void voteRequestIsNotSentWhenFsyncFails() {
         Scenario cluster = Scenario.of(3);
         SimNode candidate = cluster.followers().get(0);
         long before = term(candidate);
@@ -125,7 +129,7 @@ class ElectionScenarioTest {
     }
 
     @Test
-    void aLeadersEndIsNoticedByItsConnections() {
+    void closedConnectionsRevealLeaderCrash() {
         Scenario cluster = Scenario.of(3);
         int soon = 0;
         for (int run = 0; run < 20; run++) {
@@ -143,9 +147,9 @@ class ElectionScenarioTest {
         assertThat(soon).isGreaterThan(15);
     }
 
-    /** Whatever lies between resets its connections, and refuses new ones, again and again. */
+    /** Simulates a faulty proxy that keeps resetting and refusing the follower's connections. */
     @Test
-    void aFollowerThatTakesALivingLeaderForGoneChangesNoTerm() {
+    void falseReportOfLeaderCrashChangesNoTerm() {
         Scenario cluster = Scenario.of(3);
         SimNode leader = cluster.leader();
         SimNode deceived = cluster.followers().get(0);
@@ -185,7 +189,7 @@ class ElectionScenarioTest {
 
     @Case("S6")
     @Test
-    void aFollowerThatWasCutOffIsElectedWhenTheLeaderDiesAndItsLogIsAsNew() {
+    void reconnectedFollowerWithCurrentLogCanBeElected() {
         Scenario cluster = Scenario.of(3);
         SimNode lost = cluster.followers().get(0);
         SimNode other = cluster.followers().get(1);
@@ -203,8 +207,8 @@ class ElectionScenarioTest {
         Scenario cluster = Scenario.of(3);
         cluster.network()
                 .cutBothWays(
-                        cluster.leader().place(), cluster.followers().get(0).place());
-        staysAsItIs(cluster);
+                        cluster.leader().endpoint(), cluster.followers().get(0).endpoint());
+        assertStable(cluster);
     }
 
     @Case("S7")
@@ -224,15 +228,15 @@ class ElectionScenarioTest {
                 cluster.network().cutBothWays(a, b);
             }
         });
-        staysAsItIs(cluster);
+        assertStable(cluster);
     }
 
     private static boolean isPair(SimNode one, SimNode two, SimNode a, SimNode b) {
         return one == a && two == b || one == b && two == a;
     }
 
-    /** For 1,000 election timeouts; and it serves. */
-    private static void staysAsItIs(Scenario cluster) {
+    /** Checks that writes succeed under the same leader and term for 1,000 election timeouts. */
+    private static void assertStable(Scenario cluster) {
         SimNode leader = cluster.leader();
         long before = term(leader);
         for (int i = 0; i < 100; i++) {
@@ -245,12 +249,12 @@ class ElectionScenarioTest {
 
     @Case("S7")
     @Test
-    void theCentreOfAStarComesToLeadAndStays() {
+    void centreOfStarBecomesStableLeader() {
         Scenario cluster = Scenario.of(5);
         SimNode leader = cluster.leader();
         SimNode centre = cluster.followers().get(0);
         cluster.world().forPairs((a, b) -> {
-            if (a != centre.place() && b != centre.place()) {
+            if (a != centre.endpoint() && b != centre.endpoint()) {
                 cluster.network().cutBothWays(a, b);
             }
         });
@@ -260,13 +264,13 @@ class ElectionScenarioTest {
                 () -> status(leader).role() != RoleName.LEADER);
         cluster.await(
                 "the centre leads", 10 * LONGEST_TIMEOUT, () -> cluster.world().leader() == centre);
-        staysAsItIs(cluster);
+        assertStable(cluster);
         assertThat(cluster.leader()).isSameAs(centre);
     }
 
     @Case("S8")
     @Test
-    void aLeaderWithoutAQuorumGivesUpAndAnswersWhatWaits() {
+    void leaderWithoutQuorumStepsDownAndAnswersPendingRequests() {
         Scenario cluster = Scenario.of(3);
         SimNode leader = cluster.leader();
         cluster.isolate(leader);
@@ -285,7 +289,7 @@ class ElectionScenarioTest {
 
     @Case("S9")
     @Test
-    void aMemberStuckInAHigherTermIsTakenBack() {
+    void memberStuckInHigherTermRejoins() {
         Scenario cluster = Scenario.of(3);
         SimNode loner = cluster.followers().get(0);
         long before = term(loner);
@@ -301,26 +305,26 @@ class ElectionScenarioTest {
 
     @Case("S11")
     @Test
-    void aFollowerThatOnlyHearsRaisesNoTerm() {
+    void followerThatCannotSendRaisesNoTerm() {
         Scenario cluster = Scenario.of(3);
-        cluster.network().isolate(cluster.followers().get(0).place(), 3, true, false);
-        staysAsItIs(cluster);
+        cluster.network().isolate(cluster.followers().get(0).endpoint(), 3, true, false);
+        assertStable(cluster);
     }
 
     @Case("S11")
     @Test
-    void aFollowerThatIsOnlyHeardDisturbsNobody() {
+    void followerThatCannotReceiveCausesNoElection() {
         Scenario cluster = Scenario.of(3);
-        cluster.network().isolate(cluster.followers().get(0).place(), 3, false, true);
-        staysAsItIs(cluster);
+        cluster.network().isolate(cluster.followers().get(0).endpoint(), 3, false, true);
+        assertStable(cluster);
     }
 
     @Case("S11")
     @Test
-    void aLeaderThatHearsNobodyGivesUpAndIsReplaced() {
+    void leaderThatCannotReceiveStepsDownAndIsReplaced() {
         Scenario cluster = Scenario.of(3);
         SimNode leader = cluster.leader();
-        cluster.network().isolate(leader.place(), 3, false, true);
+        cluster.network().isolate(leader.endpoint(), 3, false, true);
         cluster.await(
                 "it gives up",
                 2 * ELECTION_TIMEOUT,
@@ -331,9 +335,9 @@ class ElectionScenarioTest {
                 () -> cluster.world().leader() != null && cluster.world().leader() != leader);
     }
 
-    /** Its first entry stays in its log: that of a leader whom no turn has shown. */
+    /** The node's no-op entry stays in its log, although no status ever showed it as leader. */
     @Test
-    void aLeaderThatIsDeposedInTheTurnOfItsElectionHasLed() {
+    void nodeElectedAndDeposedInOneTurnCountsAsLeader() {
         Scenario cluster = Scenario.of(3);
         cluster.leader().kill();
         cluster.network().drop(VoteReply.class::isInstance);
@@ -349,12 +353,12 @@ class ElectionScenarioTest {
         long term = term(candidate);
         long last = lastIndex(candidate);
 
-        candidate.halt();
+        candidate.pause();
         cluster.deliver(
                 new VoteReply(replica(voter), replica(candidate), term, VoteReason.GRANTED));
         cluster.deliver(new RequestVote(
                 replica(voter), replica(candidate), term + 1, last + 1, term, true));
-        candidate.goOn();
+        candidate.resume();
         cluster.run(ROUND_TRIP);
         assertThat(status(candidate).role()).isEqualTo(RoleName.FOLLOWER);
         assertThat(status(candidate).log().lastTerm()).isEqualTo(term);

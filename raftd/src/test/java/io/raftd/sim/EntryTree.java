@@ -16,12 +16,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every record that ever was in any log, as the tree that they form: each names its predecessor by
- * checksum. A log is the path from its last record to the root, and (index, term) names a record,
- * which is the Log Matching property. Of the committed ones it knows the order.
+ * Records every entry seen in any log of a simulated run, and checks Raft's log invariants.
+ *
+ * <p>The entries form a tree, because each entry contains its predecessor's checksum. A log is the
+ * path from the root to its last entry. An index and a term identify exactly one entry, which is
+ * the Log Matching property. The tree also tracks the committed path.
  */
 final class EntryTree {
-    /** A record; there is one of each, so the identity of the object is its own. */
+    /** A node of the tree. Each entry has only one, so nodes can be compared by identity. */
     static final class Known {
         private final Entry entry;
         private final @Nullable Known previous;
@@ -51,7 +53,7 @@ final class EntryTree {
             return entry.term();
         }
 
-        /** The one in force in a log that ends here. */
+        /** Returns the active configuration of a log that ends with this entry. */
         Configuration configuration() {
             return configuration;
         }
@@ -64,10 +66,10 @@ final class EntryTree {
     private final List<List<Known>> byIndex = new ArrayList<>(List.of(List.of()));
     private final Map<Long, ReplicaId> leaders = new HashMap<>();
     private final List<Known> committed = new ArrayList<>();
-    /** The term of the leader that committed the entry at index i + 1. */
+    /** Element i is the term of the leader that committed the entry at index i + 1. */
     private final List<Long> committedIn = new ArrayList<>();
 
-    /** {@code leader} leads {@code term}; there is at most one. */
+    /** Records the leader of a term, and checks that the term has no other leader. */
     void leads(long term, ReplicaId leader) {
         ReplicaId known = leaders.putIfAbsent(term, leader);
         Violation.unless(
@@ -83,8 +85,8 @@ final class EntryTree {
     }
 
     /**
-     * {@code holder} was seen with {@code entry} in its log. A record that was never seen before
-     * must be the leader's of its term, and follow a known one.
+     * Records that {@code holder} has the entry in its log. A new entry must first appear on the
+     * leader of its term, and must follow a known entry.
      */
     Known seen(ReplicaId holder, Entry entry) {
         Known known = find(entry.index(), entry.term());
@@ -113,7 +115,7 @@ final class EntryTree {
         if (entry.type() == EntryType.CONFIGURATION) {
             Configuration configuration = ConfigurationCodec.decode(entry.payload());
             if (previous != null) {
-                overlap(previous.configuration, configuration, entry);
+                checkOverlap(previous.configuration, configuration, entry);
             }
             known = new Known(entry, previous, configuration, entry.index());
         } else if (previous != null) {
@@ -125,8 +127,10 @@ final class EntryTree {
         return known;
     }
 
-    /** Any majority of the one and any of the other have a voter in common (4.1, 4.3). */
-    private static void overlap(Configuration before, Configuration after, Entry entry) {
+    /**
+     * Checks that all quorums of two consecutive configurations overlap (dissertation, 4.1, 4.3).
+     */
+    private static void checkOverlap(Configuration before, Configuration after, Entry entry) {
         Set<ReplicaId> from = voters(before.current());
         Half old = after.old();
         boolean step = before.isJoint()
@@ -141,7 +145,7 @@ final class EntryTree {
         return voters;
     }
 
-    /** Whether the record before {@code entry} has been seen. */
+    /** Returns whether the entry's predecessor has been seen. */
     boolean hasPredecessor(Entry entry) {
         return at(entry.index() - 1).stream()
                 .anyMatch(known -> known.entry.crc() == entry.previousCrc());
@@ -166,15 +170,15 @@ final class EntryTree {
         List<Known> there = new ArrayList<>(byIndex.get(index));
         there.add(known);
         byIndex.set(index, there);
-        complete(known, Math.min(known.index(), committed.size()));
+        checkCompleteness(known, Math.min(known.index(), committed.size()));
     }
 
     /**
-     * Leader Completeness: {@code known}, which the leader of its term made, has all before it that
-     * was committed in earlier terms, so at {@code index}, at most its own, what is committed
-     * there.
+     * Checks Leader Completeness at {@code index}, which must not exceed the index of
+     * {@code known}. If the entry at that index was committed no later than the term of
+     * {@code known}, it must be on the path to {@code known}.
      */
-    private void complete(Known known, long index) {
+    private void checkCompleteness(Known known, long index) {
         if (index > 0 && known.term() >= committedIn.get((int) index - 1)) {
             Known had = on(known, index);
             Violation.unless(
@@ -192,7 +196,7 @@ final class EntryTree {
         return index < byIndex.size() ? byIndex.get((int) index) : List.of();
     }
 
-    /** Null when it was never seen, as an entry that its leader has not yet sent or stored. */
+    /** Returns the entry, or null if it is unknown. An entry is unknown until sent or stored. */
     @Nullable
     Known find(long index, long term) {
         for (Known k : at(index)) {
@@ -203,7 +207,7 @@ final class EntryTree {
         return null;
     }
 
-    /** What the log that ends with {@code tip} holds at {@code index}, 1 <= index <= its index. */
+    /** Returns the entry at {@code index} in the log that ends with {@code tip}. It must exist. */
     Known on(Known tip, long index) {
         List<Known> there = at(index);
         if (there.size() == 1) {
@@ -216,7 +220,7 @@ final class EntryTree {
         return k;
     }
 
-    /** The log that ends with {@code tip}, from its first entry on. */
+    /** Returns the whole log that ends with {@code tip}. */
     List<Entry> path(Known tip) {
         List<Entry> path = new ArrayList<>();
         for (Known k = tip; k != null; k = k.previous) {
@@ -226,7 +230,7 @@ final class EntryTree {
         return path;
     }
 
-    /** The log that ends with the entry (index, term); it was seen. */
+    /** Returns the whole log that ends with the given entry, which must be known. */
     List<Entry> path(long index, long term) {
         Known tip = find(index, term);
         if (tip == null) {
@@ -239,12 +243,14 @@ final class EntryTree {
         return committed.size();
     }
 
-    /** 1 <= index <= committedIndex. */
+    /** Returns the committed entry at an index from 1 to {@link #committedIndex}. */
     Known committed(long index) {
         return committed.get((int) index - 1);
     }
 
-    /** The log up to {@code tip} is committed; returns what was not before, in order. */
+    /**
+     * Marks the log up to {@code tip} as committed. Returns the newly committed entries in order.
+     */
     List<Known> commit(Known tip) {
         List<Known> path = new ArrayList<>();
         Known k = tip;
@@ -264,10 +270,10 @@ final class EntryTree {
         for (long index = tip.index() + 1;
                 at(tip.index()).size() > 1 && index < byIndex.size();
                 index++) {
-            at(index).forEach(later -> complete(later, tip.index()));
+            at(index).forEach(later -> checkCompleteness(later, tip.index()));
         }
         for (Known next : path) {
-            at(next.index()).forEach(rival -> complete(rival, next.index()));
+            at(next.index()).forEach(rival -> checkCompleteness(rival, next.index()));
         }
         return path;
     }

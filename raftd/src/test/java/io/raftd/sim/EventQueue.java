@@ -3,9 +3,11 @@ package io.raftd.sim;
 import java.util.Arrays;
 
 /**
- * What will happen, ordered by virtual time in ns and, at one time, by the order of planning. It is
- * asked for each event of a run, so it is a binary heap in arrays of its own; the actions stay in
- * their slots while the heap moves.
+ * The simulator's queue of future events, and its virtual clock in nanoseconds. Events run in time
+ * order. Events with the same time run in the order in which they were scheduled.
+ *
+ * <p>The queue is on the simulator's hot path, so it is a binary heap in primitive arrays. The heap
+ * moves only slot numbers, and each action stays in its slot.
  */
 final class EventQueue {
     private static final int INITIAL = 64;
@@ -19,7 +21,10 @@ final class EventQueue {
     private long planned;
     private long done;
 
-    /** All slots from {@code first} on; those at and behind size are free. */
+    /**
+     * Numbers the slots from {@code first} on. Array positions from {@code size} on hold free
+     * slots.
+     */
     private static int[] slots(int first, int end) {
         int[] slots = new int[end];
         for (int i = first; i < end; i++) {
@@ -32,12 +37,12 @@ final class EventQueue {
         return now;
     }
 
-    /** How many events have happened. */
+    /** Returns the number of events that have run. */
     long done() {
         return done;
     }
 
-    /** Plans {@code action} for {@code time}, or for now if that is over. */
+    /** Schedules an action. A time in the past means now. */
     void at(long time, Runnable action) {
         if (size == times.length) {
             grow();
@@ -67,8 +72,8 @@ final class EventQueue {
     }
 
     /**
-     * Lets the next event happen, if there is one up to {@code end}; otherwise it becomes
-     * {@code end}.
+     * Runs the next event if it is due by {@code end}. Otherwise advances the clock to {@code end}
+     * and returns false.
      */
     boolean next(long end) {
         if (size == 0 || times[0] > end) {
@@ -83,7 +88,7 @@ final class EventQueue {
         return true;
     }
 
-    /** Lets all happen that is planned up to {@code end}. */
+    /** Runs all events that are due by {@code end}. */
     void run(long end) {
         boolean more = true;
         while (more) {
@@ -91,7 +96,7 @@ final class EventQueue {
         }
     }
 
-    /** The last one takes the first one's place, and sinks to its own. */
+    /** Replaces the root of the heap with the last element, and sifts that element down. */
     private void removeFirst() {
         int freed = slots[0];
         int last = --size;
@@ -115,17 +120,17 @@ final class EventQueue {
         return right < size && isBefore(right, times[left], sequences[left]) ? right : left;
     }
 
-    private boolean isBefore(int place, long time, long sequence) {
-        return times[place] < time || times[place] == time && sequences[place] < sequence;
+    private boolean isBefore(int position, long time, long sequence) {
+        return times[position] < time || times[position] == time && sequences[position] < sequence;
     }
 
     private void move(int from, int to) {
         put(to, times[from], sequences[from], slots[from]);
     }
 
-    private void put(int place, long time, long sequence, int slot) {
-        times[place] = time;
-        sequences[place] = sequence;
-        slots[place] = slot;
+    private void put(int position, long time, long sequence, int slot) {
+        times[position] = time;
+        sequences[position] = sequence;
+        slots[position] = slot;
     }
 }

@@ -3,7 +3,10 @@ package io.raftd.sim;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** The last events of a run, in words, and a hash of all of them: equal runs have equal hashes. */
+/**
+ * Keeps the last events of a simulated run for failure reports. It also hashes all events, so that
+ * tests can check whether two runs were identical.
+ */
 final class EventTrace {
     private record Line(long time, String where, Object what) {
         @Override
@@ -12,14 +15,14 @@ final class EventTrace {
         }
     }
 
-    private final EventQueue agenda;
+    private final EventQueue events;
     private final int kept;
     private final Deque<Line> lines = new ArrayDeque<>();
     private long hash;
 
-    /** Remembers the last {@code kept} events. */
-    EventTrace(EventQueue agenda, int kept) {
-        this.agenda = agenda;
+    /** Creates a trace that keeps the last {@code kept} events. */
+    EventTrace(EventQueue events, int kept) {
+        this.events = events;
         this.kept = kept;
     }
 
@@ -28,15 +31,15 @@ final class EventTrace {
     }
 
     /**
-     * {@code print} stands for {@code what} in the hash; {@code what} is put into words only when
-     * asked for.
+     * Adds an event. Only {@code fingerprint} represents it in the hash, so {@code what} is not
+     * formatted unless the trace is printed.
      */
-    void add(String where, Object what, long print) {
+    void add(String where, Object what, long fingerprint) {
         if (lines.size() == kept) {
             lines.removeFirst();
         }
-        lines.addLast(new Line(agenda.now(), where, what));
-        hash = SeededRandom.mix(hash ^ agenda.now() ^ (long) where.hashCode() << 32 ^ print);
+        lines.addLast(new Line(events.now(), where, what));
+        hash = SeededRandom.mix(hash ^ events.now() ^ (long) where.hashCode() << 32 ^ fingerprint);
     }
 
     long hash() {

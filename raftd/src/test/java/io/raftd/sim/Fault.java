@@ -2,92 +2,98 @@ package io.raftd.sim;
 
 import java.util.function.Consumer;
 
-/** What may go wrong. Each kind strikes at times of its own, and what it did ends after a while. */
+/**
+ * The kinds of faults and operator actions that the simulator injects. Each kind occurs at its own
+ * random times, and each occurrence ends after a random duration.
+ *
+ * <p>Random streams depend on the names and the order of the constants. Changing either changes the
+ * run that a seed produces.
+ */
 public enum Fault {
-    /** One node hears no other, and no other hears it. */
+    /** One node is cut off from all others in both directions. */
     ISOLATE(NetworkFaults::isolate),
-    /** One node is not heard, or does not hear. */
+    /** One node either cannot send or cannot receive. */
     ONE_WAY(NetworkFaults::oneWay),
-    /** Two groups do not hear each other. */
+    /** The nodes split into two groups that cannot communicate. */
     PARTITION(NetworkFaults::partition),
-    /** Some links are cut, one way or both, as they come. */
+    /** Random links are cut in one or both directions. */
     HOLES(NetworkFaults::holes),
-    /** Two groups are joined by one node alone. */
+    /** Two groups are connected only through one node. */
     BRIDGE(NetworkFaults::bridge),
-    /** All hear one node, and nobody else. */
+    /** All nodes can communicate only with one central node. */
     STAR(NetworkFaults::star),
-    /** Each hears two neighbours. */
+    /** Each node can communicate only with its two neighbours. */
     RING(NetworkFaults::ring),
-    /** A node, or some links, come and go. */
+    /** One node's links, or random links, go down and up repeatedly. */
     FLAPPING(NetworkFaults::flapping),
-    /** All links lose, repeat and let overtake much. */
+    /** All links drop, duplicate and reorder many messages. */
     STORM(NetworkFaults::storm),
-    /** What some links carry waits, and arrives in one burst. */
+    /** Some links hold messages back, then deliver them in one burst. */
     CLOG(NetworkFaults::clog),
-    /** Some links carry so little that a message may take longer than an election timeout. */
+    /** Some links are so slow that one message may take longer than an election timeout. */
     NARROW(NetworkFaults::narrow),
-    /** One direction of one link loses all, and nobody is told. */
+    /** One direction of one link silently drops everything. */
     HALF_OPEN(NetworkFaults::halfOpen),
-    /** What a connection carries is lost at once. */
+    /** A connection is reset, and its messages in flight are lost. */
     RESET(NetworkFaults::reset),
-    /** A node takes one that lives for gone: something on the way resets and refuses. */
+    /** A node wrongly concludes that a peer has crashed, as if a proxy refused connections. */
     REFUSED(NetworkFaults::refused),
-    /** Some links lose some kinds of messages: appends but not heartbeats, or replies only. */
+    /** Some links drop certain messages only, such as replies or appends with entries. */
     SOME_MESSAGES(NetworkFaults::someMessages),
-    /** No client reaches one node. */
+    /** Clients cannot reach one of the nodes. */
     CLIENTS_CUT_OFF(NetworkFaults::clientsCutOff),
     /** A node's answers to clients are lost. */
     ANSWERS_LOST(NetworkFaults::answersLost),
-    /** Messages of the whole run so far arrive again, in other terms and at other incarnations. */
+    /** Old messages are delivered again, possibly in a later term or after a restart. */
     REPLAY(NetworkFaults::replay),
-    /** Answers that confirm a leader to whoever reads arrive again, when there is another one. */
+    /** Old replies that confirm leadership for reads are delivered again. */
     LATE_CONFIRMATIONS(NetworkFaults::lateConfirmations),
-    /** Replicas that are no members send what they like, except as leaders. */
-    STRANGERS(NonMemberMessages::visit),
+    /** Non-members send random messages, except those that only a leader sends. */
+    STRANGERS(NonMemberMessages::inject),
 
     KILL(ProcessFaults::kill),
     KILL_ALL(ProcessFaults::killAll),
-    /** The leader is killed, and then the next one. */
+    /** The leader is killed, and so are its successors. */
     KILL_LEADERS(ProcessFaults::killLeaders),
     POWER_LOSS(ProcessFaults::powerLoss),
     POWER_LOSS_OF_ALL(ProcessFaults::powerLossOfAll),
-    /** A process dies at one of its next changes of files. */
+    /** A process crashes during one of its next file operations. */
     DEATH_AT_A_WRITE(ProcessFaults::deathAtAWrite),
-    /** A process dies as it becomes a member, and again as it clears up. Strikes at the start. */
-    DEATH_IN_BIRTH(ProcessFaults::deathInBirth),
-    /** A process dies in the middle of an append, and again as its log is cut. */
+    /** A process crashes during bootstrap, and again during cleanup. Injected at time 0. */
+    DEATH_IN_BIRTH(ProcessFaults::deathInBootstrap),
+    /** A process crashes during an append, and again while truncating its log. */
     DEATH_AT_A_CUT(ProcessFaults::deathAtACut),
-    /** A process dies as a snapshot comes in, and again as it goes on with that. */
+    /** A process crashes while receiving a snapshot, and again when the transfer resumes. */
     DEATH_IN_TRANSFER(ProcessFaults::deathInTransfer),
-    /** A process dies again while it recovers. */
+    /** A process crashes while recovering from a power loss. */
     DEATH_IN_RECOVERY(ProcessFaults::deathInRecovery),
     /** A process is killed and started over and over. */
     RESTART_LOOP(ProcessFaults::restartLoop),
-    /** The operator goes back to the first release for a while, on one node or on all. */
+    /** The operator temporarily downgrades one node or all nodes to the first release. */
     DOWNGRADE(ProcessFaults::downgrade),
-    /** SIGTERM, and a start some time after the process has ended. */
+    /** A process receives SIGTERM, and is restarted some time after it exits. */
     STOP(ProcessFaults::stop),
-    /** SIGSTOP, and SIGCONT when much waits for the process. */
-    HALT(ProcessFaults::halt),
-    /** The machine sleeps, and its monotonic clock with it. */
+    /** A process is paused with SIGSTOP. Its input queues up until SIGCONT. */
+    HALT(ProcessFaults::pause),
+    /** A machine is suspended, which also stops its monotonic clock. */
     SUSPEND(ProcessFaults::suspend),
     /** A monotonic clock runs up to a tenth faster or slower. */
     CLOCK_RATE(ProcessFaults::clockRate),
     WALL_CLOCK_JUMP(ProcessFaults::wallClockJump),
-    /** Whoever leads, or believes so, is given many writes at once. */
+    /** Every node receives a burst of writes, including any stale leader. */
     FLOOD(ProcessFaults::flood),
-    /** The operator wants another leader. */
+    /** The operator requests a leadership transfer. */
     TRANSFER(ProcessFaults::transfer),
 
     /** The operator takes a node out of the cluster, and brings it back with an empty disk. */
     REMOVE(ProcessFaults::remove),
     /** The operator makes a voter a learner for a while. */
     DEMOTE(ProcessFaults::demote),
-    /** The operator turns lease reads on, on other terms, or off. */
+    /** The operator turns the read lease on or off, or changes its duration. */
     LEASES(ProcessFaults::leases),
-    /** The operator wants snapshots. */
+    /** The operator requests snapshots on random nodes. */
     SNAPSHOT(ProcessFaults::snapshot),
-    /** The operator replaces all keys by others, while all goes on. */
+    /** The operator restores a backup while clients keep running. */
     RESTORE(ProcessFaults::restore),
 
     SLOW_DISK(DiskFaults::slow),
@@ -97,29 +103,34 @@ public enum Fault {
     /** A write gets some of its bytes to the disk, and fails. */
     FAILING_WRITE(DiskFaults::failingWrite),
     FAILING_READ(DiskFaults::failingRead),
-    /** Bits of a file change while no process runs. */
+    /** A bit flips in a file of a stopped node. */
     FLIP(DiskFaults::flip),
-    /** Bytes stand where others belong. */
+    /** A part of a file is overwritten with bytes from elsewhere. */
     MISDIRECTED(DiskFaults::misdirected),
-    /** A file has lost its end. */
+    /** A file is truncated. */
     SHORTENED(DiskFaults::shortened),
-    /** A file is missing, there twice, or a leftover. */
+    /** A file is deleted or duplicated, or a stray file appears. */
     FILES_CHANGED(DiskFaults::filesChanged),
     /** A node is started on another node's directory. */
     FOREIGN_DIRECTORY(DiskFaults::foreignDirectory),
-    /** A node has a new, empty disk, and the operator puts it in the lost one's place. */
+    /** A node loses its disk, and the operator replaces the member. */
     WIPE(DiskFaults::wipe),
     /** The log of a node is damaged, and the operator has it rebuilt from the others. */
     REBUILD(DiskFaults::rebuild);
 
-    @SuppressWarnings("ImmutableEnumChecker") // a function, without state
-    private final Consumer<FaultInstance> strike;
+    @SuppressWarnings("ImmutableEnumChecker") // the function is stateless
+    private final Consumer<FaultInstance> inject;
 
-    Fault(Consumer<FaultInstance> strike) {
-        this.strike = strike;
+    Fault(Consumer<FaultInstance> inject) {
+        this.inject = inject;
     }
 
-    void strike(FaultInstance harm) {
-        strike.accept(harm);
+    /** Returns the key of this fault's random stream. Recorded seeds depend on the exact text. */
+    String streamName() {
+        return "fault " + (this == FAILING_FSYNC ? "FAILING_FORCE" : name());
+    }
+
+    void inject(FaultInstance fault) {
+        inject.accept(fault);
     }
 }

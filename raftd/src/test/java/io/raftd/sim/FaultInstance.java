@@ -5,84 +5,84 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * One strike of a {@link Fault}, from its beginning to its end. It counts once it has had an
- * effect.
+ * One occurrence of a {@link Fault} in a simulated run. It collects the actions that undo the
+ * fault, and counts in the run's statistics only if it has had an effect.
  */
 final class FaultInstance {
     private final Simulator world;
     private final Fault kind;
-    private final SeededRandom chance;
+    private final SeededRandom random;
     private final List<Runnable> undo = new ArrayList<>();
-    private boolean felt;
+    private boolean hadEffect;
     private boolean over;
 
-    FaultInstance(Simulator world, Fault kind, SeededRandom chance) {
+    FaultInstance(Simulator world, Fault kind, SeededRandom random) {
         this.world = world;
         this.kind = kind;
-        this.chance = chance;
+        this.random = random;
     }
 
     Simulator world() {
         return world;
     }
 
-    /** Of this strike alone. */
-    SeededRandom chance() {
-        return chance;
+    /** Returns this occurrence's own random stream. */
+    SeededRandom random() {
+        return random;
     }
 
     SimNode victim() {
-        return world.victim(chance);
+        return world.victim(random);
     }
 
-    /** A random time, by a mean in ns. */
+    /** Returns a supplier of random delays with the given mean in nanoseconds. */
     LongSupplier about(long mean) {
-        return () -> chance.exponential(mean);
+        return () -> random.exponential(mean);
     }
 
-    /** It has had an effect. */
-    void felt() {
-        if (!felt) {
-            felt = true;
-            world.felt(kind);
+    /** Records that the fault has had an effect. */
+    void tookEffect() {
+        if (!hadEffect) {
+            hadEffect = true;
+            world.countEffect(kind);
         }
     }
 
-    void feltIf(boolean effect) {
+    void tookEffectIf(boolean effect) {
         if (effect) {
-            felt();
+            tookEffect();
         }
     }
 
-    /** What the end of the strike is to undo. */
+    /** Registers an action to run when the fault ends. */
     void undo(Runnable action) {
         undo.add(action);
     }
 
-    /** Until its end, no link carries what {@code obstacle} stops. */
+    /** Drops the traffic that {@code obstacle} matches until the fault ends. */
     void block(SimNetwork.Obstacle obstacle) {
-        undo(world.network().raise(obstacle, this::felt));
+        undo(world.network().addObstacle(obstacle, this::tookEffect));
     }
 
-    /** As {@link #block}, of what nodes send each other. */
+    /** Works like {@link #block}, but only for traffic between nodes. */
     void blockNodes(SimNetwork.Obstacle obstacle) {
         int nodes = world.size();
         block((from, to, message) ->
                 from < nodes && to < nodes && obstacle.stops(from, to, message));
     }
 
-    /** Unless it has ended by then. */
+    /** Runs the action after a delay, unless the fault has ended by then. */
     void later(long time, Runnable action) {
-        world.agenda().after(time, () -> {
+        world.events().after(time, () -> {
             if (!over) {
                 action.run();
             }
         });
     }
 
-    /** Until its end, {@code action} again and again, first after a pause. */
+    /** Runs the action repeatedly until the fault ends, with a pause before each run. */
     void repeat(LongSupplier pause, Runnable action) {
-        world.agenda().after(pause.getAsLong(), () -> {
+        world.events().after(pause.getAsLong(), () -> {
             if (!over) {
                 action.run();
                 repeat(pause, action);
@@ -90,7 +90,7 @@ final class FaultInstance {
         });
     }
 
-    /** Ends it, once. */
+    /** Undoes the fault. Further calls do nothing. */
     void end() {
         if (!over) {
             over = true;

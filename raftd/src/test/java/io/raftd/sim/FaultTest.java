@@ -13,9 +13,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each kind of fault by itself. */
+/** Runs the simulator with each kind of fault on its own, and with a few combinations. */
 class FaultTest {
-    /** A busy cluster, and time enough for some strikes. */
+    /** Returns a plan for a busy cluster that runs long enough for several faults. */
     private static SimPlan plan(long seed) {
         SimPlan calm = SimPlan.calm(seed, 5).withClients(3).withEagerSnapshots();
         return new SimPlan(
@@ -35,16 +35,16 @@ class FaultTest {
 
     @ParameterizedTest
     @EnumSource(Fault.class)
-    void itHasAnEffectAndIsSurvived(Fault fault) {
-        boolean felt = LongStream.rangeClosed(1, 5)
+    void faultHasAnEffectAndClusterSurvives(Fault fault) {
+        boolean hadEffect = LongStream.rangeClosed(1, 5)
                 .mapToObj(seed -> plan(seed).withFaults(EnumSet.of(fault)))
-                .anyMatch(plan -> new Simulator(plan).runPlan().struck().containsKey(fault));
-        assertThat(felt).isTrue();
+                .anyMatch(plan -> new Simulator(plan).runPlan().faultCounts().containsKey(fault));
+        assertThat(hadEffect).isTrue();
     }
 
     /**
-     * Nodes restart and leaders change, so an old confirmation proves nothing. With the second seed
-     * a read is stale if any answer of the leader settles it.
+     * An old confirmation proves nothing after a restart or a leader change. Seed 22 produces a
+     * stale read if a node accepts just any reply from the leader as confirmation.
      */
     @Case("S52")
     @ParameterizedTest
@@ -52,18 +52,18 @@ class FaultTest {
     void lateConfirmationsMakeNoReadStale(long seed) {
         EnumSet<Fault> faults = EnumSet.of(Fault.LATE_CONFIRMATIONS, Fault.KILL, Fault.TRANSFER);
         RunStatistics run = new Simulator(plan(seed).withFaults(faults)).runPlan();
-        assertThat(run.struck()).containsKeys(Fault.LATE_CONFIRMATIONS, Fault.KILL);
+        assertThat(run.faultCounts()).containsKeys(Fault.LATE_CONFIRMATIONS, Fault.KILL);
     }
 
-    /** What a kind draws does not depend on which others there are. */
+    /** Each kind of fault has its own random stream. */
     @Test
-    void aKindStrikesAtTheSameTimesWithoutTheOthers() {
-        assertThat(strikes(EnumSet.of(Fault.TRANSFER)))
+    void faultTimesDoNotDependOnOtherFaults() {
+        assertThat(occurrences(EnumSet.of(Fault.TRANSFER)))
                 .isNotEmpty()
-                .isEqualTo(strikes(EnumSet.of(Fault.TRANSFER, Fault.STORM, Fault.HALT)));
+                .isEqualTo(occurrences(EnumSet.of(Fault.TRANSFER, Fault.STORM, Fault.HALT)));
     }
 
-    private static List<String> strikes(EnumSet<Fault> faults) {
+    private static List<String> occurrences(EnumSet<Fault> faults) {
         Simulator world = new Simulator(plan(1).withFaults(faults), 1_000_000);
         world.runPlan();
         return world.timeline()

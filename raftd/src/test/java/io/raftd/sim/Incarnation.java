@@ -22,15 +22,18 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One incarnation of the node. */
+/**
+ * One simulated raftd process, from its start to its exit or crash. It connects a real {@link Node}
+ * to the simulated disk and network, and schedules the turns of the node's event loop.
+ */
 final class Incarnation {
     private static final int READ_BYTES = 1 << 20;
     private static final int MAX_IDLE_TURNS = 50;
-    private static final long HAND_OVER = 2 * SimPlan.SECOND;
+    private static final long MAX_SHUTDOWN_DELAY = 2 * SimPlan.SECOND;
 
     private final SimNode machine;
     private final Simulator world;
-    private final SeededRandom chance;
+    private final SeededRandom random;
     private final DataDirectory storage;
     private final SimDisk disk;
     private final SimDisk background;
@@ -40,29 +43,29 @@ final class Incarnation {
     private final Node node;
     private final List<Runnable> answers = new ArrayList<>();
 
-    /** The feature levels that others have told this process they support. */
-    private final Map<ReplicaId, Integer> said = new HashMap<>();
+    /** The feature level that each peer has announced to this process. */
+    private final Map<ReplicaId, Integer> peerLevels = new HashMap<>();
 
     private @Nullable NodeStatus status;
     private boolean dead;
     private boolean stopping;
     private boolean turnPlanned;
     private long wakeAt = Long.MAX_VALUE;
-    private boolean disturbed;
+    private boolean hadInput;
     private int idleTurns;
 
-    /** Recovers what the directory holds; throws StorageFailure when it refuses to. */
-    Incarnation(SimNode machine, Simulator world, SeededRandom chance) {
+    /** Recovers the data directory, or throws {@link StorageFailure} if that fails. */
+    Incarnation(SimNode machine, Simulator world, SeededRandom random) {
         this.machine = machine;
         this.world = world;
-        this.chance = chance;
+        this.random = random;
         wire = new SimWire(world, machine);
         SimFiles files = machine.files();
         DataDirectory.Opened opened = DataDirectory.open(
-                files, machine.id(), world.storageOptions(), chance.fork("disk id")::uuid);
-        disk = new SimDisk(world.agenda(), chance.fork("disk"), files, machine::died);
+                files, machine.id(), world.storageOptions(), random.fork("disk id")::uuid);
+        disk = new SimDisk(world.events(), random.fork("disk"), files, machine::died);
         disk.latency(machine.diskLatency());
-        background = new SimDisk(world.agenda(), chance.fork("background"), files, machine::died);
+        background = new SimDisk(world.events(), random.fork("background"), files, machine::died);
         background.latency(machine.diskLatency());
         storage = opened.storage();
         recovered = opened.recovered();
@@ -72,19 +75,19 @@ final class Incarnation {
             world.releases().stored(machine, recovered.snapshot().point());
         }
         world.releases().stored(machine, log);
-        watched.shadow().recovered(recovered, log);
+        watched.durableState().recovered(recovered, log);
         KeyValueStore store = (KeyValueStore) opened.restore(new KeyValueStore());
         watched.restarted(recovered.snapshot(), store.digest());
         Ports ports = new Ports(
-                new WatchedStorage(opened.storage(), watched.shadow(), world.timeline()),
+                new WatchedStorage(opened.storage(), watched.durableState(), world.timeline()),
                 new WatchedSnapshots(
-                        opened.storage().snapshots(), watched.shadow(), world.timeline()),
+                        opened.storage().snapshots(), watched.durableState(), world.timeline()),
                 wire,
                 new WatchedStore(store, watched),
                 disk,
                 background,
                 this::completed,
-                chance.fork("ids")::uuid,
+                random.fork("ids")::uuid,
                 this::decided);
         NodeOptions options = new NodeOptions(
                 machine.address(),
@@ -94,7 +97,7 @@ final class Incarnation {
                 world.plan().snapshots(),
                 MixedReleases.traits(machine.release()),
                 world.state());
-        node = new Node(recovered, options, chance.fork("core"), ports, localNow());
+        node = new Node(recovered, options, random.fork("core"), ports, localNow());
     }
 
     private static List<Entry> read(DataDirectory.Opened opened) {
@@ -108,7 +111,7 @@ final class Incarnation {
     }
 
     private long localNow() {
-        return machine.clock().at(world.agenda().now());
+        return machine.clock().at(world.events().now());
     }
 
     void die() {
@@ -127,26 +130,26 @@ final class Incarnation {
         background.hurry(time);
     }
 
-    void halt() {
-        disk.halt();
-        background.halt();
+    void pause() {
+        disk.pause();
+        background.pause();
     }
 
-    void goOn() {
+    void resume() {
         planWake();
-        poke();
-        disk.goOn();
-        background.goOn();
+        scheduleTurn();
+        disk.resume();
+        background.resume();
     }
 
-    /** As the daemon does: hands over, gives what is in hand a moment, closes the storage. */
+    /** Shuts down like the daemon: transfers leadership, waits briefly, and closes the storage. */
     void stop(Runnable ended) {
         if (stopping) {
             return;
         }
         stopping = true;
         offer(new Input.TransferLeadership(null, new CapturedReply<>()));
-        world.agenda().after(chance.below(HAND_OVER), () -> {
+        world.events().after(random.below(MAX_SHUTDOWN_DELAY), () -> {
             if (!dead) {
                 dead = true;
                 background.die();
@@ -155,7 +158,7 @@ final class Incarnation {
         });
     }
 
-    /** The last mark may be what the disk fails at. */
+    /** Closes the storage. This writes a last fsync mark, so it can fail. */
     private void close(Runnable ended) {
         ended.run();
         try {
@@ -173,11 +176,11 @@ final class Incarnation {
     }
 
     boolean offer(Input input) {
-        disturbed = true;
-        if (machine.isHalted()) {
+        hadInput = true;
+        if (machine.isPaused()) {
             machine.waited();
         }
-        poke();
+        scheduleTurn();
         return node.offer(input);
     }
 
@@ -186,7 +189,7 @@ final class Incarnation {
             world.invariants().elected(e.term(), recovered.self());
         }
         if (event instanceof Event.RoleChanged e && e.to() == RoleName.CANDIDATE) {
-            world.invariants().campaigns().begins(e.term(), recovered.self());
+            world.invariants().elections().begins(e.term(), recovered.self());
         }
         if (event instanceof Event.ConfigurationChanged e) {
             checkLevel(e.configuration());
@@ -195,7 +198,7 @@ final class Incarnation {
                 .add(machine.id(), event, event.getClass().getName().hashCode() + event.term());
     }
 
-    /** A leader raises the feature level only if every member has told it that it supports that. */
+    /** Checks that a leader raises the feature level only after every member announced support. */
     private void checkLevel(Configuration next) {
         Configuration before = status == null ? null : status.membership().configuration();
         int level = next.featureLevel();
@@ -206,7 +209,7 @@ final class Incarnation {
         }
         for (Member m : next.members()) {
             boolean isSelf = m.replica().equals(recovered.self());
-            int supported = isSelf ? machine.release() : said.getOrDefault(m.replica(), 0);
+            int supported = isSelf ? machine.release() : peerLevels.getOrDefault(m.replica(), 0);
             Violation.unless(
                     supported >= level,
                     "Feature level: %s raises it to %d, and %s has said that it supports %d",
@@ -217,18 +220,18 @@ final class Incarnation {
         }
     }
 
-    /** Another node says in the handshake which feature level it supports. */
+    /** Handles a handshake in which a peer announces its feature level. */
     void met(ReplicaId peer, int release) {
-        said.put(peer, release);
+        peerLevels.put(peer, release);
         offer(new Input.Met(peer, MixedReleases.traits(release)));
     }
 
-    void stallUntil(long time, Runnable felt) {
-        disk.stallUntil(time, felt);
+    void stallUntil(long time, Runnable onEffect) {
+        disk.stallUntil(time, onEffect);
         background.stallUntil(time, () -> {});
     }
 
-    /** Null before its first turn. */
+    /** Returns the status after the last turn, or null before the first turn. */
     @Nullable
     NodeStatus status() {
         return status;
@@ -246,16 +249,18 @@ final class Incarnation {
         return recovered;
     }
 
-    /** What clients are told at the end of the turn. */
+    /** Returns the client replies to deliver at the end of the turn. */
     List<Runnable> answers() {
         return answers;
     }
 
-    /** Plans a turn, soon; inputs that come before it are taken together. */
-    void poke() {
-        if (!turnPlanned && !machine.isHalted()) {
+    /**
+     * Schedules a turn after a short delay. That turn handles all inputs that arrive until then.
+     */
+    void scheduleTurn() {
+        if (!turnPlanned && !machine.isPaused()) {
             turnPlanned = true;
-            world.agenda().after(chance.exponential(world.turnDelay()), () -> {
+            world.events().after(random.exponential(world.turnDelay()), () -> {
                 turnPlanned = false;
                 turn();
             });
@@ -263,10 +268,10 @@ final class Incarnation {
     }
 
     private void turn() {
-        if (dead || machine.isHalted()) {
+        if (dead || machine.isPaused()) {
             return;
         }
-        long wall = Simulator.EPOCH_MS + world.agenda().now() / 1_000_000 + machine.wallOffsetMs();
+        long wall = Simulator.EPOCH_MS + world.events().now() / 1_000_000 + machine.wallOffsetMs();
         try {
             node.turn(localNow(), wall);
         } catch (StorageFailure failure) {
@@ -290,20 +295,20 @@ final class Incarnation {
             machine.retired(recovered.self());
             return;
         }
-        restless(before, status);
-        List<Runnable> told = List.copyOf(answers);
+        checkNoBusyLoop(before, status);
+        List<Runnable> replies = List.copyOf(answers);
         answers.clear();
-        told.forEach(Runnable::run);
+        replies.forEach(Runnable::run);
         planWake();
     }
 
-    /** A node with nothing to do says so: it wants its next turn later, not at once again. */
-    private void restless(@Nullable NodeStatus before, NodeStatus after) {
-        boolean idle = !disturbed
-                && machine.clock().when(node.nextTurn()) <= world.agenda().now()
+    /** Fails if an idle node keeps asking for an immediate next turn. */
+    private void checkNoBusyLoop(@Nullable NodeStatus before, NodeStatus after) {
+        boolean idle = !hadInput
+                && machine.clock().when(node.nextTurn()) <= world.events().now()
                 && before != null
                 && before.log().equals(after.log());
-        disturbed = false;
+        hadInput = false;
         idleTurns = idle ? idleTurns + 1 : 0;
         Violation.unless(
                 idleTurns < MAX_IDLE_TURNS,
@@ -315,11 +320,11 @@ final class Incarnation {
 
     void planWake() {
         long next = machine.clock().when(node.nextTurn());
-        if (next <= world.agenda().now()) {
-            poke();
+        if (next <= world.events().now()) {
+            scheduleTurn();
         } else if (next < wakeAt) {
             wakeAt = next;
-            world.agenda().at(next, () -> wake(next));
+            world.events().at(next, () -> wake(next));
         }
     }
 
@@ -328,8 +333,8 @@ final class Incarnation {
             return;
         }
         wakeAt = Long.MAX_VALUE;
-        if (machine.clock().when(node.nextTurn()) <= world.agenda().now()) {
-            poke();
+        if (machine.clock().when(node.nextTurn()) <= world.events().now()) {
+            scheduleTurn();
         } else {
             planWake();
         }

@@ -30,48 +30,52 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What must hold at every moment of a run, judged by what nodes say of themselves, send, store and
- * apply, and by what went before (Raft paper, Figure 3; dissertation, chapter 3).
+ * Checks Raft's safety invariants throughout a simulated run (Raft paper, Figure 3; dissertation,
+ * chapter 3). The checks compare each node's status, messages, disk writes and applied entries with
+ * the history of the run.
+ *
+ * <p>The table lists all invariants of the simulator, and the class or method that checks each.
  *
  * <pre>
- *   I1  one leader a term                                  {@link EntryTree#leads}
- *   I2  one vote a term of each replica, across crashes    {@link ElectionInvariants#votes}
- *   I3  a vote leaves only when it is on the disk          {@link ElectionInvariants#votes}
- *   I4  terms never decrease, and leave only from the disk sent, monotonic, {@link DurableState}
- *   I5  a leader's log only grows                          appendOnly
- *   I6  (index, term) names one record and all before it   {@link EntryTree#seen}: by the chain's CRC
- *   I7  terms in a log do not decrease; leaders make them  {@link EntryTree#seen}, order
- *   I8  a leader has all that was committed before         {@link EntryTree}, as it learns of entries
- *   I9  committed is what a quorum has on its disks        committed
- *   I10 what is committed stays                            {@link EntryTree#commit}, log
- *   I11 all apply the same in order, to the same state     applied, turned
- *   I12 applied <= commit <= lastIndex; commit is true     order, log
- *   I13 commit, applied never decrease                     monotonic
- *   I14 a leader's match index is true, but of who has gone on to a newer term      log
- *   I15 an acknowledgement leaves only from the disk       Sends.appendReply, log, committed
- *   I16 what was acknowledged is there at the end          acknowledged, {@link Simulator#agree}
- *   I17 linearizable                                       {@link Workload#check}
- *   I18 reads are fresh                                    {@link SimClient}
- *   I19 exactly once; sessions are part of the digest      executed, applied
- *   I20 sessions are a function of the log                 applied: digests are equal
- *   I21 configurations that follow each other overlap      {@link EntryTree#seen}, oneAtATime
- *   I22 the configuration is the log's newest              log
- *   I23 only voters count                                  {@link ElectionInvariants#isMajority}
- *   I24 a snapshot is its log's prefix                     restored: by the digest there
- *   I25 a disk comes back with all, or is refused          {@link DurableState#recovered}, SimNode
- *   I26 who cannot win raises no term                      {@link ElectionInvariants}, Simulator#rest
- *   I27 liveness, and no busy loop                         {@link Simulator}, {@link SimNode}
- *   I28 memory is bounded                                  {@link MemoryBounds}, {@link Simulator}: rest
- *   I29 one answer of the right class                      {@link CapturedReply}, {@link SimClient}
- *   I30 one seed, one trace                                {@link EventTrace#hash}
- *       who has lost its log neither votes nor leads, until  {@link MessageInvariants}, turned,
- *       it has all of it that counts                       {@link DurableState#rebuilt}
+ *   I1  a term has at most one leader                       EntryTree.leads
+ *   I2  a replica votes once per term, even across crashes  ElectionInvariants.votes
+ *   I3  a vote is durable before it is sent                 ElectionInvariants.votes
+ *   I4  terms never decrease, and are durable when sent     sent, monotonic, DurableState
+ *   I5  a leader's log only grows                           appendOnly
+ *   I6  index and term identify an entry and its prefix     EntryTree.seen
+ *   I7  only leaders create entries, in term order          EntryTree.seen, order
+ *   I8  a leader has all previously committed entries       EntryTree
+ *   I9  a committed entry is durable on a quorum            committed
+ *   I10 committed entries never change                      EntryTree.commit, log
+ *   I11 all nodes apply the same entries to the same state  applied, turned
+ *   I12 applied <= commit <= last index; commit is correct  order, log
+ *   I13 the commit and applied indexes never decrease       monotonic
+ *   I14 match indexes are correct, except for peers that    log
+ *       have moved to a newer term
+ *   I15 an entry is durable before it is acknowledged       MessageInvariants, log, committed
+ *   I16 acknowledged writes are present at the end          acknowledged, Simulator.agree
+ *   I17 the clients' history is linearizable                Workload.check
+ *   I18 reads see all previously acknowledged writes        SimClient
+ *   I19 a write takes effect exactly once                   executed, applied
+ *   I20 sessions depend only on the log                     applied (digests cover sessions)
+ *   I21 quorums of consecutive configurations overlap       EntryTree.seen, oneAtATime
+ *   I22 a node uses the newest configuration in its log     log
+ *   I23 only voters count toward a quorum                   ElectionInvariants.isMajority
+ *   I24 a snapshot equals the state after its log prefix    restored
+ *   I25 a restart recovers all durable data, or fails       DurableState.recovered, SimNode
+ *   I26 a node that cannot win does not raise the term      ElectionInvariants, Simulator
+ *   I27 the cluster makes progress, without busy loops      Simulator, Incarnation
+ *   I28 memory use is bounded                               MemoryBounds, Simulator
+ *   I29 a request gets one answer, of the right kind        CapturedReply, SimClient
+ *   I30 a seed always produces the same run                 EventTrace.hash
+ *   -   a replica that lost its log neither votes nor       MessageInvariants, turned,
+ *       leads until it has its committed entries back       DurableState.rebuilt
  * </pre>
  */
 final class Invariants {
-    /** One replica, a node with its disk, over all of its incarnations. */
+    /** The observed state of one replica, which is a node with a given disk, across restarts. */
     final class Watched {
-        private final DurableState shadow;
+        private final DurableState durableState;
         private @Nullable NodeStatus status;
         private @Nullable Configuration used;
         private @Nullable Configuration logged;
@@ -79,14 +83,14 @@ final class Invariants {
         private final List<Entry> unchecked = new ArrayList<>();
 
         private Watched(ReplicaId self) {
-            shadow = new DurableState(self, ledger);
+            durableState = new DurableState(self, entryTree);
         }
 
-        DurableState shadow() {
-            return shadow;
+        DurableState durableState() {
+            return durableState;
         }
 
-        /** Compares what it has not compared before. */
+        /** Compares two configurations, unless they are the same objects as in the last call. */
         @SuppressWarnings("ReferenceEquality") // a shortcut
         private boolean isSame(Configuration ofLog, @Nullable Configuration inUse) {
             boolean same = ofLog == logged && inUse == used || ofLog.equals(inUse);
@@ -95,14 +99,14 @@ final class Invariants {
             return same;
         }
 
-        /** A new process has the disk, and the state of a snapshot there; null for none. */
+        /** Records a restart from the given snapshot, or from an empty state if it is null. */
         void restarted(@Nullable Snapshot snapshot, long digest) {
             status = null;
             unchecked.clear();
             restored(snapshot == null ? 0 : snapshot.index(), digest);
         }
 
-        /** The state after {@code index} came with a snapshot. */
+        /** Checks a state that was loaded from a snapshot at {@code index}. */
         void restored(long index, long digest) {
             applied = index;
             if (index > 0) {
@@ -114,7 +118,7 @@ final class Invariants {
             unless(
                     digests.get((int) index - 1) == digest,
                     "State Machine Safety: %s has digest %016x after index %d, another had %016x",
-                    shadow.self(),
+                    durableState.self(),
                     digest,
                     index,
                     digests.get((int) index - 1));
@@ -124,7 +128,7 @@ final class Invariants {
             unless(
                     entry.index() == applied + 1,
                     "%s applies %s after index %d",
-                    shadow.self(),
+                    durableState.self(),
                     entry,
                     applied);
             applied = entry.index();
@@ -137,16 +141,16 @@ final class Invariants {
         }
     }
 
-    /** What names a write, however often it is proposed. */
+    /** Identifies a write across retries. */
     private record Request(UUID session, long sequence) {}
 
     private final MemoryBounds bounds;
-    private final EntryTree ledger = new EntryTree();
+    private final EntryTree entryTree = new EntryTree();
     private final Map<ReplicaId, Watched> watched = new HashMap<>();
     private final List<Long> digests = new ArrayList<>();
     private final Map<ByteBuffer, Long> committedCommands = new HashMap<>();
     private final Map<Request, CommandResult> results = new HashMap<>();
-    private final ElectionInvariants campaigns = new ElectionInvariants();
+    private final ElectionInvariants elections = new ElectionInvariants();
     private final MessageInvariants sends = new MessageInvariants(this);
     private final Set<ReplicaId> strangers = new HashSet<>();
     private @Nullable UUID cluster;
@@ -162,23 +166,23 @@ final class Invariants {
         return known == null ? watched.computeIfAbsent(replica, Watched::new) : known;
     }
 
-    /** Up to here some node knows the log as committed. */
+    /** Returns the highest commit index that any node has reached. */
     long committedIndex() {
-        return ledger.committedIndex();
+        return entryTree.committedIndex();
     }
 
-    /** The highest index of a write that a client knows as done. */
+    /** Returns the highest index of a write that was acknowledged to a client. */
     long acknowledgedIndex() {
         return acknowledged;
     }
 
-    /** Where this command is committed, the first time if twice; null: nowhere. */
+    /** Returns the first index at which the command was committed, or null. */
     @Nullable
     Long committedAt(byte[] command) {
         return committedCommands.get(ByteBuffer.wrap(command));
     }
 
-    /** A client was told that this command is done. */
+    /** Checks that a command acknowledged to a client is committed. */
     void acknowledged(byte[] command) {
         Long index = committedAt(command);
         if (index == null) {
@@ -188,8 +192,8 @@ final class Invariants {
     }
 
     /**
-     * Exactly once: whatever comes again has the result of the first time, which names the revision
-     * that it made, unless the session no longer remembers it.
+     * Checks exactly-once execution. A duplicate must return the first result, which includes the
+     * revision, unless the session has discarded that result.
      */
     void executed(Entry entry, CommandResult result) {
         if (entry.type() != EntryType.COMMAND) {
@@ -211,9 +215,9 @@ final class Invariants {
                 first);
     }
 
-    /** {@code message} is about to leave its sender. */
+    /** Checks a message that is about to be sent. */
     void sent(Message message) {
-        DurableState disk = watch(message.from()).shadow;
+        DurableState disk = watch(message.from()).durableState;
         unless(
                 message instanceof PreVote || disk.hardState().term() >= message.term(),
                 "Durability: %s sends %s, but has only term %d on its disk",
@@ -223,42 +227,42 @@ final class Invariants {
         message.accept(sends);
     }
 
-    ElectionInvariants campaigns() {
-        return campaigns;
+    ElectionInvariants elections() {
+        return elections;
     }
 
-    EntryTree ledger() {
-        return ledger;
+    EntryTree entryTree() {
+        return entryTree;
     }
 
-    /** {@code message} reaches a node from outside of the cluster. */
+    /** Records a message that the simulator injects from outside the cluster. */
     void sentByStranger(Message message) {
         strangers.add(message.from());
         if (message instanceof RequestVote) {
-            campaigns.campaigned(message.term());
+            elections.campaigned(message.term());
         }
     }
 
-    /** Nodes are about to hear of another history of their cluster, and must say so. */
+    /** Allows nodes to report divergence, because the test will inject a conflicting history. */
     void foreignHistory() {
         foreignHistory = true;
     }
 
-    /** A replica knows that it is no member any more: a committed configuration says so. */
+    /** Checks that a replica that exits as removed was removed by a committed configuration. */
     void retired(ReplicaId replica) {
-        long last = ledger.committedIndex();
+        long last = entryTree.committedIndex();
         unless(
-                last > 0 && ledger.committed(last).configuration().removed().contains(replica),
+                last > 0 && entryTree.committed(last).configuration().removed().contains(replica),
                 "%s takes itself for removed, and is not",
                 replica);
     }
 
-    /** Perhaps for a part of a turn only. */
+    /** Records an election. The leader may be deposed within the same turn. */
     void elected(long term, ReplicaId leader) {
-        ledger.leads(term, leader);
+        entryTree.leads(term, leader);
     }
 
-    /** A node has ended a turn. */
+    /** Checks a node's status after a turn of its event loop. */
     void turned(NodeStatus status) {
         Watched w = watch(status.self());
         NodeStatus before = w.status;
@@ -285,9 +289,9 @@ final class Invariants {
                 foreignHistory || !status.alarms().diverged(),
                 "One history: %s contradicts a leader",
                 status.self());
-        campaigns.turned(status);
+        elections.turned(status);
         if (status.role() == RoleName.LEADER) {
-            ledger.leads(status.term(), status.self());
+            entryTree.leads(status.term(), status.self());
         }
         order(status, w);
         bounds.check(status, watched.size() + strangers.size(), () -> unreleased(status.log()));
@@ -301,25 +305,28 @@ final class Invariants {
         log(status, w);
         for (Entry entry : w.unchecked) {
             unless(
-                    ledger.committed(entry.index()).entry().crc() == entry.crc(),
+                    entryTree.committed(entry.index()).entry().crc() == entry.crc(),
                     "State Machine Safety: %s applied %s where %s is committed",
                     status.self(),
                     entry,
-                    ledger.committed(entry.index()).entry());
+                    entryTree.committed(entry.index()).entry());
         }
         w.unchecked.clear();
     }
 
-    /** Bytes of the entries that a log must keep in memory, as far as they were ever seen. */
+    /**
+     * Returns the size of the entries that must stay in memory because they are not yet durable or
+     * applied. Returns {@code Long.MAX_VALUE} if the last entry is unknown.
+     */
     private long unreleased(LogPosition log) {
-        Known tip = ledger.find(log.lastIndex(), log.lastTerm());
+        Known tip = entryTree.find(log.lastIndex(), log.lastTerm());
         if (tip == null) {
             return Long.MAX_VALUE;
         }
         long bytes = 0;
         long released = Math.min(log.durableIndex(), log.appliedIndex());
         for (long index = log.lastIndex(); index > released; index--) {
-            bytes += ledger.on(tip, index).entry().length();
+            bytes += entryTree.on(tip, index).entry().length();
         }
         return bytes;
     }
@@ -347,17 +354,17 @@ final class Invariants {
                 w.applied,
                 log.appliedIndex());
         unless(
-                log.durableIndex() <= w.shadow.lastIndex(),
+                log.durableIndex() <= w.durableState.lastIndex(),
                 "Durability: %s counts %d as durable, but has only %d on its disk",
                 s.self(),
                 log.durableIndex(),
-                w.shadow.lastIndex());
+                w.durableState.lastIndex());
         unless(
-                w.shadow.hardState().term() <= s.term(),
+                w.durableState.hardState().term() <= s.term(),
                 "%s is in term %d, its disk in %s",
                 s.self(),
                 s.term(),
-                w.shadow.hardState());
+                w.durableState.hardState());
     }
 
     private void monotonic(NodeStatus before, NodeStatus after) {
@@ -391,12 +398,15 @@ final class Invariants {
         }
     }
 
-    /** A leader begins a change when the one before is committed, and an entry of its term. */
+    /**
+     * Checks that a leader changes the configuration only after committing both the previous change
+     * and an entry of its own term.
+     */
     private void oneAtATime(NodeStatus before, NodeStatus s) {
         boolean leads = s.role() == RoleName.LEADER
                 && before.role() == RoleName.LEADER
                 && before.term() == s.term();
-        Known commit = leads ? ledger.find(s.log().commitIndex(), s.term()) : null;
+        Known commit = leads ? entryTree.find(s.log().commitIndex(), s.term()) : null;
         unless(
                 !leads
                         || before.membership().index() == s.membership().index()
@@ -415,11 +425,13 @@ final class Invariants {
     private void appendOnly(NodeStatus before, NodeStatus after) {
         LogPosition was = before.log();
         LogPosition is = after.log();
-        Known last = ledger.find(was.lastIndex(), was.lastTerm());
-        Known now = ledger.find(is.lastIndex(), is.lastTerm());
+        Known last = entryTree.find(was.lastIndex(), was.lastTerm());
+        Known now = entryTree.find(is.lastIndex(), is.lastTerm());
         unless(
                 was.lastIndex() <= is.lastIndex()
-                        && (last == null || now == null || ledger.on(now, was.lastIndex()) == last),
+                        && (last == null
+                                || now == null
+                                || entryTree.on(now, was.lastIndex()) == last),
                 "Leader Append-Only: %s changed its log from %s to %s in term %d",
                 after.self(),
                 was,
@@ -428,16 +440,15 @@ final class Invariants {
     }
 
     /**
-     * The first node to know an entry as committed is the leader of its term, which knows it to be
-     * on the disks of a quorum, and counts no entry of an earlier term (3.6.2). All others learn
-     * it.
+     * Checks an advance of the highest commit index. Only a leader may advance it, and only to an
+     * entry of its own term that is durable on a quorum (dissertation, 3.6.2).
      */
     private void committed(@Nullable NodeStatus before, NodeStatus s) {
         long commit = s.log().commitIndex();
-        if (commit <= ledger.committedIndex()) {
+        if (commit <= entryTree.committedIndex()) {
             return;
         }
-        Known tip = ledger.find(commit, commit == 1 ? 0 : termLed(before, s));
+        Known tip = entryTree.find(commit, commit == 1 ? 0 : termLed(before, s));
         if (tip == null || !isQuorum(tip, s.membership().configuration())) {
             throw new Violation(
                     "Durability: %s in term %d has commit index %d; no quorum has %s on its disks"
@@ -447,7 +458,7 @@ final class Invariants {
                                     commit,
                                     tip == null ? "an entry of its term there" : tip.entry()));
         }
-        for (Known next : ledger.commit(tip)) {
+        for (Known next : entryTree.commit(tip)) {
             if (next.entry().type() == EntryType.COMMAND) {
                 ByteBuffer command = ByteBuffer.wrap(next.entry().payload());
                 committedCommands.putIfAbsent(command, next.index());
@@ -455,7 +466,7 @@ final class Invariants {
         }
     }
 
-    /** The term that the node leads or, if it has given up in this very turn, led. */
+    /** Returns the term that the node leads, or led until it stepped down in this turn. */
     private static long termLed(@Nullable NodeStatus before, NodeStatus s) {
         boolean leads = s.role() == RoleName.LEADER;
         boolean led = before != null && before.role() == RoleName.LEADER;
@@ -470,34 +481,40 @@ final class Invariants {
     }
 
     /**
-     * The genesis entry is committed by definition. Others are counted by the newest configuration
-     * of the leader's log (4.1), which may stand behind them, or have come after the counting.
+     * Returns whether a quorum has stored the entry. The first entry is committed by definition.
+     *
+     * <p>A leader counts with the newest configuration in its log (dissertation, 4.1). That
+     * configuration may be newer than the entry, or may have changed since the count. So a quorum
+     * of either the entry's or the leader's configuration is accepted.
      */
     private boolean isQuorum(Known known, @Nullable Configuration leaders) {
-        Predicate<ReplicaId> holds = r -> watch(r).shadow.hasHeld(known.entry());
+        Predicate<ReplicaId> holds = r -> watch(r).durableState.hasHeld(known.entry());
         return known.index() == 1
                 || ElectionInvariants.isMajority(known.configuration(), holds)
                 || leaders != null && ElectionInvariants.isMajority(leaders, holds);
     }
 
-    /** What the log of a node must agree with; unless its end was neither sent nor stored yet. */
+    /**
+     * Checks a node's indexes and configuration against its log. The check is skipped if the last
+     * entry has not been sent or stored yet.
+     */
     private void log(NodeStatus s, Watched w) {
-        Known tip = ledger.find(s.log().lastIndex(), s.log().lastTerm());
+        Known tip = entryTree.find(s.log().lastIndex(), s.log().lastTerm());
         if (tip == null) {
             return;
         }
         long commit = s.log().commitIndex();
-        Known last = commit == 0 ? null : ledger.on(tip, commit);
+        Known last = commit == 0 ? null : entryTree.on(tip, commit);
         unless(
-                last == null || last == ledger.committed(commit),
+                last == null || last == entryTree.committed(commit),
                 "Committed entries do not change: %s has commit index %d and there %s, not %s",
                 s.self(),
                 commit,
                 last,
-                last == null ? null : ledger.committed(commit));
+                last == null ? null : entryTree.committed(commit));
         long durable = s.log().durableIndex();
         unless(
-                durable == 0 || w.shadow.holds(ledger.on(tip, durable).entry()),
+                durable == 0 || w.durableState.holds(entryTree.on(tip, durable).entry()),
                 "Durability: %s counts %d as durable, its disk has another entry there",
                 s.self(),
                 durable);
@@ -511,8 +528,8 @@ final class Invariants {
                 tip.configurationIndex(),
                 tip.configuration());
         for (NodeStatus.Peer peer : s.membership().peers()) {
-            Known match = peer.matchIndex() == 0 ? null : ledger.on(tip, peer.matchIndex());
-            DurableState disk = watch(peer.replica()).shadow;
+            Known match = peer.matchIndex() == 0 ? null : entryTree.on(tip, peer.matchIndex());
+            DurableState disk = watch(peer.replica()).durableState;
             unless(
                     match == null
                             || disk.hasHeld(match.entry())

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What would break a rule is told; each rule on the nodes of a cluster at rest. */
+/** Tests the simulator's invariant checks by feeding them forged events from an idle cluster. */
 class InvariantsTest {
     private final Simulator world = new Simulator(SimPlan.calm(1, 3));
     private final Invariants invariants = world.invariants();
@@ -88,8 +88,8 @@ class InvariantsTest {
                 inHand);
     }
 
-    /** A disk on which all succeeds. */
-    private record Willing() implements Storage {
+    /** A storage on which every operation succeeds without doing anything. */
+    private record NoOpStorage() implements Storage {
         @Override
         public void form(UUID cluster, @Nullable Entry genesis) {}
 
@@ -127,7 +127,7 @@ class InvariantsTest {
         public void close() {}
     }
 
-    /** The sizes are the default ones. */
+    /** Each row exceeds one of the default limits. */
     @ParameterizedTest
     @CsvSource({
         "bytes of commands,     4097,        0,        0,  0, 0,       0",
@@ -137,25 +137,25 @@ class InvariantsTest {
         "fetches,                  0,        0,        0,  0, 4,       0",
         "bytes under way,          0,        0,        0,  0, 0, 9437185",
     })
-    void aBoundThatIsCrossed(
+    void detectsExceededMemoryBound(
             String what,
             long commands,
             long undurable,
             long tail,
             int held,
             int fetches,
-            long underWay) {
+            long inFlight) {
         NodeStatus s = leader();
         PendingWork inHand =
                 new PendingWork(commands, 0, new Backlog(undurable, tail, held, fetches));
-        List<Peer> peers = List.of(new Peer(follower().self(), 1, 0L, true, underWay, null));
+        List<Peer> peers = List.of(new Peer(follower().self(), 1, 0L, true, inFlight, null));
         assertThatThrownBy(() -> invariants.turned(with(s, s.term(), s.log(), peers, inHand)))
                 .hasMessageContaining("Bounds: ")
                 .hasMessageContaining(what);
     }
 
     @Test
-    void aLeaderThatForgetsAnEntry() {
+    void detectsLeaderThatDropsAnEntry() {
         NodeStatus status = leader();
         LogPosition log = status.log();
         LogPosition longer = new LogPosition(
@@ -171,18 +171,18 @@ class InvariantsTest {
     }
 
     @Test
-    void aTermThatNobodyCampaignedIn() {
+    void detectsTermWithoutCampaign() {
         NodeStatus status = follower();
         assertThatThrownBy(() -> invariants.turned(with(status, 7, status.log())))
                 .hasMessageContaining("is in term 7, the highest that anybody campaigned in is 1");
     }
 
     @Test
-    void aCampaignWithoutTheSupportOfAQuorum() {
+    void detectsCampaignWithoutPreVoteQuorum() {
         NodeStatus status = follower();
         ReplicaId self = status.self();
         Write vote = new Write(99, new HardState(2, self), null, List.of());
-        invariants.watch(self).shadow().persist(List.of(vote), new Willing());
+        invariants.watch(self).durableState().persist(List.of(vote), new NoOpStorage());
         RequestVote transfer = new RequestVote(self, leader().self(), 2, 2, 1, true);
         invariants.sent(transfer);
         assertThatThrownBy(() ->
@@ -190,59 +190,60 @@ class InvariantsTest {
                 .hasMessageContaining("PreVote: " + self + " campaigns in term 2");
     }
 
-    /** The disk held it up, and in the meantime the next campaign was asked about. */
+    /** A slow disk delayed the vote request until after the pre-vote for the next term. */
     @Test
-    void aCampaignThatLeavesLateIsJudgedByItsOwnSupport() {
+    void acceptsDelayedVoteRequestWithItsOwnPreVotes() {
         ReplicaId self = follower().self();
         ReplicaId other = leader().self();
         Write vote = new Write(99, new HardState(3, self), null, List.of());
-        invariants.watch(self).shadow().persist(List.of(vote), new Willing());
+        invariants.watch(self).durableState().persist(List.of(vote), new NoOpStorage());
         invariants.sent(new PreVoteReply(other, self, 1, 3, VoteReason.GRANTED));
         invariants.sent(new PreVoteReply(other, self, 1, 4, VoteReason.GRANTED));
         invariants.sent(new RequestVote(self, other, 3, 2, 1, false));
     }
 
     @Test
-    void aVoteOfAReplicaWithoutItsLog() {
+    void detectsVoteByRebuildingReplica() {
         ReplicaId self = follower().self();
         ReplicaId other = leader().self();
         invariants.sent(new PreVoteReply(self, other, 1, 2, VoteReason.GRANTED));
-        invariants.watch(self).shadow().giveUp();
+        invariants.watch(self).durableState().dropLog();
         invariants.sent(new PreVoteReply(self, other, 1, 2, VoteReason.REBUILDING));
         assertThatThrownBy(() ->
                         invariants.sent(new PreVoteReply(self, other, 1, 2, VoteReason.GRANTED)))
                 .hasMessageContaining("has lost its log, and sends PreVoteReply");
     }
 
-    /** It has lost what is committed, and says that it is done. */
+    /** The replica reports a finished rebuild while it still lacks committed entries. */
     @Test
-    void aReplicaThatIsRebuiltTooEarly() {
+    void detectsRebuildThatFinishesTooEarly() {
         SimNode node = world.node(follower().self().node());
         ReplicaId self = follower().self();
         node.kill();
-        DurableState disk = invariants.watch(self).shadow();
-        disk.giveUp();
+        DurableState disk = invariants.watch(self).durableState();
+        disk.dropLog();
         HardState hardState = disk.hardState();
         disk.recovered(
                 new RecoveredState(
                         self, leader().cluster(), hardState, null, LogSummary.empty(0), true),
                 List.of());
         Write done = new Write(1, null, null, List.of(), false);
-        assertThatThrownBy(() -> disk.persist(List.of(done), new Willing()))
+        assertThatThrownBy(() -> disk.persist(List.of(done), new NoOpStorage()))
                 .hasMessageContaining("counts as rebuilt, and lacks the committed");
     }
 
     @Test
-    void aWriteThatTakesEffectTwice() {
+    void detectsWriteThatTakesEffectTwice() {
         SessionStamp stamp = new SessionStamp(new UUID(1, 2), 1, 1, 0);
         byte[] command = CommandCodec.encode(
                 new Proposal(stamp, new Command.Increment("k".getBytes(UTF_8), 1)));
         SimNode node = requireNonNull(world.leader());
-        CapturedReply<Result> told = new CapturedReply<>();
-        node.offer(new Input.Propose(command, told));
-        world.await("the write", SECOND, () -> told.value() != null);
+        CapturedReply<Result> reply = new CapturedReply<>();
+        node.offer(new Input.Propose(command, reply));
+        world.await("the write", SECOND, () -> reply.value() != null);
         long index = requireNonNull(invariants.committedAt(command));
-        Entry entry = requireNonNull(invariants.watch(leader().self()).shadow().at(index));
+        Entry entry =
+                requireNonNull(invariants.watch(leader().self()).durableState().at(index));
 
         invariants.executed(entry, Rejected.STALE);
         assertThatThrownBy(() -> invariants.executed(entry, new Written(99, true, 2)))

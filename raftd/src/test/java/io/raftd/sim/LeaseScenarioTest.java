@@ -20,24 +20,24 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What reads may see that a leader answers by its clock. */
+/** Simulated scenarios for the read lease, which lets a leader serve reads without a quorum. */
 class LeaseScenarioTest {
-    private static final long PROMISED = 3 * ELECTION_TIMEOUT / 2;
+    private static final long LEASE_DURATION = 3 * ELECTION_TIMEOUT / 2;
 
     private final Scenario cluster = Scenario.of(3);
     private final SimNode old = cluster.leader();
 
-    /** Clocks may differ by a fifth. */
+    /** Enables a lease that tolerates a 20% difference in clock rates. */
     @BeforeEach
-    void aLeaseIsOn() {
-        ReadLease lease = new ReadLease(PROMISED / MILLISECOND, 200_000);
-        CapturedReply<MembershipOutcome> told = new CapturedReply<>();
-        old.offer(new Input.ChangeMembers(new SetLease(lease), null, false, false, told));
-        cluster.await("a lease", SECOND, () -> told.value() != null);
+    void enableLease() {
+        ReadLease lease = new ReadLease(LEASE_DURATION / MILLISECOND, 200_000);
+        CapturedReply<MembershipOutcome> reply = new CapturedReply<>();
+        old.offer(new Input.ChangeMembers(new SetLease(lease), null, false, false, reply));
+        cluster.await("a lease", SECOND, () -> reply.value() != null);
         cluster.run(SECOND);
     }
 
-    /** Reads at {@code node} for so long, one a millisecond. */
+    /** Sends one read per millisecond to the node, for the given duration. */
     private List<CapturedReply<Answer>> read(SimNode node, long duration, Runnable between) {
         List<CapturedReply<Answer>> reads = new ArrayList<>();
         for (long time = 0; time < duration; time += MILLISECOND) {
@@ -56,7 +56,7 @@ class LeaseScenarioTest {
         assertThat(read(old, ELECTION_TIMEOUT / 2, () -> {})).allMatch(t -> t.value() != null);
     }
 
-    /** Each voter goes by its clock, and the leader's is the slowest that the lease bears. */
+    /** In the second case, the leader's clock runs as slowly as the lease tolerates. */
     @Case("S8/lease")
     @ParameterizedTest
     @ValueSource(doubles = {0, -0.16})
@@ -84,25 +84,25 @@ class LeaseScenarioTest {
         assertThat(stale).isNotEmpty().allMatch(t -> t.value() == null);
     }
 
-    /** SIGSTOP, while the others elect another: the first turn after it knows what time it is. */
+    /** The leader's clock keeps running during SIGSTOP, so it sees that its lease has expired. */
     @Case("S8/lease")
     @Test
-    void aLeaderThatWasHaltedServesNothingStale() {
+    void pausedLeaderServesNoStaleRead() {
         cluster.write();
-        old.halt();
+        old.pause();
         CapturedReply<Answer> waiting = cluster.get(old, "k");
         cluster.await("another leader", 10 * ELECTION_TIMEOUT, () -> {
             SimNode leader = cluster.world().leader();
             return leader != null && leader != old;
         });
         cluster.write();
-        old.goOn();
+        old.resume();
         cluster.run(SECOND);
         Answer answer = waiting.value();
         assertThat(answer == null || ((Got) answer).revision() == 2).isTrue();
     }
 
-    /** Its clock stood still with it: what the documents say that a lease does not bear. */
+    /** Shows a documented limit: the lease is unsafe if the leader's clock stops. */
     @Case("S8/lease")
     @Test
     void aMachineThatSleepsCanServeAStaleRead() {
@@ -115,21 +115,22 @@ class LeaseScenarioTest {
             return leader != null && leader != old;
         });
         cluster.write();
-        old.goOn();
+        old.resume();
         cluster.await("the answer", SECOND, waiting::isAnswered);
         assertThat(waiting.value()).extracting(a -> ((Got) a).revision()).isEqualTo(1L);
     }
 
     @Case("S7")
     @Test
-    void aLeaderThatIsKilledIsWaitedOut() {
-        long killedAt = cluster.world().agenda().now();
+    void electionWaitsForLeaseOfKilledLeader() {
+        long killedAt = cluster.world().events().now();
         old.kill();
         cluster.await("another leader", 10 * ELECTION_TIMEOUT, () -> {
             SimNode leader = cluster.world().leader();
             return leader != null && leader != old;
         });
-        assertThat(cluster.world().agenda().now() - killedAt).isGreaterThan(PROMISED - SECOND / 5);
+        assertThat(cluster.world().events().now() - killedAt)
+                .isGreaterThan(LEASE_DURATION - SECOND / 5);
         assertThat(status(cluster.leader()).membership().configuration())
                 .extracting(c -> c.lease())
                 .isNotNull();

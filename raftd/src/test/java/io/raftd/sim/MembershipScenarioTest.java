@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** What an operator asks of a leader, from the request to the committed configuration. */
+/** Simulated membership changes, from the operator's request to the committed configuration. */
 class MembershipScenarioTest {
     private final Scenario cluster = Scenario.of(3);
 
@@ -36,15 +36,15 @@ class MembershipScenarioTest {
     }
 
     private static CapturedReply<MembershipOutcome> ask(SimNode node, MembershipChange change) {
-        CapturedReply<MembershipOutcome> told = new CapturedReply<>();
-        node.offer(new Input.ChangeMembers(change, null, false, false, told));
-        return told;
+        CapturedReply<MembershipOutcome> reply = new CapturedReply<>();
+        node.offer(new Input.ChangeMembers(change, null, false, false, reply));
+        return reply;
     }
 
     private MembershipOutcome done(SimNode node, MembershipChange change) {
-        CapturedReply<MembershipOutcome> told = ask(node, change);
-        cluster.await("the change", SECOND, told::isAnswered);
-        return requireNonNull(told.value(), () -> "refused: " + told.refusal());
+        CapturedReply<MembershipOutcome> reply = ask(node, change);
+        cluster.await("the change", SECOND, reply::isAnswered);
+        return requireNonNull(reply.value(), () -> "refused: " + reply.refusal());
     }
 
     private static List<String> nodes(List<Member> members) {
@@ -69,11 +69,11 @@ class MembershipScenarioTest {
     }
 
     @Test
-    void aLeaderThatDemotesItselfTellsThatItIsDone() {
+    void leaderThatDemotesItselfReportsSuccess() {
         SimNode leader = cluster.leader();
-        CapturedReply<MembershipOutcome> told = ask(leader, new Demote(name(leader)));
-        cluster.await("the change", SECOND, told::isAnswered);
-        assertThat(nodes(requireNonNull(told.value()).configuration().current().learners()))
+        CapturedReply<MembershipOutcome> reply = ask(leader, new Demote(name(leader)));
+        cluster.await("the change", SECOND, reply::isAnswered);
+        assertThat(nodes(requireNonNull(reply.value()).configuration().current().learners()))
                 .containsExactly(leader.id());
         cluster.await(
                 "another leads",
@@ -82,10 +82,12 @@ class MembershipScenarioTest {
         cluster.write();
     }
 
-    /** The leader drops it with the entry that removes it, so others must tell it. */
+    /**
+     * The leader stops replicating to the follower, so the follower never sees its removal commit.
+     */
     @Case("S30")
     @Test
-    void aFollowerThatIsRemovedIsToldSoAndEnds() {
+    void removedFollowerIsNotifiedAndExits() {
         SimNode other = cluster.followers().get(0);
         long term = cluster.highestTerm();
         done(cluster.leader(), new Remove(name(other)));
@@ -97,7 +99,7 @@ class MembershipScenarioTest {
 
     @Case("S30")
     @Test
-    void whoIsRemovedWhileItIsCutOffIsToldWhenItComesBack() {
+    void nodeRemovedWhileIsolatedExitsAfterReconnecting() {
         SimNode other = cluster.followers().get(0);
         long term = cluster.highestTerm();
         cluster.isolate(other);
@@ -111,20 +113,20 @@ class MembershipScenarioTest {
         cluster.write();
     }
 
-    /** By the joint configuration alone it is a member yet. */
+    /** The leader is still a member while only the joint configuration is committed. */
     @Case("S29")
     @Test
-    void aLeaderThatIsRemovedEndsOnlyWhenThatIsCommitted() {
+    void removedLeaderExitsOnlyAfterCommit() {
         SimNode leader = cluster.leader();
         long joint = lastIndex(leader) + 1;
         cluster.network()
                 .drop(m -> m instanceof Message.AppendEntries a
                         && a.entries().stream().anyMatch(e -> e.index() > joint));
-        CapturedReply<MembershipOutcome> told = ask(leader, new Remove(name(leader)));
+        CapturedReply<MembershipOutcome> reply = ask(leader, new Remove(name(leader)));
         cluster.await("it is left", SECOND, () -> status(leader).membership().index() > joint);
         cluster.run(3 * HEARTBEAT);
         assertThat(status(leader).log().commitIndex()).isEqualTo(joint);
-        assertThat(told.isAnswered()).isFalse();
+        assertThat(reply.isAnswered()).isFalse();
         cluster.network().drop(m -> false);
         cluster.await("it ends", LONGEST_TIMEOUT, () -> !leader.isUp());
         assertThat(leader.isOutside()).isTrue();
@@ -133,31 +135,31 @@ class MembershipScenarioTest {
     }
 
     @Test
-    void onlyTheLeaderPlans() {
+    void followerRejectsMembershipChange() {
         SimNode other = cluster.followers().get(0);
-        CapturedReply<MembershipOutcome> told = ask(other, new Demote(name(other)));
+        CapturedReply<MembershipOutcome> reply = ask(other, new Demote(name(other)));
         cluster.run(HEARTBEAT);
-        assertThat(told.refusal()).isEqualTo(Reason.NOT_LEADER);
+        assertThat(reply.refusal()).isEqualTo(Reason.NOT_LEADER);
     }
 
     @Test
-    void aQuorumThatAnswersIsLeft() {
+    void rejectsChangeThatLeavesNoReachableQuorum() {
         SimNode leader = cluster.leader();
         SimNode dead = cluster.followers().get(0);
         SimNode live = cluster.followers().get(1);
         dead.kill();
         cluster.run(ELECTION_TIMEOUT + HEARTBEAT);
-        CapturedReply<MembershipOutcome> told = ask(leader, new Remove(name(live)));
-        cluster.await("the answer", SECOND, told::isAnswered);
-        assertThat(told.refusal()).isEqualTo(Reason.UNSAFE);
+        CapturedReply<MembershipOutcome> reply = ask(leader, new Remove(name(live)));
+        cluster.await("the answer", SECOND, reply::isAnswered);
+        assertThat(reply.refusal()).isEqualTo(Reason.UNSAFE);
         assertThat(done(leader, new Demote(name(dead))).after().reachable()).isEqualTo(2);
         cluster.write();
     }
 
-    /** Two could not spare one of three. */
+    /** With an unreachable third voter, the cluster could not tolerate any failure. */
     @Case("S33")
     @Test
-    void whoNeverAnswersStaysALearnerOfTwo() {
+    void unreachableLearnerIsNotPromoted() {
         SimNode leader = cluster.leader();
         SimNode gone = cluster.followers().get(0);
         Configuration members = requireNonNull(status(leader).membership().configuration());
@@ -167,40 +169,40 @@ class MembershipScenarioTest {
         ReplicaId nobody = new ReplicaId(gone.id(), new UUID(9, 9));
         done(leader, new AddLearner(new Member(nobody, before.address()), false));
         cluster.write();
-        CapturedReply<MembershipOutcome> told = ask(leader, new Promote(name(gone)));
-        cluster.await("the answer", SECOND, told::isAnswered);
-        assertThat(told.refusal()).isEqualTo(Reason.UNSAFE);
+        CapturedReply<MembershipOutcome> reply = ask(leader, new Promote(name(gone)));
+        cluster.await("the answer", SECOND, reply::isAnswered);
+        assertThat(reply.refusal()).isEqualTo(Reason.UNSAFE);
         cluster.run(3 * LONGEST_TIMEOUT);
         assertThat(cluster.leader()).isSameAs(leader);
         cluster.write();
     }
 
     @Test
-    void whatALeaderWithoutAQuorumIsAskedNeverTakesEffect() {
+    void leaderWithoutQuorumAppendsNoChange() {
         SimNode leader = cluster.leader();
         SimNode other = cluster.followers().get(0);
         cluster.isolate(leader);
-        CapturedReply<MembershipOutcome> told = ask(leader, new Demote(name(other)));
-        cluster.await("the answer", 2 * LONGEST_TIMEOUT, told::isAnswered);
-        assertThat(told.refusal()).isEqualTo(Reason.NO_LEADER);
+        CapturedReply<MembershipOutcome> reply = ask(leader, new Demote(name(other)));
+        cluster.await("the answer", 2 * LONGEST_TIMEOUT, reply::isAnswered);
+        assertThat(reply.refusal()).isEqualTo(Reason.NO_LEADER);
         assertThat(status(leader).membership().index()).isEqualTo(1);
     }
 
     @Test
-    void aChangeThatIsNotCommittedUnderItsLeaderIsOfUnknownFateAndAskedAgain() {
+    void uncommittedChangeHasUnknownOutcomeAndCanBeRetried() {
         SimNode leader = cluster.leader();
         SimNode other = cluster.followers().get(0);
         cluster.network()
                 .drop(m -> m instanceof Message.AppendEntries a && !a.entries().isEmpty());
-        CapturedReply<MembershipOutcome> told = ask(leader, new Demote(name(other)));
+        CapturedReply<MembershipOutcome> reply = ask(leader, new Demote(name(other)));
         cluster.await(
                 "it is proposed", SECOND, () -> status(leader).membership().index() > 1);
         CapturedReply<MembershipOutcome> second = ask(leader, new Demote(name(other)));
         cluster.run(HEARTBEAT);
         assertThat(second.refusal()).isEqualTo(Reason.BUSY);
         cluster.isolate(leader);
-        cluster.await("the answer", 2 * LONGEST_TIMEOUT, told::isAnswered);
-        assertThat(told.refusal()).isEqualTo(Reason.UNKNOWN);
+        cluster.await("the answer", 2 * LONGEST_TIMEOUT, reply::isAnswered);
+        assertThat(reply.refusal()).isEqualTo(Reason.UNKNOWN);
         cluster.network().heal();
         cluster.await("one leads", 4 * LONGEST_TIMEOUT, cluster::followsOneLeader);
         cluster.write();
@@ -208,12 +210,15 @@ class MembershipScenarioTest {
         assertThat(nodes(again.configuration().current().learners())).containsExactly(other.id());
     }
 
-    /** Seed 4497517814433741811: its word was taken, and then the disk of another voter. */
+    /**
+     * Tests the simulated operator. If it trusted a stale leader's configuration, it would finish
+     * too early, and the simulator could then wipe one voter too many.
+     */
     @Test
-    void theOperatorTakesNoWordOfALeaderThatWasDeposedWithoutHearingOfIt() {
+    void operatorDoesNotTrustStaleLeader() {
         SimOperator operator = cluster.world().operator();
         SimNode deposed = cluster.leader();
-        deposed.halt();
+        deposed.pause();
         cluster.await(
                 "another leads", 4 * LONGEST_TIMEOUT, () -> cluster.world().leader() != deposed);
         SimNode leader = cluster.leader();
@@ -232,7 +237,7 @@ class MembershipScenarioTest {
         assertThat(operator.isIdle()).isFalse();
 
         leader.start();
-        deposed.goOn();
+        deposed.resume();
         cluster.await("it is a voter again", 8 * LONGEST_TIMEOUT, operator::isIdle);
         Configuration last =
                 requireNonNull(status(cluster.leader()).membership().configuration());

@@ -14,25 +14,27 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What a node may keep in memory at most, by its configured sizes, at the end of a turn. */
+/** Checks that a simulated node's buffers and state stay within their configured limits. */
 record MemoryBounds(Settings settings, long inboxBytes, Supplier<StateBudget> state) {
     /**
-     * No entry of a run is larger, unless it was written by a test, with room for it: not even a
-     * configuration that remembers all whom a run can remove.
+     * An upper bound on the size of an entry in a random run. It covers even a configuration that
+     * lists every removed replica. Tests that write larger entries use larger limits.
      */
     private static final int LARGEST_ENTRY = 8 << 10;
 
     private static final int KINDS = Message.class.getPermittedSubclasses().length;
 
     /**
-     * @param known replicas that may have sent it something
-     * @param unreleased bytes of the entries that are not durable, or not applied
+     * Checks a node's status after a turn of its event loop.
+     *
+     * @param known the number of replicas that may have sent messages to the node
+     * @param unreleased the size in bytes of the entries that are not yet durable or applied
      */
     void check(NodeStatus s, int known, LongSupplier unreleased) {
-        PendingWork hand = s.pending();
-        Backlog log = hand.backlog();
-        atMost(s, "bytes of commands", hand.commandBytes(), inboxBytes);
-        atMost(s, "bytes before the disk", log.undurableBytes(), mostUndurable());
+        PendingWork pending = s.pending();
+        Backlog log = pending.backlog();
+        atMost(s, "bytes of commands", pending.commandBytes(), inboxBytes);
+        atMost(s, "bytes before the disk", log.undurableBytes(), maxUndurable());
         atMost(s, "messages held", log.held(), (long) KINDS * known);
         if (log.fetches() > 0) {
             atMost(s, "fetches", log.fetches(), members(s.membership().configuration()));
@@ -43,7 +45,7 @@ record MemoryBounds(Settings settings, long inboxBytes, Supplier<StateBudget> st
         long maxState = state.get().maxBytes();
         atMost(s, "bytes of state", s.machine().size().bytes(), maxState + maxState / 16);
         for (NodeStatus.Peer peer : s.membership().peers()) {
-            atMost(s, "bytes under way to a peer", peer.windowBytes(), mostUnderWay());
+            atMost(s, "bytes under way to a peer", peer.windowBytes(), maxInFlight());
         }
     }
 
@@ -51,18 +53,17 @@ record MemoryBounds(Settings settings, long inboxBytes, Supplier<StateBudget> st
         return c == null ? 0 : c.members().size();
     }
 
-    /** Of the last append only the beginning need fit. */
-    private long mostUnderWay() {
+    /** Returns the limit on bytes in flight to a peer. The last append may overshoot the window. */
+    private long maxInFlight() {
         return (long) settings.windowBytes() + Math.max(settings.maxAppendBytes(), LARGEST_ENTRY);
     }
 
     /**
-     * As a follower, what one leader may have under way. As a leader, what fits the inbox, and with
-     * it what was taken in during the turn that filled it. And the entry with which it began to
-     * lead.
+     * Returns the limit on bytes that await an fsync. A follower holds at most one leader's window.
+     * A leader holds a full inbox, the input of the turn that filled it, and its no-op entry.
      */
-    private long mostUndurable() {
-        return Math.max(mostUnderWay(), 2 * inboxBytes) + Entry.HEADER;
+    private long maxUndurable() {
+        return Math.max(maxInFlight(), 2 * inboxBytes) + Entry.HEADER;
     }
 
     private static void atMost(NodeStatus s, String what, long is, long most) {

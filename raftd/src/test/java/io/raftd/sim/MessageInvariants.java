@@ -5,7 +5,7 @@ import io.raftd.raft.HardState;
 import io.raftd.raft.Message;
 import io.raftd.raft.ReplicaId;
 
-/** What a sender vouches for by a message. */
+/** Checks each outgoing message of a simulated node against the sender's durable state. */
 final class MessageInvariants implements Message.Handler<Boolean> {
     private final Invariants invariants;
 
@@ -14,13 +14,13 @@ final class MessageInvariants implements Message.Handler<Boolean> {
     }
 
     private HardState disk(Message m) {
-        return invariants.watch(m.from()).shadow().hardState();
+        return invariants.watch(m.from()).durableState().hardState();
     }
 
-    /** Of a replica that has its log; what it does not know it must not help to forget. */
-    private void electing(Message m) {
+    /** Fails if the sender has lost its log. Its vote could elect a leader that lacks entries. */
+    private void checkMayVote(Message m) {
         Violation.unless(
-                !invariants.watch(m.from()).shadow().isRebuilding(),
+                !invariants.watch(m.from()).durableState().isRebuilding(),
                 "Durability: %s has lost its log, and sends %s",
                 m.from(),
                 m);
@@ -28,60 +28,61 @@ final class MessageInvariants implements Message.Handler<Boolean> {
 
     @Override
     public Boolean preVote(Message.PreVote m) {
-        electing(m);
+        checkMayVote(m);
         return true;
     }
 
     @Override
     public Boolean preVoteReply(Message.PreVoteReply m) {
         if (m.reason().granted()) {
-            electing(m);
+            checkMayVote(m);
         }
-        invariants.campaigns().opinion(m);
+        invariants.elections().preVoteAnswered(m);
         return true;
     }
 
     @Override
     public Boolean requestVote(Message.RequestVote m) {
-        electing(m);
-        invariants.campaigns().campaigns(m, disk(m));
+        checkMayVote(m);
+        invariants.elections().voteRequested(m, disk(m));
         return true;
     }
 
     @Override
     public Boolean voteReply(Message.VoteReply m) {
         if (m.reason().granted()) {
-            electing(m);
-            invariants.campaigns().votes(m.from(), m.term(), m.to(), disk(m));
+            checkMayVote(m);
+            invariants.elections().votes(m.from(), m.term(), m.to(), disk(m));
         }
         return true;
     }
 
     @Override
     public Boolean appendEntries(Message.AppendEntries m) {
-        EntryTree ledger = invariants.ledger();
-        ledger.leads(m.term(), m.from());
+        EntryTree entryTree = invariants.entryTree();
+        entryTree.leads(m.term(), m.from());
         long next = m.prevIndex() + 1;
         for (Entry entry : m.entries()) {
             Violation.unless(entry.index() == next++, "%s sends a gap before %s", m.from(), entry);
-            if (ledger.hasPredecessor(entry) || isOnDisk(m.from(), entry.index() - 1)) {
-                ledger.seen(m.from(), entry);
+            if (entryTree.hasPredecessor(entry) || isOnDisk(m.from(), entry.index() - 1)) {
+                entryTree.seen(m.from(), entry);
             }
         }
         return true;
     }
 
     /**
-     * A leader's entry that is not on its own disk yet may be known to nobody: the leader sends it
-     * to no member whose release may not be able to read it.
+     * Returns whether the leader has stored the entry. Until then, the simulator may not have seen
+     * the entry, because a leader withholds entries from members whose release might not support
+     * them.
      */
     private boolean isOnDisk(ReplicaId leader, long index) {
-        return index <= invariants.watch(leader).shadow().lastIndex();
+        return index <= invariants.watch(leader).durableState().lastIndex();
     }
 
     @Override
     public Boolean appendReply(Message.AppendReply m) {
-        DurableState disk = invariants.watch(m.from()).shadow();
+        DurableState disk = invariants.watch(m.from()).durableState();
         Violation.unless(
                 m.match() <= disk.lastIndex(),
                 "Durability: %s acknowledges %d, but has only %d on its disk",
@@ -98,7 +99,7 @@ final class MessageInvariants implements Message.Handler<Boolean> {
 
     @Override
     public Boolean installSnapshot(Message.InstallSnapshot m) {
-        invariants.ledger().leads(m.term(), m.from());
+        invariants.entryTree().leads(m.term(), m.from());
         return true;
     }
 
@@ -129,7 +130,7 @@ final class MessageInvariants implements Message.Handler<Boolean> {
 
     @Override
     public Boolean logEnd(Message.LogEnd m) {
-        invariants.ledger().leads(m.term(), m.from());
+        invariants.entryTree().leads(m.term(), m.from());
         return true;
     }
 }

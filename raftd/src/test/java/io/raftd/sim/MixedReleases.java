@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Two releases in one cluster: the first, which supports one feature level, and this one. No node
- * may ever get anything that its release can't read.
+ * Simulates a cluster that mixes the first release with the current one. It checks that no node
+ * receives or stores data above the feature level that its release supports.
  */
 final class MixedReleases {
     static final int OLD = Configuration.FIRST_LEVEL;
@@ -26,7 +26,7 @@ final class MixedReleases {
     /** The commands that need the newest level. */
     private final Set<ByteBuffer> newer = new HashSet<>();
 
-    /** {@code mixed}: otherwise all nodes are of the same release, and nothing needs it. */
+    /** If {@code mixed} is false, all nodes run one release and no command needs a new level. */
     MixedReleases(boolean mixed, List<SimNode> nodes) {
         this.mixed = mixed;
         this.nodes = nodes;
@@ -41,15 +41,15 @@ final class MixedReleases {
     }
 
     /**
-     * The feature level that a client's next command needs: often the newest while a node does not
-     * support it, and rarely otherwise, because no node can go back once the level is raised.
+     * Picks the feature level of a client's next command. The newest level is frequent while an old
+     * node blocks it. Otherwise it is rare, because raising the level rules out later downgrades.
      */
-    int draw(SeededRandom chance) {
+    int draw(SeededRandom random) {
         if (!mixed) {
             return OLD;
         }
         boolean isHeldBack = nodes.stream().anyMatch(node -> node.release() == OLD);
-        return chance.once(isHeldBack ? 0.1 : 0.002) ? NEW : OLD;
+        return random.withProbability(isHeldBack ? 0.1 : 0.002) ? NEW : OLD;
     }
 
     void needs(byte[] command, int featureLevel) {
@@ -58,7 +58,7 @@ final class MixedReleases {
         }
     }
 
-    /** A node gets this from another. */
+    /** Checks a message that a node receives. */
     void received(SimNode node, Message message) {
         if (message instanceof Message.AppendEntries append) {
             stored(node, append.entries());

@@ -16,11 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** What links may do. */
+/** The simulator's network faults. Each method injects the {@link Fault} of the same name. */
 final class NetworkFaults {
     private static final int REPLAYED = 20;
 
-    /** Kinds of messages that a link may lose while it carries the others. */
+    /** The classes of messages that a link may drop selectively. */
     private static final List<Predicate<Message>> CLASSES = List.of(
             m -> m instanceof AppendEntries a && !a.entries().isEmpty(),
             m -> m instanceof AppendEntries a && a.entries().isEmpty(),
@@ -40,33 +40,33 @@ final class NetworkFaults {
                 || m instanceof ReadIndexReply;
     }
 
-    static void isolate(FaultInstance harm) {
-        int lonely = harm.victim().place();
-        harm.blockNodes((from, to, message) -> from == lonely || to == lonely);
+    static void isolate(FaultInstance fault) {
+        int isolated = fault.victim().endpoint();
+        fault.blockNodes((from, to, message) -> from == isolated || to == isolated);
     }
 
-    static void oneWay(FaultInstance harm) {
-        int place = harm.victim().place();
-        boolean mute = harm.chance().once(0.5);
-        harm.blockNodes((from, to, message) -> (mute ? from : to) == place);
+    static void oneWay(FaultInstance fault) {
+        int endpoint = fault.victim().endpoint();
+        boolean mute = fault.random().withProbability(0.5);
+        fault.blockNodes((from, to, message) -> (mute ? from : to) == endpoint);
     }
 
-    static void partition(FaultInstance harm) {
-        long side = harm.chance().bits();
-        harm.blockNodes((from, to, message) -> (side >> from & 1) != (side >> to & 1));
+    static void partition(FaultInstance fault) {
+        long side = fault.random().bits();
+        fault.blockNodes((from, to, message) -> (side >> from & 1) != (side >> to & 1));
     }
 
-    static void holes(FaultInstance harm) {
-        double share = harm.chance().unit();
-        long cut = pairs(harm, share);
-        harm.blockNodes((from, to, message) -> has(cut, from, to));
+    static void holes(FaultInstance fault) {
+        double share = fault.random().unit();
+        long cut = pairs(fault, share);
+        fault.blockNodes((from, to, message) -> has(cut, from, to));
     }
 
-    /** A set of ordered pairs of nodes, of which there are at most seven. */
-    private static long pairs(FaultInstance harm, double share) {
+    /** Returns a random set of directed links as a 7 by 7 bit matrix, for up to seven nodes. */
+    private static long pairs(FaultInstance fault, double share) {
         long pairs = 0;
         for (int i = 0; i < 49; i++) {
-            pairs |= harm.chance().once(share) ? 1L << i : 0;
+            pairs |= fault.random().withProbability(share) ? 1L << i : 0;
         }
         return pairs;
     }
@@ -75,146 +75,147 @@ final class NetworkFaults {
         return (pairs >> (7 * from + to) & 1) != 0;
     }
 
-    static void bridge(FaultInstance harm) {
-        int bridge = harm.victim().place();
-        long side = harm.chance().bits();
-        harm.blockNodes((from, to, message) ->
+    static void bridge(FaultInstance fault) {
+        int bridge = fault.victim().endpoint();
+        long side = fault.random().bits();
+        fault.blockNodes((from, to, message) ->
                 from != bridge && to != bridge && (side >> from & 1) != (side >> to & 1));
     }
 
-    static void star(FaultInstance harm) {
-        int centre = harm.victim().place();
-        harm.blockNodes((from, to, message) -> from != centre && to != centre);
+    static void star(FaultInstance fault) {
+        int centre = fault.victim().endpoint();
+        fault.blockNodes((from, to, message) -> from != centre && to != centre);
     }
 
-    static void ring(FaultInstance harm) {
-        int size = harm.world().size();
-        List<Integer> places = new ArrayList<>();
-        for (int place = 0; place < size; place++) {
-            places.add(harm.chance().below(place + 1), place);
+    static void ring(FaultInstance fault) {
+        int size = fault.world().size();
+        List<Integer> endpoints = new ArrayList<>();
+        for (int endpoint = 0; endpoint < size; endpoint++) {
+            endpoints.add(fault.random().below(endpoint + 1), endpoint);
         }
-        harm.blockNodes((from, to, message) -> {
-            int apart = Math.abs(places.indexOf(from) - places.indexOf(to));
+        fault.blockNodes((from, to, message) -> {
+            int apart = Math.abs(endpoints.indexOf(from) - endpoints.indexOf(to));
             return apart != 1 && apart != size - 1;
         });
     }
 
-    /** A node, or some links, come and go: between heartbeats, with them, or slowly. */
-    static void flapping(FaultInstance harm) {
-        Simulator world = harm.world();
-        SeededRandom chance = harm.chance();
+    /** Toggles links with a period of one heartbeat, or of 0.3 to 3 election timeouts. */
+    static void flapping(FaultInstance fault) {
+        Simulator world = fault.world();
+        SeededRandom random = fault.random();
         long timeout = world.settings().electionTimeout();
-        long period = chance.once(0.3)
+        long period = random.withProbability(0.3)
                 ? world.settings().heartbeat()
-                : chance.between(3 * timeout / 10, 3 * timeout);
-        long began = world.agenda().now();
-        int place = harm.victim().place();
-        long some = pairs(harm, 0.3);
-        boolean links = chance.once(0.5);
-        Obstacle down = (from, to, message) ->
-                links ? has(some, from, to) || has(some, to, from) : from == place || to == place;
-        harm.blockNodes((from, to, message) -> (world.agenda().now() - began) * 2 / period % 2 == 0
+                : random.between(3 * timeout / 10, 3 * timeout);
+        long began = world.events().now();
+        int endpoint = fault.victim().endpoint();
+        long some = pairs(fault, 0.3);
+        boolean links = random.withProbability(0.5);
+        Obstacle down = (from, to, message) -> links
+                ? has(some, from, to) || has(some, to, from)
+                : from == endpoint || to == endpoint;
+        fault.blockNodes((from, to, message) -> (world.events().now() - began) * 2 / period % 2 == 0
                 && down.stops(from, to, message));
     }
 
-    static void storm(FaultInstance harm) {
-        SeededRandom chance = harm.chance();
-        Simulator world = harm.world();
+    static void storm(FaultInstance fault) {
+        SeededRandom random = fault.random();
+        Simulator world = fault.world();
         world.quality(new SimPlan.Network(
-                chance.between(MILLISECOND, 50 * MILLISECOND), chance.unit() / 2, 0.2, 0.5, 0));
+                random.between(MILLISECOND, 50 * MILLISECOND), random.unit() / 2, 0.2, 0.5, 0));
         long before = world.network().sent();
-        harm.undo(() -> {
-            harm.feltIf(world.network().sent() > before);
-            world.calmNetwork();
+        fault.undo(() -> {
+            fault.tookEffectIf(world.network().sent() > before);
+            world.resetNetwork();
         });
     }
 
-    static void clog(FaultInstance harm) {
-        long some = pairs(harm, 0.3);
-        int place = harm.victim().place();
-        boolean one = harm.chance().once(0.5);
-        harm.world().forLinks((from, to) -> {
-            if (one ? from == place || to == place : has(some, from, to)) {
-                harm.undo(harm.world().network().clog(from, to, harm::felt));
+    static void clog(FaultInstance fault) {
+        long some = pairs(fault, 0.3);
+        int endpoint = fault.victim().endpoint();
+        boolean one = fault.random().withProbability(0.5);
+        fault.world().forLinks((from, to) -> {
+            if (one ? from == endpoint || to == endpoint : has(some, from, to)) {
+                fault.undo(fault.world().network().clog(from, to, fault::tookEffect));
             }
         });
     }
 
-    /** Heartbeats fit in, at least. */
-    static void narrow(FaultInstance harm) {
-        double share = harm.chance().unit();
-        long some = pairs(harm, share);
-        long heartbeats = SimPlan.SECOND / harm.world().settings().heartbeat();
-        int rate = (int) (harm.chance().between(200, 2000) * heartbeats);
-        harm.world().forLinks((from, to) -> {
+    /** Limits the bandwidth of random links, but leaves enough for heartbeats. */
+    static void narrow(FaultInstance fault) {
+        double share = fault.random().unit();
+        long some = pairs(fault, share);
+        long heartbeats = SimPlan.SECOND / fault.world().settings().heartbeat();
+        int rate = (int) (fault.random().between(200, 2000) * heartbeats);
+        fault.world().forLinks((from, to) -> {
             if (has(some, from, to)) {
-                harm.undo(harm.world().network().narrow(from, to, rate, harm::felt));
+                fault.undo(fault.world().network().narrow(from, to, rate, fault::tookEffect));
             }
         });
     }
 
-    /** One side believes in its connection, to one other or to all; what it sends is gone. */
-    static void halfOpen(FaultInstance harm) {
-        int from = harm.victim().place();
-        int to = harm.world().anyNode(harm.chance()).place();
-        harm.blockNodes((a, b, message) -> a == from && b == to);
+    /** Drops everything in one direction of one link, without the sender noticing. */
+    static void halfOpen(FaultInstance fault) {
+        int from = fault.victim().endpoint();
+        int to = fault.world().anyNode(fault.random()).endpoint();
+        fault.blockNodes((a, b, message) -> a == from && b == to);
     }
 
-    /** A connection breaks: what it carried is lost, and until it is dialled again, all else. */
-    static void reset(FaultInstance harm) {
-        int a = harm.victim().place();
-        int b = harm.world().anyNode(harm.chance()).place();
-        harm.feltIf(harm.world().network().reset(a, b));
-        Runnable redialled = harm.world()
+    /** Drops a connection's messages in flight, and all further ones until it reconnects. */
+    static void reset(FaultInstance fault) {
+        int a = fault.victim().endpoint();
+        int b = fault.world().anyNode(fault.random()).endpoint();
+        fault.tookEffectIf(fault.world().network().reset(a, b));
+        Runnable reconnect = fault.world()
                 .network()
-                .raise(
+                .addObstacle(
                         (from, to, message) -> from == a && to == b || from == b && to == a,
-                        harm::felt);
-        harm.undo(redialled);
-        long pause = harm.chance().exponential(harm.world().settings().heartbeat());
-        harm.world().agenda().after(pause, redialled);
+                        fault::tookEffect);
+        fault.undo(reconnect);
+        long pause = fault.random().exponential(fault.world().settings().heartbeat());
+        fault.world().events().after(pause, reconnect);
     }
 
-    static void refused(FaultInstance harm) {
-        SimNode node = harm.victim();
-        NodeStatus other = harm.world().anyNode(harm.chance()).status();
+    static void refused(FaultInstance fault) {
+        SimNode node = fault.victim();
+        NodeStatus other = fault.world().anyNode(fault.random()).status();
         if (other != null) {
-            harm.feltIf(node.offer(new Input.Gone(other.self())));
+            fault.tookEffectIf(node.offer(new Input.Gone(other.self())));
         }
     }
 
-    static void someMessages(FaultInstance harm) {
-        Predicate<Message> lost = harm.chance().pick(CLASSES);
-        long some = pairs(harm, harm.chance().unit());
-        harm.blockNodes((from, to, message) ->
+    static void someMessages(FaultInstance fault) {
+        Predicate<Message> lost = fault.random().pick(CLASSES);
+        long some = pairs(fault, fault.random().unit());
+        fault.blockNodes((from, to, message) ->
                 message != null && has(some, from, to) && lost.test(message));
     }
 
-    static void clientsCutOff(FaultInstance harm) {
-        int place = harm.victim().place();
-        int nodes = harm.world().size();
-        harm.block((from, to, message) -> from >= nodes && to == place);
+    static void clientsCutOff(FaultInstance fault) {
+        int endpoint = fault.victim().endpoint();
+        int nodes = fault.world().size();
+        fault.block((from, to, message) -> from >= nodes && to == endpoint);
     }
 
-    static void answersLost(FaultInstance harm) {
-        int place = harm.victim().place();
-        int nodes = harm.world().size();
-        double share = harm.chance().unit();
-        harm.block((from, to, message) ->
-                to >= nodes && from == place && harm.chance().once(share));
+    static void answersLost(FaultInstance fault) {
+        int endpoint = fault.victim().endpoint();
+        int nodes = fault.world().size();
+        double share = fault.random().unit();
+        fault.block((from, to, message) ->
+                to >= nodes && from == endpoint && fault.random().withProbability(share));
     }
 
-    static void lateConfirmations(FaultInstance harm) {
-        harm.repeat(
-                harm.about(harm.world().settings().heartbeat()),
-                () -> harm.feltIf(
-                        harm.world().network().replayConfirmations(REPLAYED, harm.chance())));
+    static void lateConfirmations(FaultInstance fault) {
+        fault.repeat(
+                fault.about(fault.world().settings().heartbeat()),
+                () -> fault.tookEffectIf(
+                        fault.world().network().replayConfirmations(REPLAYED, fault.random())));
     }
 
-    static void replay(FaultInstance harm) {
-        long pause = harm.world().settings().electionTimeout() / 2;
-        harm.repeat(
-                harm.about(pause),
-                () -> harm.feltIf(harm.world().network().replay(REPLAYED, harm.chance())));
+    static void replay(FaultInstance fault) {
+        long pause = fault.world().settings().electionTimeout() / 2;
+        fault.repeat(
+                fault.about(pause),
+                () -> fault.tookEffectIf(fault.world().network().replay(REPLAYED, fault.random())));
     }
 }

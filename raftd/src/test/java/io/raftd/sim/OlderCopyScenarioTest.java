@@ -19,18 +19,18 @@ import java.util.List;
 import java.util.SortedMap;
 import org.junit.jupiter.api.Test;
 
-/** Nodes whose operator puts an older copy of their files back. */
+/** Simulated scenarios in which an operator replaces a node's files with an outdated copy. */
 class OlderCopyScenarioTest {
     private final Scenario cluster = Scenario.of(3);
     private final SimNode node = cluster.followers().get(0);
     private final SimNode other = cluster.followers().get(1);
     private final DurableState disk =
-            cluster.world().invariants().watch(replica(node)).shadow();
+            cluster.world().invariants().watch(replica(node)).durableState();
     private final SortedMap<String, byte[]> files = node.files().image();
     private final List<Entry> log = disk.log();
 
-    /** The node and its leader alone have what is written, and the node loses it. */
-    private void writeAndLose(boolean withTheLogAlone) {
+    /** Commits writes on the leader and the node only, then rolls back the node's files. */
+    private void writeAndLose(boolean logOnly) {
         cluster.isolate(other);
         for (int i = 0; i < 5; i++) {
             cluster.write();
@@ -38,7 +38,7 @@ class OlderCopyScenarioTest {
         cluster.run(SECOND);
         SortedMap<String, byte[]> newest = node.files().image();
         node.kill();
-        if (withTheLogAlone) {
+        if (logOnly) {
             files.keySet().removeIf(file -> !file.startsWith("log/"));
             newest.keySet().removeIf(file -> file.startsWith("log/"));
             newest.putAll(files);
@@ -46,10 +46,10 @@ class OlderCopyScenarioTest {
         } else {
             node.files().replace(files);
         }
-        disk.putBack(log, withTheLogAlone);
+        disk.putBack(log, logOnly);
     }
 
-    private void expectAllAgain() {
+    private void assertFullRecovery() {
         cluster.network().heal();
         cluster.nodes().forEach(SimNode::startIfDown);
         cluster.await("it has its log", 10 * LONGEST_TIMEOUT, () -> !disk.isRebuilding());
@@ -58,21 +58,21 @@ class OlderCopyScenarioTest {
         assertThat(lastIndex(node)).isEqualTo(lastIndex(cluster.leader()));
     }
 
-    /** That it neither votes nor leads before is checked by the world. */
+    /** The simulator's invariants check that the node neither votes nor leads until it recovers. */
     @Case("S45")
     @Test
-    void theLeaderTellsANodeWhatItHasLost() {
+    void leaderResendsLostEntries() {
         writeAndLose(false);
         node.start();
         cluster.await("the leader gives it back", SECOND, () -> !disk.isRebuilding());
         cluster.leader().kill();
-        expectAllAgain();
+        assertFullRecovery();
     }
 
-    /** Nobody is there to tell it; with the third node it would be a majority. */
+    /** The leader is down. The node and the lagging third node must not form a majority. */
     @Case("S45")
     @Test
-    void aNodeThatKnowsOfItsLossElectsNobody() {
+    void nodeThatDetectsLostEntriesDoesNotVote() {
         writeAndLose(true);
         SimNode leader = cluster.leader();
         leader.kill();
@@ -81,18 +81,19 @@ class OlderCopyScenarioTest {
         cluster.run(10 * LONGEST_TIMEOUT);
         assertThat(status(node).state()).isEqualTo(State.REBUILDING);
         assertThat(cluster.world().leader()).isNull();
-        expectAllAgain();
+        assertFullRecovery();
     }
 
     /**
-     * A forgotten vote gives a term two leaders. Each world has one of them, up to which both are
-     * the same; then the messages of one reach the other.
+     * A forgotten vote can give one term two leaders. The test runs two identical simulations,
+     * elects a different leader in each, and delivers the heartbeats of one simulation to the
+     * other.
      */
     @Case("S46")
     @Test
-    void twoHistoriesOfOneTermAreNoticedAndEndNobody() {
+    void divergedHistoriesAreDetectedAndNoNodeExits() {
         Scenario another = Scenario.of(3);
-        List<Message> heartbeats = lead(another, another.nodes().get(other.place()));
+        List<Message> heartbeats = lead(another, another.nodes().get(other.endpoint()));
         lead(cluster, node);
         assertThat(heartbeats).isNotEmpty().allMatch(m -> m.term() == term(node));
 
@@ -113,7 +114,7 @@ class OlderCopyScenarioTest {
         cluster.world().agree();
     }
 
-    /** {@code next} leads the second term, and writes; what it sends when all is written. */
+    /** Makes {@code next} the leader of term 2 and writes once. Returns its later heartbeats. */
     private static List<Message> lead(Scenario cluster, SimNode next) {
         cluster.transfer(cluster.leader(), next.id());
         cluster.await("it leads", ELECTION_TIMEOUT, () -> cluster.world().leader() == next);

@@ -17,266 +17,273 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What may happen to processes and their clocks, and what people may ask of them. */
+/**
+ * The simulator's process faults, clock faults and operator actions. {@link Fault} describes each
+ * of them.
+ */
 final class ProcessFaults {
     /** An hour in ms. */
     private static final long HOUR = 3_600_000;
 
     private ProcessFaults() {}
 
-    static void kill(FaultInstance harm) {
-        kill(harm, harm.victim());
+    static void kill(FaultInstance fault) {
+        kill(fault, fault.victim());
     }
 
-    private static void kill(FaultInstance harm, SimNode node) {
-        harm.feltIf(node.isUp());
+    private static void kill(FaultInstance fault, SimNode node) {
+        fault.tookEffectIf(node.isUp());
         node.kill();
-        harm.undo(node::startIfDown);
+        fault.undo(node::startIfDown);
     }
 
-    static void killAll(FaultInstance harm) {
-        harm.world().nodes().forEach(node -> kill(harm, node));
+    static void killAll(FaultInstance fault) {
+        fault.world().nodes().forEach(node -> kill(fault, node));
     }
 
-    static void killLeaders(FaultInstance harm) {
-        long look = harm.world().settings().heartbeat();
+    static void killLeaders(FaultInstance fault) {
+        long pollInterval = fault.world().settings().heartbeat();
         SimNode[] first = new SimNode[1];
-        harm.repeat(() -> look, () -> {
-            @Nullable SimNode leader = harm.world().leader();
+        fault.repeat(() -> pollInterval, () -> {
+            @Nullable SimNode leader = fault.world().leader();
             if (leader != null && first[0] == null) {
                 first[0] = leader;
                 leader.kill();
-                harm.undo(leader::startIfDown);
+                fault.undo(leader::startIfDown);
             } else if (leader != null && leader != first[0]) {
-                kill(harm, leader);
+                kill(fault, leader);
             }
         });
     }
 
-    static void powerLoss(FaultInstance harm) {
-        powerLoss(harm, harm.victim());
+    static void powerLoss(FaultInstance fault) {
+        powerLoss(fault, fault.victim());
     }
 
-    private static void powerLoss(FaultInstance harm, SimNode node) {
-        harm.feltIf(node.isUp());
+    private static void powerLoss(FaultInstance fault, SimNode node) {
+        fault.tookEffectIf(node.isUp());
         node.losePower();
-        harm.undo(node::startIfDown);
+        fault.undo(node::startIfDown);
     }
 
-    static void powerLossOfAll(FaultInstance harm) {
-        harm.world().nodes().forEach(node -> powerLoss(harm, node));
+    static void powerLossOfAll(FaultInstance fault) {
+        fault.world().nodes().forEach(node -> powerLoss(fault, node));
     }
 
-    static void deathAtAWrite(FaultInstance harm) {
-        SimNode node = harm.victim();
-        SeededRandom chance = harm.chance();
+    static void deathAtAWrite(FaultInstance fault) {
+        SimNode node = fault.victim();
+        SeededRandom random = fault.random();
         node.whenDead(() -> {
-            harm.felt();
-            if (chance.once(0.5)) {
+            fault.tookEffect();
+            if (random.withProbability(0.5)) {
                 node.losePower();
             }
-            node.files().killAfter(chance.below(12));
+            node.files().killAfter(random.below(12));
         });
-        List<Point> points = harm.world().crashPoints().reached();
-        if (points.isEmpty() || chance.once(0.2)) {
-            node.files().killAfter(chance.below(30));
+        List<Point> points = fault.world().crashPoints().reached();
+        if (points.isEmpty() || random.withProbability(0.2)) {
+            node.files().killAfter(random.below(30));
         } else {
-            node.files().killAtNext(chance.pick(points));
+            node.files().killAtNext(random.pick(points));
         }
-        harm.undo(() -> {
-            node.dieNot();
+        fault.undo(() -> {
+            node.cancelCrash();
             node.startIfDown();
         });
     }
 
-    static void deathInBirth(FaultInstance harm) {
-        SimNode node = harm.victim();
+    static void deathInBootstrap(FaultInstance fault) {
+        SimNode node = fault.victim();
         if (!node.hasJoined()) {
             List<Operation> first = List.of(Operation.CREATE, Operation.WRITE, Operation.FSYNC);
             dieTwice(
-                    harm,
+                    fault,
                     node,
-                    new Point(harm.chance().pick(first), Kind.HARD_STATE),
+                    new Point(fault.random().pick(first), Kind.HARD_STATE),
                     new Point(Operation.DELETE, Kind.HARD_STATE));
         }
     }
 
-    static void deathAtACut(FaultInstance harm) {
+    static void deathAtACut(FaultInstance fault) {
         dieTwice(
-                harm,
-                harm.victim(),
+                fault,
+                fault.victim(),
                 new Point(Operation.WRITE, Kind.SEGMENT),
                 new Point(Operation.TRUNCATE, Kind.SEGMENT));
     }
 
-    /** Cut off until the others' logs may begin too late for it, it is to be sent a snapshot. */
-    static void deathInTransfer(FaultInstance harm) {
-        SimNode node = harm.victim();
-        int place = node.place();
-        Runnable heal = harm.world()
+    /** Isolates a node until it probably needs a snapshot, then crashes it during the transfer. */
+    static void deathInTransfer(FaultInstance fault) {
+        SimNode node = fault.victim();
+        int endpoint = node.endpoint();
+        Runnable heal = fault.world()
                 .network()
-                .raise((from, to, message) -> from == place || to == place, () -> {});
-        harm.undo(heal);
-        long timeout = harm.world().settings().electionTimeout();
-        harm.later(2 * timeout, () -> snapshotOfOthers(harm, node));
-        harm.later(2 * timeout + timeout / 4, () -> {
+                .addObstacle((from, to, message) -> from == endpoint || to == endpoint, () -> {});
+        fault.undo(heal);
+        long timeout = fault.world().settings().electionTimeout();
+        fault.later(2 * timeout, () -> snapshotOfOthers(fault, node));
+        fault.later(2 * timeout + timeout / 4, () -> {
             heal.run();
             List<Point> points = List.of(
                     new Point(Operation.CREATE, Kind.STAGED),
                     new Point(Operation.WRITE, Kind.STAGED),
                     new Point(Operation.WRITE, Kind.STAGED),
-                    new Point(Operation.RENAME, Kind.ASIDE),
-                    new Point(Operation.FSYNC, Kind.ASIDE));
-            Point first = harm.chance().pick(points);
-            Point second = harm.chance().once(0.5)
+                    new Point(Operation.RENAME, Kind.TEMPORARY),
+                    new Point(Operation.FSYNC, Kind.TEMPORARY));
+            Point first = fault.random().pick(points);
+            Point second = fault.random().withProbability(0.5)
                     ? new Point(Operation.DELETE, Kind.STAGED)
-                    : harm.chance().pick(points);
-            dieTwice(harm, node, first, () -> sendAnother(harm, node), second);
+                    : fault.random().pick(points);
+            dieTwice(fault, node, first, () -> sendAnother(fault, node), second);
         });
     }
 
-    private static void snapshotOfOthers(FaultInstance harm, SimNode node) {
-        for (SimNode other : harm.world().nodes()) {
+    private static void snapshotOfOthers(FaultInstance fault, SimNode node) {
+        for (SimNode other : fault.world().nodes()) {
             if (other != node) {
                 other.offer(new Input.TakeSnapshot(new CapturedReply<>()));
             }
         }
     }
 
-    /** Another leader sends the snapshot that it has then. */
-    private static void sendAnother(FaultInstance harm, SimNode node) {
-        snapshotOfOthers(harm, node);
-        SimNode leader = harm.world().leader();
+    /** Takes new snapshots and kills the leader, so that the next leader sends a different one. */
+    private static void sendAnother(FaultInstance fault, SimNode node) {
+        snapshotOfOthers(fault, node);
+        SimNode leader = fault.world().leader();
         if (leader != null && leader != node) {
             leader.kill();
-            harm.later(harm.world().settings().electionTimeout(), leader::startIfDown);
-            harm.undo(leader::startIfDown);
+            fault.later(fault.world().settings().electionTimeout(), leader::startIfDown);
+            fault.undo(leader::startIfDown);
         }
     }
 
-    private static void dieTwice(FaultInstance harm, SimNode node, Point first, Point second) {
-        dieTwice(harm, node, first, () -> {}, second);
+    private static void dieTwice(FaultInstance fault, SimNode node, Point first, Point second) {
+        dieTwice(fault, node, first, () -> {}, second);
     }
 
     private static void dieTwice(
-            FaultInstance harm, SimNode node, Point first, Runnable between, Point second) {
+            FaultInstance fault, SimNode node, Point first, Runnable between, Point second) {
         node.whenDead(() -> {
-            harm.felt();
+            fault.tookEffect();
             between.run();
             node.whenDead(() -> {});
             node.files().killAtNext(second);
         });
         node.files().killAtNext(first);
-        harm.undo(() -> {
-            node.dieNot();
+        fault.undo(() -> {
+            node.cancelCrash();
             node.startIfDown();
         });
     }
 
-    static void deathInRecovery(FaultInstance harm) {
-        SimNode node = harm.victim();
+    static void deathInRecovery(FaultInstance fault) {
+        SimNode node = fault.victim();
         node.losePower();
-        node.whenDead(harm::felt);
-        node.files().killAfter(harm.chance().below(12));
+        node.whenDead(fault::tookEffect);
+        node.files().killAfter(fault.random().below(12));
         node.startIfDown();
-        node.dieNot();
+        node.cancelCrash();
         node.kill();
-        if (harm.chance().once(0.5)) {
+        if (fault.random().withProbability(0.5)) {
             node.losePower();
         }
-        harm.undo(node::startIfDown);
+        fault.undo(node::startIfDown);
     }
 
-    static void restartLoop(FaultInstance harm) {
-        long timeout = harm.world().settings().electionTimeout();
-        long period = harm.chance().between(timeout / 10, 3 * timeout);
-        SimNode node = harm.victim();
-        harm.repeat(() -> period, () -> {
-            harm.feltIf(node.isUp());
+    static void restartLoop(FaultInstance fault) {
+        long timeout = fault.world().settings().electionTimeout();
+        long period = fault.random().between(timeout / 10, 3 * timeout);
+        SimNode node = fault.victim();
+        fault.repeat(() -> period, () -> {
+            fault.tookEffectIf(node.isUp());
             node.kill();
             node.startIfDown();
         });
     }
 
-    static void downgrade(FaultInstance harm) {
-        List<SimNode> nodes =
-                harm.chance().once(0.5) ? harm.world().nodes() : List.of(harm.victim());
+    static void downgrade(FaultInstance fault) {
+        List<SimNode> nodes = fault.random().withProbability(0.5)
+                ? fault.world().nodes()
+                : List.of(fault.victim());
         for (SimNode node : nodes) {
-            harm.feltIf(node.install(MixedReleases.OLD));
-            harm.undo(() -> node.install(MixedReleases.NEW));
+            fault.tookEffectIf(node.install(MixedReleases.OLD));
+            fault.undo(() -> node.install(MixedReleases.NEW));
         }
     }
 
-    static void stop(FaultInstance harm) {
-        harm.victim().stop(harm::felt);
+    static void stop(FaultInstance fault) {
+        fault.victim().stop(fault::tookEffect);
     }
 
-    static void halt(FaultInstance harm) {
-        SimNode node = harm.victim();
-        node.halt(harm::felt);
-        harm.undo(node::goOn);
+    static void pause(FaultInstance fault) {
+        SimNode node = fault.victim();
+        node.pause(fault::tookEffect);
+        fault.undo(node::resume);
     }
 
-    /** A lease trusts clocks to go on: where there may be one, they do. */
-    static void suspend(FaultInstance harm) {
-        if (harm.world().plan().faults().contains(Fault.LEASES)) {
-            halt(harm);
+    /**
+     * Suspends a machine. Runs with read leases only pause it, because leases need running clocks.
+     */
+    static void suspend(FaultInstance fault) {
+        if (fault.world().plan().faults().contains(Fault.LEASES)) {
+            pause(fault);
             return;
         }
-        SimNode node = harm.victim();
-        node.suspend(harm::felt);
-        harm.undo(node::goOn);
+        SimNode node = fault.victim();
+        node.suspend(fault::tookEffect);
+        fault.undo(node::resume);
     }
 
-    static void clockRate(FaultInstance harm) {
-        SimNode node = harm.victim();
-        node.clockFaster((2 * harm.chance().unit() - 1) * SimPlan.FASTEST);
-        harm.felt();
-        harm.undo(() -> node.clockFaster(0));
+    static void clockRate(FaultInstance fault) {
+        SimNode node = fault.victim();
+        node.clockFaster((2 * fault.random().unit() - 1) * SimPlan.MAX_RATE_ERROR);
+        fault.tookEffect();
+        fault.undo(() -> node.clockFaster(0));
     }
 
-    static void wallClockJump(FaultInstance harm) {
-        harm.victim().wallOffset(harm.chance().between(-HOUR, HOUR));
-        harm.felt();
+    static void wallClockJump(FaultInstance fault) {
+        fault.victim().wallOffset(fault.random().between(-HOUR, HOUR));
+        fault.tookEffect();
     }
 
-    static void flood(FaultInstance harm) {
-        SeededRandom chance = harm.chance();
-        for (int i = chance.below(100); i > 0; i--) {
-            SessionStamp stamp = new SessionStamp(chance.uuid(), 1, 1, 0);
+    static void flood(FaultInstance fault) {
+        SeededRandom random = fault.random();
+        for (int i = random.below(100); i > 0; i--) {
+            SessionStamp stamp = new SessionStamp(random.uuid(), 1, 1, 0);
             Command write = new Command.Increment("flood".getBytes(UTF_8), 1);
             byte[] command = CommandCodec.encode(new Proposal(stamp, write));
-            for (SimNode node : harm.world().nodes()) {
-                harm.feltIf(node.offer(new Input.Propose(command, new CapturedReply<>())));
+            for (SimNode node : fault.world().nodes()) {
+                fault.tookEffectIf(node.offer(new Input.Propose(command, new CapturedReply<>())));
             }
         }
     }
 
-    static void remove(FaultInstance harm) {
-        SimNode node = harm.victim();
-        Simulator world = harm.world();
+    static void remove(FaultInstance fault) {
+        SimNode node = fault.victim();
+        Simulator world = fault.world();
         if (world.size() > 1 && world.isWhole() && world.operator().remove(node)) {
-            node.whenLost(harm::felt);
-            harm.undo(() -> world.operator().bringBack(node));
+            node.whenLost(fault::tookEffect);
+            fault.undo(() -> world.operator().bringBack(node));
         }
     }
 
-    static void demote(FaultInstance harm) {
-        SimNode node = harm.victim();
-        if (harm.world().isWhole() && harm.world().operator().demote(node)) {
-            harm.felt();
-            harm.undo(() -> harm.world().operator().bringBack(node));
+    static void demote(FaultInstance fault) {
+        SimNode node = fault.victim();
+        if (fault.world().isWhole() && fault.world().operator().demote(node)) {
+            fault.tookEffect();
+            fault.undo(() -> fault.world().operator().bringBack(node));
         }
     }
 
-    static void leases(FaultInstance harm) {
-        SeededRandom chance = harm.chance();
-        ReadLease lease = chance.once(0.3) ? null : harm.world().plan().lease(chance);
+    static void leases(FaultInstance fault) {
+        SeededRandom random = fault.random();
+        ReadLease lease =
+                random.withProbability(0.3) ? null : fault.world().plan().lease(random);
         List<CapturedReply<MembershipOutcome>> asked = new ArrayList<>();
-        harm.repeat(() -> harm.world().settings().electionTimeout(), () -> {
-            SimNode leader = harm.world().leader();
-            if (asked.stream().anyMatch(told -> told.value() != null)) {
-                harm.felt();
+        fault.repeat(() -> fault.world().settings().electionTimeout(), () -> {
+            SimNode leader = fault.world().leader();
+            if (asked.stream().anyMatch(reply -> reply.value() != null)) {
+                fault.tookEffect();
             } else if (leader != null) {
                 asked.add(new CapturedReply<>());
                 leader.offer(new Input.ChangeMembers(
@@ -289,22 +296,24 @@ final class ProcessFaults {
         });
     }
 
-    static void snapshot(FaultInstance harm) {
-        for (SimNode node : harm.world().nodes()) {
-            if (harm.chance().once(0.5)) {
-                harm.feltIf(node.offer(new Input.TakeSnapshot(new CapturedReply<>())));
+    static void snapshot(FaultInstance fault) {
+        for (SimNode node : fault.world().nodes()) {
+            if (fault.random().withProbability(0.5)) {
+                fault.tookEffectIf(node.offer(new Input.TakeSnapshot(new CapturedReply<>())));
             }
         }
     }
 
-    static void restore(FaultInstance harm) {
-        harm.world().restores().begin(harm.chance(), harm::felt);
+    static void restore(FaultInstance fault) {
+        fault.world().restores().begin(fault.random(), fault::tookEffect);
     }
 
-    static void transfer(FaultInstance harm) {
-        String target = harm.chance().once(0.5) ? null : harm.victim().id();
-        for (SimNode node : harm.world().nodes()) {
-            harm.feltIf(node.offer(new Input.TransferLeadership(target, new CapturedReply<>())));
+    static void transfer(FaultInstance fault) {
+        String target =
+                fault.random().withProbability(0.5) ? null : fault.victim().id();
+        for (SimNode node : fault.world().nodes()) {
+            fault.tookEffectIf(
+                    node.offer(new Input.TransferLeadership(target, new CapturedReply<>())));
         }
     }
 }

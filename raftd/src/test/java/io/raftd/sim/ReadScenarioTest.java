@@ -15,7 +15,7 @@ import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What reads may see. */
+/** A simulated scenario for linearizable reads while restarted nodes replay their logs. */
 class ReadScenarioTest {
     private static final int WRITES = 700;
 
@@ -26,15 +26,15 @@ class ReadScenarioTest {
                 && status.log().appliedIndex() < WRITES;
     }
 
-    /** The log is more than is applied in a turn, and comes from a slow disk. */
+    /** The log is long and the disk is slow, so that the replay takes many turns. */
     @Case("S35")
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void noReadIsServedFromAStateThatIsHalfReplayed(int size) {
         Scenario cluster = Scenario.of(size);
         for (int i = 0; i < WRITES; i++) {
-            CapturedReply<Result> told = cluster.put(cluster.leader(), "k", new byte[3_500]);
-            cluster.await("a write", SECOND, () -> told.value() != null);
+            CapturedReply<Result> reply = cluster.put(cluster.leader(), "k", new byte[3_500]);
+            cluster.await("a write", SECOND, () -> reply.value() != null);
         }
         cluster.nodes().forEach(SimNode::kill);
         cluster.nodes().forEach(node -> node.slowDisk(50 * MILLISECOND, () -> {}));

@@ -20,30 +20,30 @@ import io.raftd.storage.Identity;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A cluster of two releases, and commands that only the newer one can carry out. */
+/** Simulated scenarios for raising the feature level in a cluster that mixes two releases. */
 class ReleaseScenarioTest {
     private final Scenario cluster = Scenario.ofReleases(3);
 
-    /** A write that needs the newest feature level. */
+    /** Proposes a write that needs the newest feature level. */
     private CapturedReply<Result> ask(SimNode node) {
-        CapturedReply<Result> told = new CapturedReply<>();
+        CapturedReply<Result> reply = new CapturedReply<>();
         Command put = new Command.Put("k".getBytes(UTF_8), new byte[10]);
         byte[] command = CommandCodec.encode(new Proposal(cluster.stamp(node), put));
         cluster.world().releases().needs(command, MixedReleases.NEW);
-        node.offer(new Input.Propose(command, MixedReleases.NEW, told));
-        return told;
+        node.offer(new Input.Propose(command, MixedReleases.NEW, reply));
+        return reply;
     }
 
-    private void done() {
-        CapturedReply<Result> told = ask(cluster.leader());
-        cluster.await("a write of the newest level", SECOND, told::isAnswered);
-        assertThat(told.value()).as(() -> "refused: " + told.refusal()).isNotNull();
+    private void assertWriteSucceeds() {
+        CapturedReply<Result> reply = ask(cluster.leader());
+        cluster.await("a write of the newest level", SECOND, reply::isAnswered);
+        assertThat(reply.value()).as(() -> "refused: " + reply.refusal()).isNotNull();
     }
 
-    private void refused() {
-        CapturedReply<Result> told = ask(cluster.leader());
-        cluster.await("a refusal", SECOND, told::isAnswered);
-        assertThat(told.refusal()).isEqualTo(Reason.UNSAFE);
+    private void assertWriteIsRefused() {
+        CapturedReply<Result> reply = ask(cluster.leader());
+        cluster.await("a refusal", SECOND, reply::isAnswered);
+        assertThat(reply.refusal()).isEqualTo(Reason.UNSAFE);
     }
 
     private List<Integer> levels() {
@@ -59,16 +59,16 @@ class ReleaseScenarioTest {
                 .toList();
     }
 
-    /** Until then an upgrade can be undone, and afterwards it can't. */
+    /** A node can be downgraded before the level is raised, but not afterwards. */
     @Case("S33/level")
     @Test
-    void theFirstCommandThatNeedsItRaisesTheLevel() {
+    void levelIsRaisedByFirstCommandThatNeedsIt() {
         cluster.write();
         cluster.run(LONGEST_TIMEOUT);
         assertThat(levels()).containsExactly(1, 1, 1);
         assertThat(formats()).containsExactly(1, 1, 1);
         long before = lastIndex(cluster.leader());
-        done();
+        assertWriteSucceeds();
         cluster.run(LONGEST_TIMEOUT);
         assertThat(lastIndex(cluster.leader())).isEqualTo(before + 2);
         assertThat(levels()).containsExactly(2, 2, 2);
@@ -76,7 +76,7 @@ class ReleaseScenarioTest {
         SimNode other = cluster.followers().get(0);
         other.install(MixedReleases.OLD);
         assertThat(other.release()).as("refuses the directory").isEqualTo(MixedReleases.NEW);
-        done();
+        assertWriteSucceeds();
         assertThat(lastIndex(cluster.leader())).isEqualTo(before + 3);
     }
 
@@ -85,12 +85,12 @@ class ReleaseScenarioTest {
     void theCommandWaitsUntilTheRaiseIsCommitted() {
         long before = lastIndex(cluster.leader());
         cluster.network().drop(Message.AppendReply.class::isInstance);
-        CapturedReply<Result> told = ask(cluster.leader());
+        CapturedReply<Result> reply = ask(cluster.leader());
         cluster.run(3 * Scenario.HEARTBEAT);
         assertThat(lastIndex(cluster.leader())).isEqualTo(before + 1);
-        assertThat(told.isAnswered()).isFalse();
+        assertThat(reply.isAnswered()).isFalse();
         cluster.network().drop(m -> false);
-        cluster.await("the write", SECOND, () -> told.value() != null);
+        cluster.await("the write", SECOND, () -> reply.value() != null);
         assertThat(lastIndex(cluster.leader())).isEqualTo(before + 2);
     }
 
@@ -100,45 +100,48 @@ class ReleaseScenarioTest {
         SimNode older = cluster.followers().get(0);
         older.install(MixedReleases.OLD);
         cluster.run(LONGEST_TIMEOUT);
-        refused();
+        assertWriteIsRefused();
         cluster.write();
         assertThat(levels()).containsExactly(1, 1, 1);
         assertThat(formats()).containsExactly(1, 1, 1);
         older.install(MixedReleases.NEW);
         cluster.run(LONGEST_TIMEOUT);
-        done();
+        assertWriteSucceeds();
     }
 
     @Case("S33/level")
     @Test
-    void aDeadMemberCountsByWhatItSaidToThisLeader() {
+    void deadMemberCountsWithItsLastAnnouncedLevel() {
         SimNode dead = cluster.followers().get(0);
         dead.kill();
-        done();
+        assertWriteSucceeds();
     }
 
     @Case("S33/level")
     @Test
-    void aDeadMemberThatHasNotSpokenSinceTheLeaderStartedHoldsTheLevelBack() {
+    void deadMemberWithUnknownLevelBlocksTheRaise() {
         SimNode dead = cluster.followers().get(0);
         cluster.nodes().forEach(SimNode::kill);
         cluster.nodes().stream().filter(node -> node != dead).forEach(SimNode::start);
         cluster.await("a leader", 2 * LONGEST_TIMEOUT, () -> cluster.world().leader() != null);
         cluster.write();
-        refused();
+        assertWriteIsRefused();
         dead.start();
         cluster.run(LONGEST_TIMEOUT);
-        done();
+        assertWriteSucceeds();
     }
 
-    /** The leader remembers that it supported the level. It gets nothing until it does again. */
+    /**
+     * The leader raises the level because it has not heard of the downgrade. The old node then
+     * receives no entries until it is upgraded again.
+     */
     @Case("S33/level")
     @Test
-    void whoWentBackAfterItSpokeIsSentNothingNewer() {
+    void downgradedMemberReceivesNoNewerEntries() {
         SimNode older = cluster.followers().get(0);
         cluster.isolate(older);
         older.install(MixedReleases.OLD);
-        done();
+        assertWriteSucceeds();
         long last = lastIndex(older);
         cluster.network().heal();
         cluster.run(3 * LONGEST_TIMEOUT);

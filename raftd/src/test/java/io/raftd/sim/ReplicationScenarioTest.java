@@ -14,11 +14,11 @@ import io.raftd.node.StateMachine.Result;
 import io.raftd.raft.Message.AppendReply;
 import org.junit.jupiter.api.Test;
 
-/** What is committed, and when whom is told. */
+/** Simulated scenarios for committing entries despite slow disks, slow links and lost replies. */
 class ReplicationScenarioTest {
     @Case("S18")
     @Test
-    void aLeaderWithASlowDiskCommitsByTwoFollowersAndNotByOne() {
+    void leaderWithStalledDiskNeedsBothFollowersToCommit() {
         Scenario cluster = Scenario.of(3);
         SimNode leader = cluster.leader();
         leader.stallDisk(ELECTION_TIMEOUT / 2, () -> {});
@@ -36,7 +36,7 @@ class ReplicationScenarioTest {
 
     @Case("S18")
     @Test
-    void aSingleNodeAcknowledgesWhatItsDiskHas() {
+    void singleNodeAcknowledgesOnlyDurableWrites() {
         Scenario cluster = Scenario.of(1);
         SimNode node = cluster.leader();
         node.stallDisk(10 * ELECTION_TIMEOUT, () -> {});
@@ -54,14 +54,14 @@ class ReplicationScenarioTest {
         SimNode leader = cluster.leader();
         long before = cluster.highestTerm();
         byte[] value = new byte[3900];
-        long passing = 3 * ELECTION_TIMEOUT;
-        int rate = (int) (value.length * SECOND / passing);
+        long transferTime = 3 * ELECTION_TIMEOUT;
+        int rate = (int) (value.length * SECOND / transferTime);
         cluster.world().forLinks((from, to) -> cluster.network().narrow(from, to, rate, () -> {}));
         for (int i = 0; i < 3; i++) {
             CapturedReply<Result> write = cluster.put(leader, "k", value);
-            cluster.run(passing);
+            cluster.run(transferTime);
             assertThat(write.isAnswered()).isFalse();
-            cluster.await("a write", passing, () -> write.value() != null);
+            cluster.await("a write", transferTime, () -> write.value() != null);
         }
         assertThat(cluster.leader()).isSameAs(leader);
         assertThat(cluster.highestTerm()).isEqualTo(before);

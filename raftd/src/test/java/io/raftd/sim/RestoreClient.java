@@ -27,8 +27,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who replaces all keys by those of a file, step by step, each the same write until it is answered.
- * To the clients' history, a restore is one write to each of their keys.
+ * A simulated client that restores a random backup into the running cluster. It retries each step
+ * with the same session until it gets a result. In the linearizability history, a restore appears
+ * as one write to every key.
  */
 final class RestoreClient {
     private static final int CLIENT = -1;
@@ -40,20 +41,20 @@ final class RestoreClient {
         this.world = world;
     }
 
-    /** Nothing is left to do. */
+    /** Returns whether no restore is in progress. */
     boolean isIdle() {
         return tasks.isEmpty();
     }
 
-    /** Begins one, in place of one that may be under way; {@code done} runs if it is committed. */
-    void begin(SeededRandom chance, Runnable done) {
-        Task task = new Task(chance, done);
+    /** Starts a restore, which supersedes any other. Runs {@code done} if the restore commits. */
+    void begin(SeededRandom random, Runnable done) {
+        Task task = new Task(random, done);
         tasks.add(task);
         task.later();
     }
 
     private final class Task {
-        private final SeededRandom chance;
+        private final SeededRandom random;
         private final Runnable done;
         private final UUID session;
         private final List<Call> parts = new ArrayList<>();
@@ -62,23 +63,25 @@ final class RestoreClient {
         private byte @Nullable [] command;
         private long invoked;
         private @Nullable CapturedReply<StateMachine.Result> asked;
-        private int patience;
+        private int pollsLeft;
 
-        Task(SeededRandom chance, Runnable done) {
-            this.chance = chance;
+        Task(SeededRandom random, Runnable done) {
+            this.random = random;
             this.done = done;
-            session = chance.uuid();
+            session = random.uuid();
             draw();
         }
 
-        /** Some of the clients' keys, with numbers and other values. */
+        /** Generates a backup with a random subset of the keys, and numeric or text values. */
         private void draw() {
-            UUID id = chance.uuid();
+            UUID id = random.uuid();
             RestoreTotals totals = new RestoreTotals();
             List<Batch> batches = new ArrayList<>();
             for (String key : Workload.keys()) {
-                String number = Integer.toString(chance.below(1000));
-                String value = chance.once(0.3) ? null : chance.once(0.5) ? number : "r" + number;
+                String number = Integer.toString(random.below(1000));
+                String value = random.withProbability(0.3)
+                        ? null
+                        : random.withProbability(0.5) ? number : "r" + number;
                 parts.add(Call.restore(key, value));
                 if (value != null) {
                     Pair pair = new Pair(key.getBytes(UTF_8), value.getBytes(UTF_8));
@@ -93,15 +96,15 @@ final class RestoreClient {
         }
 
         void later() {
-            long pause = chance.exponential(world.settings().heartbeat());
-            world.agenda().after(pause, this::step);
+            long pause = random.exponential(world.settings().heartbeat());
+            world.events().after(pause, this::step);
         }
 
         private void step() {
             boolean ended = false;
             if (asked != null && asked.value() instanceof CommandResult result) {
                 ended = answered(result);
-            } else if (asked == null || asked.isAnswered() || --patience <= 0) {
+            } else if (asked == null || asked.isAnswered() || --pollsLeft <= 0) {
                 ask();
             }
             if (ended) {
@@ -119,23 +122,23 @@ final class RestoreClient {
             }
             if (command == null) {
                 command = command(status.machine().clusterTimeMs());
-                invoked = world.agenda().now();
+                invoked = world.events().now();
             }
-            CapturedReply<StateMachine.Result> told = new CapturedReply<>();
-            if (leader.offer(new Input.Propose(command, told))) {
-                asked = told;
-                patience = 20;
+            CapturedReply<StateMachine.Result> reply = new CapturedReply<>();
+            if (leader.offer(new Input.Propose(command, reply))) {
+                asked = reply;
+                pollsLeft = 20;
             }
         }
 
-        /** Each step is a session of its own, which begins at that cluster time. */
+        /** Encodes the next step in a new session that starts at the given cluster time. */
         private byte[] command(long clusterTimeMs) {
             SessionStamp stamp = new SessionStamp(
                     new UUID(session.getMostSignificantBits(), next), 1, 1, clusterTimeMs);
             return CommandCodec.encode(new Proposal(stamp, steps.get(next)));
         }
 
-        /** True when it is at its end, done or given up. */
+        /** Handles the result of a step. Returns true if the restore has committed or failed. */
         private boolean answered(CommandResult result) {
             boolean commits = next == steps.size() - 1;
             if (result instanceof Written) {
@@ -144,7 +147,7 @@ final class RestoreClient {
                 command = null;
                 next++;
                 if (commits) {
-                    record(new CallResult.Restored(), world.agenda().now());
+                    record(new CallResult.Restored(), world.events().now());
                     done.run();
                 }
                 return commits;

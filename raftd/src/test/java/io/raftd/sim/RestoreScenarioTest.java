@@ -30,8 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A restore goes on whatever becomes of leaders and nodes, and is all or nothing. That all nodes
- * have the same digest behind each entry is checked by the world.
+ * Simulated scenarios showing that an online restore is atomic, and survives crashes and leader
+ * changes. The simulator also checks that all nodes have the same digest after each entry.
  */
 class RestoreScenarioTest {
     private static final UUID ID = new UUID(70, 71);
@@ -64,17 +64,19 @@ class RestoreScenarioTest {
         return cluster.leader();
     }
 
-    /** Asks whoever leads, as one and the same write, until it is done or refused for good. */
+    /**
+     * Sends a step to the current leader, and retries in the same session until it gets a result.
+     */
     private Result step(RestoreStep step) {
         SessionStamp stamp = cluster.stamp(leader());
         for (int attempt = 0; attempt < 100; attempt++) {
-            CapturedReply<Result> told = cluster.propose(leader(), stamp, step);
+            CapturedReply<Result> reply = cluster.propose(leader(), stamp, step);
             SimNode asked = cluster.leader();
             cluster.await(
                     "an answer, or another leader",
                     20 * ELECTION_TIMEOUT,
-                    () -> told.isAnswered() || cluster.world().leader() != asked);
-            Result result = told.value();
+                    () -> reply.isAnswered() || cluster.world().leader() != asked);
+            Result result = reply.value();
             if (result != null) {
                 return result;
             }
@@ -84,30 +86,32 @@ class RestoreScenarioTest {
     }
 
     private void takeSnapshot(SimNode node) {
-        CapturedReply<Snapshot> told = new CapturedReply<>();
-        if (node.status() != null && node.offer(new Input.TakeSnapshot(told))) {
-            cluster.await("a snapshot", 10 * SECOND, told::isAnswered);
+        CapturedReply<Snapshot> reply = new CapturedReply<>();
+        if (node.status() != null && node.offer(new Input.TakeSnapshot(reply))) {
+            cluster.await("a snapshot", 10 * SECOND, reply::isAnswered);
         }
     }
 
     private Page read(SimNode node) {
-        CapturedReply<Answer> told = new CapturedReply<>();
+        CapturedReply<Answer> reply = new CapturedReply<>();
         node.offer(new Input.Read(
-                new Scan(new byte[0], new byte[0], 0, Scan.PAGE_BYTES), false, told));
-        cluster.await("a read", 10 * SECOND, told::isAnswered);
-        assertThat(told.value()).isNotNull();
-        return (Page) told.value();
+                new Scan(new byte[0], new byte[0], 0, Scan.PAGE_BYTES), false, reply));
+        cluster.await("a read", 10 * SECOND, reply::isAnswered);
+        assertThat(reply.value()).isNotNull();
+        return (Page) reply.value();
     }
 
-    private void calm() {
+    private void restartAndConverge() {
         cluster.nodes().forEach(SimNode::startIfDown);
         cluster.world().settle();
         cluster.world().agree();
     }
 
-    /** On every node, by a linearizable read: these keys and no others, made at this revision. */
+    /**
+     * Checks that a linearizable scan on each node finds exactly the restored keys and revision.
+     */
     private void assertRestored(long revision) {
-        calm();
+        restartAndConverge();
         for (SimNode node : cluster.nodes()) {
             Page page = read(node);
             assertThat(page.items())
@@ -120,10 +124,10 @@ class RestoreScenarioTest {
         }
     }
 
-    /** Something happens between two steps. */
-    private void trouble(SeededRandom chance) {
-        SimNode any = cluster.nodes().get(chance.below(cluster.nodes().size()));
-        switch (chance.below(6)) {
+    /** Injects a random crash, snapshot or partition. */
+    private void injectFault(SeededRandom random) {
+        SimNode any = cluster.nodes().get(random.below(cluster.nodes().size()));
+        switch (random.below(6)) {
             case 0 -> {
                 leader().kill();
                 leader();
@@ -152,32 +156,32 @@ class RestoreScenarioTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void itGoesOnWhateverBecomesOfLeadersAndNodes(long seed) {
-        SeededRandom chance = new SeededRandom(seed);
+    void restoreSurvivesCrashesAndLeaderChanges(long seed) {
+        SeededRandom random = new SeededRandom(seed);
         cluster.write();
         long before = read(leader()).revision();
         int writes = 0;
         assertThat(step(begin())).isInstanceOf(Written.class);
         for (int i = 0; i < BATCHES; i++) {
-            trouble(chance);
+            injectFault(random);
             assertThat(step(batch(i))).isInstanceOf(Written.class);
-            if (chance.once(0.3)) {
+            if (random.withProbability(0.3)) {
                 leader();
                 cluster.write();
                 writes++;
             }
         }
-        trouble(chance);
+        injectFault(random);
         long revision = before + writes + 1;
         assertThat(step(new Commit(ID))).isEqualTo(new Written(revision, false, 0));
         assertRestored(revision);
-        trouble(chance);
+        injectFault(random);
         assertThat(step(new Commit(ID))).isEqualTo(new Written(revision, true, 0));
         assertRestored(revision);
     }
 
     @Test
-    void nothingIsSeenOfARestoreThatIsGivenUp() {
+    void abortedRestoreChangesNothing() {
         cluster.write();
         Page before = read(leader());
         step(begin());
@@ -186,15 +190,15 @@ class RestoreScenarioTest {
         step(batch(1));
         step(new Abort(ID));
         assertThat(step(new Commit(ID))).isEqualTo(NotRestored.NO_STAGING);
-        calm();
+        restartAndConverge();
         for (SimNode node : cluster.nodes()) {
             assertThat(read(node)).usingRecursiveComparison().isEqualTo(before);
         }
     }
 
-    /** Its time is the log's: it stands still without a leader. */
+    /** Expiry uses cluster time, which stops while there is no leader. */
     @Test
-    void aRestoreThatIsForgottenExpires() {
+    void abandonedRestoreExpires() {
         step(begin());
         step(batch(0));
         cluster.run(599 * SECOND);
@@ -205,16 +209,16 @@ class RestoreScenarioTest {
         assertThat(step(batch(2))).isInstanceOf(Written.class);
         cluster.run(601 * SECOND);
         assertThat(step(batch(3))).isEqualTo(NotRestored.NO_STAGING);
-        calm();
+        restartAndConverge();
     }
 
     @Test
-    void nodesThatStartFromASnapshotOfItsMiddleGoOn() {
+    void restoreContinuesAfterRestartFromSnapshot() {
         step(begin());
         for (int i = 0; i < 6; i++) {
             step(batch(i));
         }
-        calm();
+        restartAndConverge();
         cluster.nodes().forEach(this::takeSnapshot);
         cluster.nodes().forEach(SimNode::kill);
         cluster.nodes().forEach(SimNode::start);

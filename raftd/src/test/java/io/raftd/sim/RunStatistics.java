@@ -8,15 +8,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What one run went through, or many did together.
+ * The totals of one or more simulated runs.
  *
- * @param runs that ended well
- * @param events in them
- * @param virtualNs that went by in them
- * @param done requests whose outcome the client was told
- * @param unknown requests whose outcome nobody told
- * @param struck how often each fault had its effect
- * @param deaths of processes at each kind of change of files that any of them got to
+ * @param runs the number of runs that passed
+ * @param events the number of events processed
+ * @param virtualNs the virtual time that elapsed
+ * @param done the number of requests whose outcome the client learned
+ * @param unknown the number of requests with an unknown outcome
+ * @param faultCounts the number of times that each fault had an effect
+ * @param deaths the number of crashes at each kind of file operation that occurred
  */
 public record RunStatistics(
         long runs,
@@ -24,41 +24,40 @@ public record RunStatistics(
         long virtualNs,
         long done,
         long unknown,
-        Map<Fault, Long> struck,
+        Map<Fault, Long> faultCounts,
         Map<String, Long> deaths) {
     public static final RunStatistics NONE = new RunStatistics(0, 0, 0, 0, 0, Map.of(), Map.of());
 
     public RunStatistics plus(RunStatistics other) {
-        Map<Fault, Long> bothStruck = new EnumMap<>(Fault.class);
-        bothStruck.putAll(struck);
-        other.struck.forEach((fault, times) -> bothStruck.merge(fault, times, Long::sum));
-        Map<String, Long> bothDied = new TreeMap<>(deaths);
-        other.deaths.forEach((point, times) -> bothDied.merge(point, times, Long::sum));
+        Map<Fault, Long> faultSums = new EnumMap<>(Fault.class);
+        faultSums.putAll(faultCounts);
+        other.faultCounts.forEach((fault, times) -> faultSums.merge(fault, times, Long::sum));
+        Map<String, Long> crashSums = new TreeMap<>(deaths);
+        other.deaths.forEach((point, times) -> crashSums.merge(point, times, Long::sum));
         return new RunStatistics(
                 runs + other.runs,
                 events + other.events,
                 virtualNs + other.virtualNs,
                 done + other.done,
                 unknown + other.unknown,
-                bothStruck,
-                bothDied);
+                faultSums,
+                crashSums);
     }
 
-    /** The kinds of faults that never had an effect. */
+    /** Returns the kinds of faults that never had an effect. */
     public Set<Fault> missing() {
         Set<Fault> missing = EnumSet.allOf(Fault.class);
-        missing.removeAll(struck.keySet());
+        missing.removeAll(faultCounts.keySet());
         return missing;
     }
 
-    /** The kinds of changes of files at which no process has died. */
-    public Set<String> survived() {
-        Set<String> survived = new TreeSet<>(deaths.keySet());
-        survived.removeIf(point -> deaths.getOrDefault(point, 0L) > 0);
-        return survived;
+    /** Returns the kinds of file operations at which no process ever crashed. */
+    public Set<String> uncoveredCrashPoints() {
+        Set<String> uncoveredCrashPoints = new TreeSet<>(deaths.keySet());
+        uncoveredCrashPoints.removeIf(point -> deaths.getOrDefault(point, 0L) > 0);
+        return uncoveredCrashPoints;
     }
 
-    /** In virtual seconds. */
     public double virtualSeconds() {
         return virtualNs / 1e9;
     }

@@ -25,10 +25,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A calm cluster under its first leader, and what a test does to it, one thing at a time. */
+/**
+ * A fixture for scripted tests: a simulated cluster that has elected its first leader. It has no
+ * random faults and no clients, so the test controls every request and failure.
+ */
 final class Scenario {
     static final long ELECTION_TIMEOUT = SECOND;
-    /** No election timeout is drawn above. */
+    /** The upper bound of the randomized election timeout. */
     static final long LONGEST_TIMEOUT = 2 * ELECTION_TIMEOUT;
 
     static final long HEARTBEAT = SECOND / 10;
@@ -53,18 +56,18 @@ final class Scenario {
         return new Scenario(SimPlan.calm(nodes, nodes));
     }
 
-    /** Nodes that take snapshots all the time, and keep no log behind them. */
-    static Scenario ofForgetful(int nodes) {
+    /** Returns a cluster that takes frequent snapshots and discards the entries they cover. */
+    static Scenario withEagerSnapshots(int nodes) {
         return new Scenario(SimPlan.calm(nodes, nodes).withEagerSnapshots());
     }
 
-    /** Nodes that may go back to the first release. */
+    /** Returns a cluster whose nodes can be downgraded to the first release. */
     static Scenario ofReleases(int nodes) {
         return new Scenario(SimPlan.calm(nodes, nodes).withFaults(EnumSet.of(Fault.DOWNGRADE)));
     }
 
-    /** The same, whose state may take so many bytes. */
-    static Scenario ofForgetful(int nodes, long maxState) {
+    /** Returns a cluster with frequent snapshots and a state limit of {@code maxState} bytes. */
+    static Scenario withEagerSnapshots(int nodes, long maxState) {
         return new Scenario(
                 SimPlan.calm(nodes, nodes).withEagerSnapshots(),
                 new StateBudget(maxState, false, maxState));
@@ -90,22 +93,22 @@ final class Scenario {
         world.await(what, bound, condition);
     }
 
-    /** Fails when there is none. */
+    /** Returns the leader, or fails if there is none. */
     SimNode leader() {
         return requireNonNull(world.leader(), "nobody leads");
     }
 
-    /** All but the leader. */
+    /** Returns all nodes except the leader. */
     List<SimNode> followers() {
         return nodes().stream().filter(node -> node != world.leader()).toList();
     }
 
-    /** The highest term that any node was ever in. */
+    /** Returns the highest term that any node has reached. */
     long highestTerm() {
-        return world.invariants().campaigns().highestTerm();
+        return world.invariants().elections().highestTerm();
     }
 
-    /** All nodes know the same leader. */
+    /** Returns whether all nodes agree on the leader. */
     boolean followsOneLeader() {
         return world.leader() != null
                 && nodes().stream()
@@ -134,19 +137,19 @@ final class Scenario {
 
     /** Cuts a node off from all others, both ways. */
     void isolate(SimNode node) {
-        network().isolate(node.place(), world.size(), true, true);
+        network().isolate(node.endpoint(), world.size(), true, true);
     }
 
-    /** The stamp of the first write of a new session that knows the node's cluster time. */
+    /** Returns the stamp for the first write of a new session, at the node's cluster time. */
     SessionStamp stamp(SimNode node) {
         return new SessionStamp(ids.uuid(), 1, 1, status(node).machine().clusterTimeMs());
     }
 
     CapturedReply<Result> propose(SimNode node, SessionStamp stamp, Command command) {
-        CapturedReply<Result> told = new CapturedReply<>();
+        CapturedReply<Result> reply = new CapturedReply<>();
         byte[] encoded = CommandCodec.encode(new Proposal(stamp, command));
-        assertThat(node.offer(new Input.Propose(encoded, told))).isTrue();
-        return told;
+        assertThat(node.offer(new Input.Propose(encoded, reply))).isTrue();
+        return reply;
     }
 
     CapturedReply<Result> put(SimNode node, String key) {
@@ -158,30 +161,30 @@ final class Scenario {
     }
 
     CapturedReply<Answer> get(SimNode node, String key) {
-        CapturedReply<Answer> told = new CapturedReply<>();
-        node.offer(new Input.Read(new Query.Get(key.getBytes(UTF_8)), false, told));
-        return told;
+        CapturedReply<Answer> reply = new CapturedReply<>();
+        node.offer(new Input.Read(new Query.Get(key.getBytes(UTF_8)), false, reply));
+        return reply;
     }
 
     CapturedReply<Long> transfer(SimNode node, @Nullable String target) {
-        CapturedReply<Long> told = new CapturedReply<>();
-        node.offer(new Input.TransferLeadership(target, told));
-        return told;
+        CapturedReply<Long> reply = new CapturedReply<>();
+        node.offer(new Input.TransferLeadership(target, reply));
+        return reply;
     }
 
-    /** A node takes a message in that nobody sent, as if it came by the network. */
+    /** Delivers a forged message as if it came from the network. */
     void deliver(Message message) {
         world.invariants().sentByStranger(message);
         world.node(message.to().node()).offer(new Input.Received(message));
     }
 
-    /** A write that the leader must do. */
+    /** Writes through the leader, and waits for success. */
     void write() {
-        CapturedReply<Result> told = put(leader(), "k");
-        await("a write", SECOND, () -> told.value() != null);
+        CapturedReply<Result> reply = put(leader(), "k");
+        await("a write", SECOND, () -> reply.value() != null);
     }
 
-    /** Keeps all messages of this kind that are sent from now on. */
+    /** Collects matching messages from now on. This replaces the network's drop filter. */
     List<Message> watch(Predicate<Message> kind) {
         List<Message> seen = new ArrayList<>();
         network().drop(message -> {

@@ -3,12 +3,13 @@ package io.raftd.sim;
 import org.junit.jupiter.api.Test;
 
 /**
- * Seeds from {@code -Dhunt.from} on, until one fails or {@code -Dhunt.seconds} are over. No suite
- * runs it; whoever wants to know how soon the simulator finds a fault does.
+ * Measures how quickly the simulator finds a bug. It runs consecutive seeds, starting at
+ * {@code -Dhunt.from}, until one fails or {@code -Dhunt.seconds} have passed. The mutation tests
+ * run this class; the regular test suite does not.
  */
 class SeedSearch {
     @Test
-    void goesOnUntilASeedFails() {
+    void runsSeedsUntilOneFails() {
         long from = Long.getLong("hunt.from", 1);
         long end = System.nanoTime() + Long.getLong("hunt.seconds", 60) * SimPlan.SECOND;
         for (long seed = from; System.nanoTime() - end < 0; seed++) {
@@ -20,7 +21,7 @@ class SeedSearch {
                 throw new Violation(
                         "seed %d, %d tried, %,d events: %s"
                                 .formatted(
-                                        seed, seed - from + 1, world.agenda().done(), e.headline()),
+                                        seed, seed - from + 1, world.events().done(), e.headline()),
                         e);
             }
         }

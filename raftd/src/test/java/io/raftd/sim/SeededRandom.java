@@ -5,8 +5,8 @@ import java.util.UUID;
 import java.util.function.LongUnaryOperator;
 
 /**
- * A stream of chance that its seed repeats on any JVM (SplitMix64). Each purpose forks a stream of
- * its own, so that one purpose drawing more often does not change what another draws.
+ * The simulator's random number generator (SplitMix64). A seed gives the same sequence on any JVM.
+ * Each component forks its own stream, so extra draws in one component do not affect another.
  */
 final class SeededRandom implements LongUnaryOperator {
     private static final long STEP = 0x9e3779b97f4a7c15L;
@@ -19,7 +19,7 @@ final class SeededRandom implements LongUnaryOperator {
         this.state = seed;
     }
 
-    /** The stream of this seed and purpose; the same however much was drawn before. */
+    /** Returns a new stream that depends only on this stream's seed and on {@code purpose}. */
     SeededRandom fork(String purpose) {
         long mixed = seed;
         for (int i = 0; i < purpose.length(); i++) {
@@ -39,13 +39,13 @@ final class SeededRandom implements LongUnaryOperator {
         return mix(state);
     }
 
-    /** As the core wants it: {@link #below(long)}. */
+    /** Exposes {@link #below(long)} as the random source of the Raft core. */
     @Override
     public long applyAsLong(long bound) {
         return below(bound);
     }
 
-    /** A number from 0 to {@code bound - 1}. */
+    /** Returns a number from 0 to {@code bound - 1}. */
     long below(long bound) {
         return Long.remainderUnsigned(bits(), bound);
     }
@@ -54,7 +54,7 @@ final class SeededRandom implements LongUnaryOperator {
         return (int) below((long) bound);
     }
 
-    /** From {@code low} to {@code high}, both included. */
+    /** Returns a number from {@code low} to {@code high}, inclusive. */
     long between(long low, long high) {
         return low + below(high - low + 1);
     }
@@ -63,11 +63,11 @@ final class SeededRandom implements LongUnaryOperator {
         return (bits() >>> 11) * 0x1p-53;
     }
 
-    boolean once(double probability) {
+    boolean withProbability(double probability) {
         return unit() < probability;
     }
 
-    /** Exponentially distributed, at most 20 times the mean. */
+    /** Returns an exponentially distributed number, capped at 20 times the mean. */
     long exponential(long mean) {
         return (long) Math.min(20.0 * mean, -StrictMath.log(1 - unit()) * mean);
     }

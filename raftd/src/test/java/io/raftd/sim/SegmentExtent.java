@@ -8,19 +8,24 @@ import io.raftd.storage.LogVisitor;
 import io.raftd.storage.SegmentHeader;
 
 /**
- * Of a log at rest, the newest segment: up to which byte a mark vouches for it, where its records
- * end, and the last of their indexes.
+ * The layout of a stopped node's newest log segment. Disk faults use it to choose which bytes to
+ * corrupt.
+ *
+ * @param newest the segment's file name
+ * @param fsyncedTo the byte offset of the last fsync mark
+ * @param end the byte offset at which the records end
+ * @param lastIndex the index of the last entry
  */
-record SegmentExtent(String newest, int vouchedTo, int end, long lastIndex) {
+record SegmentExtent(String newest, int fsyncedTo, int end, long lastIndex) {
     static SegmentExtent of(SimFiles files) {
         Reader reader = new Reader();
         DataDirectory.inspect(files, reader);
-        return new SegmentExtent(reader.newest, reader.vouchedTo, reader.end, reader.lastIndex);
+        return new SegmentExtent(reader.newest, reader.fsyncedTo, reader.end, reader.lastIndex);
     }
 
     private static final class Reader implements LogVisitor {
         private String newest = "";
-        private int vouchedTo;
+        private int fsyncedTo;
         private int end;
         private long lastIndex;
 
@@ -28,7 +33,7 @@ record SegmentExtent(String newest, int vouchedTo, int end, long lastIndex) {
         public void segment(SegmentHeader header, long bytes) {
             newest = header.file();
             lastIndex = header.firstIndex() - 1;
-            vouchedTo = 0;
+            fsyncedTo = 0;
         }
 
         @Override
@@ -38,7 +43,7 @@ record SegmentExtent(String newest, int vouchedTo, int end, long lastIndex) {
 
         @Override
         public void mark(FsyncMark mark, long position) {
-            vouchedTo = (int) position;
+            fsyncedTo = (int) position;
         }
 
         @Override
@@ -46,7 +51,7 @@ record SegmentExtent(String newest, int vouchedTo, int end, long lastIndex) {
             end = (int) position;
         }
 
-        /** What a crash has left; what is sound is all that counts here. */
+        /** Ignores crash leftovers, because only the valid records matter here. */
         @Override
         public void defect(Defect defect) {}
     }

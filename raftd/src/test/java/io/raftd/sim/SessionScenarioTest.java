@@ -21,12 +21,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Exactly once, whatever becomes of leaders, answers and clocks. */
+/**
+ * Simulated scenarios showing that client sessions apply each write exactly once, despite leader
+ * changes, lost replies and clock differences.
+ */
 class SessionScenarioTest {
     private static final Command INCREMENT = new Command.Increment("n".getBytes(UTF_8), 1);
     private static final Result ONCE = new Written(1, false, 1);
 
-    /** A session's, after its last use, by cluster time. */
+    /** The cluster time after which an unused session expires. */
     private static final long LIFETIME = 600 * SECOND;
 
     private final Scenario cluster = Scenario.of(3);
@@ -37,10 +40,10 @@ class SessionScenarioTest {
         return cluster.propose(node, stamp, INCREMENT);
     }
 
-    private Result done(CapturedReply<Result> told) {
-        cluster.await("an answer", SECOND, told::isAnswered);
-        assertThat(told.value()).isNotNull();
-        return told.value();
+    private Result done(CapturedReply<Result> reply) {
+        cluster.await("an answer", SECOND, reply::isAnswered);
+        assertThat(reply.value()).isNotNull();
+        return reply.value();
     }
 
     private SimNode nextLeader() {
@@ -50,7 +53,7 @@ class SessionScenarioTest {
         return cluster.leader();
     }
 
-    /** Another session's increment is the second, on the same state at all nodes. */
+    /** Checks that a new session's increment returns 2, and that all nodes converge. */
     private void assertIncrementedOnce() {
         cluster.nodes().forEach(SimNode::startIfDown);
         SimNode leader = cluster.leader();
@@ -69,7 +72,7 @@ class SessionScenarioTest {
 
     @Case("S36")
     @Test
-    void aRetryAfterTheLeaderDiedHasTheFirstAnswer() {
+    void retryAfterLeaderCrashReturnsFirstResult() {
         assertThat(done(increment(first))).isEqualTo(ONCE);
         first.kill();
         assertThat(done(increment(nextLeader()))).isEqualTo(ONCE);
@@ -78,7 +81,7 @@ class SessionScenarioTest {
 
     @Case("S36")
     @Test
-    void copiesInTheLogSideBySideHaveOneAnswer() {
+    void duplicatesInTheLogReturnSameResult() {
         long before = lastIndex(first);
         CapturedReply<Result> one = increment(first);
         CapturedReply<Result> two = increment(first);
@@ -90,7 +93,7 @@ class SessionScenarioTest {
 
     @Case("S36")
     @Test
-    void aCopyThatTheNextLeaderCommitsIsTheOneThatCounts() {
+    void retryIsDeduplicatedWhenNextLeaderCommitsOriginal() {
         long before = lastIndex(first);
         cluster.network().drop(AppendReply.class::isInstance);
         CapturedReply<Result> lost = increment(first);
@@ -106,7 +109,7 @@ class SessionScenarioTest {
 
     @Case("S36")
     @Test
-    void aCopyThatIsLostWithItsLeaderDoesNotCount() {
+    void retryIsAppliedWhenOriginalWasLost() {
         long before = lastIndex(first);
         cluster.isolate(first);
         CapturedReply<Result> lost = increment(first);
@@ -120,7 +123,7 @@ class SessionScenarioTest {
         assertIncrementedOnce();
     }
 
-    /** All clocks begin anew, this node's so many hours ahead of the others'. */
+    /** Restarts all nodes with new clocks. The given node's clocks are {@code hours} ahead. */
     private void shiftClock(SimNode node, int hours) {
         long hour = 3600 * SECOND;
         cluster.nodes().forEach(SimNode::kill);
@@ -133,8 +136,8 @@ class SessionScenarioTest {
 
     private void lead(SimNode node) {
         if (cluster.leader() != node) {
-            CapturedReply<Long> told = cluster.transfer(cluster.leader(), node.id());
-            cluster.await("it leads", ELECTION_TIMEOUT, told::isAnswered);
+            CapturedReply<Long> reply = cluster.transfer(cluster.leader(), node.id());
+            cluster.await("it leads", ELECTION_TIMEOUT, reply::isAnswered);
         }
         assertThat(cluster.leader()).isSameAs(node);
     }
@@ -142,7 +145,7 @@ class SessionScenarioTest {
     @Case("S37")
     @ParameterizedTest
     @ValueSource(ints = {-1, 1})
-    void theClockOfANewLeaderMovesNoSessionsEnd(int hoursAhead) {
+    void clockOfNewLeaderDoesNotAffectSessionExpiry(int hoursAhead) {
         SimNode off = cluster.followers().get(0);
         shiftClock(off, hoursAhead);
         lead(first);

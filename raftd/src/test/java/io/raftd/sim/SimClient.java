@@ -23,16 +23,17 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks for one thing after the other, as a client does: finds the leader, tries again, with the
- * same session and sequence, until it is told or gives up, and remembers what it was told.
+ * A simulated client that runs one operation at a time. It finds the leader, and retries with the
+ * same session and sequence number until it gets a result or times out. It records each outcome for
+ * the linearizability check.
  */
 final class SimClient {
-    private static final long PATIENCE = 6 * SimPlan.SECOND;
+    private static final long TIMEOUT = 6 * SimPlan.SECOND;
     private static final long BACKOFF = 20 * SimPlan.MILLISECOND;
 
     private final Simulator world;
-    private final int place;
-    private final SeededRandom chance;
+    private final int endpoint;
+    private final SeededRandom random;
     private final Workload workload;
     private UUID session;
     private long sessionTimeMs;
@@ -40,40 +41,42 @@ final class SimClient {
     private SimNode target;
     private @Nullable Task task;
 
-    SimClient(Simulator world, int place, SeededRandom chance, Workload workload) {
+    SimClient(Simulator world, int endpoint, SeededRandom random, Workload workload) {
         this.world = world;
-        this.place = place;
-        this.chance = chance;
+        this.endpoint = endpoint;
+        this.random = random;
         this.workload = workload;
-        this.target = world.anyNode(chance);
-        this.session = chance.uuid();
+        this.target = world.anyNode(random);
+        this.session = random.uuid();
     }
 
-    /** True when it waits for nothing. */
+    /** Returns whether no operation is in progress. */
     boolean isIdle() {
         return task == null;
     }
 
-    /** Goes on asking as long as the world wants work. */
+    /**
+     * Schedules the next operation. The client continues until the simulator stops the workload.
+     */
     void start() {
-        world.agenda().after(chance.exponential(world.plan().think()), this::next);
+        world.events().after(random.exponential(world.plan().think()), this::next);
     }
 
     private void next() {
         if (!world.wantsWork()) {
             return;
         }
-        if (sequence == 0 || chance.once(0.01)) {
+        if (sequence == 0 || random.withProbability(0.01)) {
             openSession();
         }
         task = new Task(workload.next());
         task.attempt();
     }
 
-    /** A session begins with the cluster time that its client learnt from some node. */
+    /** Starts a session at the cluster time that the current target node reports. */
     private void openSession() {
         NodeStatus status = target.status();
-        session = chance.uuid();
+        session = random.uuid();
         sessionTimeMs = status == null ? 0 : status.machine().clusterTimeMs();
         sequence = 0;
     }
@@ -82,21 +85,21 @@ final class SimClient {
         target = node;
     }
 
-    /** One operation until it is settled. */
+    /** One operation, including its retries. */
     private final class Task {
-        private final Call asked;
+        private final Call call;
         private final byte @Nullable [] command;
-        private final int featureLevel = world.releases().draw(chance);
-        private final long invoked = world.agenda().now();
+        private final int featureLevel = world.releases().draw(random);
+        private final long invoked = world.events().now();
         private final long floor = world.invariants().acknowledgedIndex();
         private int attempts;
         private boolean uncertain;
         private boolean settled;
         private @Nullable CommandResult first;
 
-        Task(Call asked) {
-            this.asked = asked;
-            this.command = asked.kind() == Call.Kind.GET ? null : command();
+        Task(Call call) {
+            this.call = call;
+            this.command = call.kind() == Call.Kind.GET ? null : command();
             if (command != null) {
                 world.releases().needs(command, featureLevel);
             }
@@ -105,14 +108,14 @@ final class SimClient {
         private byte[] command() {
             sequence++;
             SessionStamp stamp = new SessionStamp(session, sequence, sequence, sessionTimeMs);
-            return CommandCodec.encode(new Proposal(stamp, order()));
+            return CommandCodec.encode(new Proposal(stamp, toCommand()));
         }
 
-        private Command order() {
-            byte[] name = asked.key().getBytes(UTF_8);
-            String argument = Objects.requireNonNullElse(asked.argument(), "");
-            String expected = asked.expected();
-            return switch (asked.kind()) {
+        private Command toCommand() {
+            byte[] name = call.key().getBytes(UTF_8);
+            String argument = Objects.requireNonNullElse(call.argument(), "");
+            String expected = call.expected();
+            return switch (call.kind()) {
                 case PUT -> new Command.Put(name, argument.getBytes(UTF_8));
                 case DELETE -> new Command.Delete(name);
                 case INCREMENT -> new Command.Increment(name, Long.parseLong(argument));
@@ -123,7 +126,7 @@ final class SimClient {
                                     ? new Command.Expect.Absent()
                                     : new Command.Expect.Value(expected.getBytes(UTF_8)),
                             argument.getBytes(UTF_8));
-                case GET, SCAN, RESTORE -> throw new IllegalStateException(asked + " is no write");
+                case GET, SCAN, RESTORE -> throw new IllegalStateException(call + " is no write");
             };
         }
 
@@ -131,19 +134,19 @@ final class SimClient {
             if (settled) {
                 return;
             }
-            if (world.agenda().now() - invoked > PATIENCE) {
+            if (world.events().now() - invoked > TIMEOUT) {
                 giveUp();
                 return;
             }
             int attempt = ++attempts;
-            boolean anywhere = command == null || chance.once(0.1);
-            SimNode to = anywhere ? world.anyNode(chance) : target;
-            world.network().send(place, to.place(), () -> ask(to, attempt));
-            long wait = chance.between(1, 3) * world.settings().electionTimeout();
-            world.agenda().after(wait, () -> {
+            boolean anywhere = command == null || random.withProbability(0.1);
+            SimNode to = anywhere ? world.anyNode(random) : target;
+            world.network().send(endpoint, to.endpoint(), () -> ask(to, attempt));
+            long wait = random.between(1, 3) * world.settings().electionTimeout();
+            world.events().after(wait, () -> {
                 if (attempt == attempts && !settled) {
                     uncertain = true;
-                    turnTo(world.anyNode(chance));
+                    turnTo(world.anyNode(random));
                     attempt();
                 }
             });
@@ -151,7 +154,7 @@ final class SimClient {
 
         private void ask(SimNode node, int attempt) {
             if (command == null) {
-                Query get = new Query.Get(asked.key().getBytes(UTF_8));
+                Query get = new Query.Get(call.key().getBytes(UTF_8));
                 node.offer(new Input.Read(get, false, node.atEndOfTurn(got(node, attempt))));
             } else if (!node.offer(new Input.Propose(
                     command, featureLevel, node.atEndOfTurn(written(node, attempt))))) {
@@ -159,9 +162,9 @@ final class SimClient {
             }
         }
 
-        /** What a node says travels back to this client. */
+        /** Sends a node's answer to this client over the simulated network. */
         private void answer(SimNode node, Runnable arrive) {
-            world.network().send(node.place(), place, arrive);
+            world.network().send(node.endpoint(), endpoint, arrive);
         }
 
         private Reply<StateMachine.Answer> got(SimNode node, int attempt) {
@@ -220,10 +223,10 @@ final class SimClient {
             };
         }
 
-        /** Null when the session does not know, or no longer, what became of the write. */
+        /** Converts a result. Returns null if the session no longer knows the write's outcome. */
         private @Nullable CallResult outcome(CommandResult result) {
             if (result instanceof CommandResult.Written w) {
-                return asked.kind() == Call.Kind.INCREMENT
+                return call.kind() == Call.Kind.INCREMENT
                         ? new CallResult.Sum(w.value(), w.existed())
                         : new CallResult.Written(w.existed());
             }
@@ -239,13 +242,13 @@ final class SimClient {
                 return;
             }
             attempts++;
-            turnTo(leader == null ? world.anyNode(chance) : world.node(leader));
-            world.agenda().after(chance.exponential(BACKOFF), this::attempt);
+            turnTo(leader == null ? world.anyNode(random) : world.node(leader));
+            world.events().after(random.exponential(BACKOFF), this::attempt);
         }
 
         private void settle(CallResult outcome) {
             if (!settled) {
-                record(outcome, world.agenda().now());
+                record(outcome, world.events().now());
                 finish();
             }
         }
@@ -265,7 +268,7 @@ final class SimClient {
         }
 
         private void record(@Nullable CallResult outcome, long returned) {
-            workload.record(new Operation(place, asked, outcome, invoked, returned));
+            workload.record(new Operation(endpoint, call, outcome, invoked, returned));
         }
 
         private void finish() {

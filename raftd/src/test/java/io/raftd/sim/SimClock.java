@@ -1,24 +1,26 @@
 package io.raftd.sim;
 
 /**
- * A node's monotonic clock: virtual time as the node sees it, {@code offset} ns ahead and running
- * by {@code drift} faster.
+ * A simulated node's monotonic clock.
+ *
+ * @param offset the clock's reading at virtual time 0, in nanoseconds
+ * @param drift the rate error; for example, 0.01 means 1% faster than virtual time
  */
 record SimClock(long offset, double drift) {
-    /** What the clock shows at virtual {@code time}. */
+    /** Returns the clock's reading at the given virtual time. */
     long at(long time) {
         return offset + time + (long) (time * drift);
     }
 
     /**
-     * The virtual time, to be on the safe side a microsecond later, at which the clock shows
-     * {@code shown}.
+     * Returns the virtual time at which the clock reads {@code shown}, plus one microsecond to
+     * allow for rounding.
      */
     long when(long shown) {
         return (long) ((shown - offset) / (1 + drift)) + 1000;
     }
 
-    /** The clock that shows {@code shown} at virtual {@code time}, and runs by {@code drift}. */
+    /** Returns a clock with the given drift that reads {@code shown} at the given virtual time. */
     static SimClock showing(long shown, long time, double drift) {
         return new SimClock(shown - time - (long) (time * drift), drift);
     }

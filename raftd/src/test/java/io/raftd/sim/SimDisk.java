@@ -6,65 +6,65 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The disk thread of one process: does its jobs one after the other, each for a while of virtual
- * time. What a job does to the files happens at its end; when the process dies in the middle of it,
- * a part of it has.
+ * Simulates the disk thread of one process. Jobs run one at a time, and each takes a random amount
+ * of virtual time. A job changes the files when that time is over. If the process crashes earlier,
+ * only some of the job's changes happen.
  */
 final class SimDisk implements Executor {
-    private final EventQueue agenda;
-    private final SeededRandom chance;
+    private final EventQueue events;
+    private final SeededRandom random;
     private final SimFiles files;
     private final Runnable killed;
     private final Queue<Runnable> jobs = new ArrayDeque<>();
-    private @Nullable Runnable underWay;
+    private @Nullable Runnable inFlight;
     private boolean dead;
     private long latency = 300_000;
     private long stalledUntil;
-    private Runnable felt = () -> {};
+    private Runnable onEffect = () -> {};
     private boolean stopped;
     private boolean overdue;
     private long operationsOfAJob = 4;
 
-    /** {@code killed} hears that the process has died in the middle of a job. */
-    SimDisk(EventQueue agenda, SeededRandom chance, SimFiles files, Runnable killed) {
-        this.agenda = agenda;
-        this.chance = chance;
+    /** Creates a disk thread that runs {@code killed} if the process crashes during a job. */
+    SimDisk(EventQueue events, SeededRandom random, SimFiles files, Runnable killed) {
+        this.events = events;
+        this.random = random;
         this.files = files;
         this.killed = killed;
     }
 
-    /** The mean time in ns that a job takes. */
+    /** Sets the mean duration of a job in nanoseconds. */
     void latency(long mean) {
         latency = mean;
     }
 
-    /** The job under way, if there is one, is done in no more than {@code time}. */
+    /** Makes the current job, if any, finish within {@code time}. */
     void hurry(long time) {
-        Runnable job = underWay;
+        Runnable job = inFlight;
         if (job != null) {
-            agenda.after(time, () -> end(job));
+            events.after(time, () -> end(job));
         }
     }
 
-    /** No job ends before virtual {@code time}, and {@code hits} hears of one that would. */
-    void stallUntil(long time, Runnable hits) {
+    /** Blocks all jobs until the given virtual time. Runs {@code callback} if a job is delayed. */
+    void stallUntil(long time, Runnable callback) {
         stalledUntil = time;
-        felt = hits;
-        agenda.at(time, this::endOverdue);
+        onEffect = callback;
+        events.at(time, this::endOverdue);
     }
 
-    /** The process stands still, and its disk thread with it. */
-    void halt() {
+    /** Pauses this thread, because its process is paused. */
+    void pause() {
         stopped = true;
     }
 
-    void goOn() {
+    void resume() {
         stopped = false;
         endOverdue();
     }
 
     private void endOverdue() {
-        Runnable job = underWay;
+        Runnable job = inFlight;
         if (overdue && job != null) {
             overdue = false;
             end(job);
@@ -78,21 +78,21 @@ final class SimDisk implements Executor {
     }
 
     private void startNext() {
-        Runnable next = underWay == null ? jobs.poll() : null;
+        Runnable next = inFlight == null ? jobs.poll() : null;
         if (next != null) {
-            underWay = next;
-            agenda.after(latency / 2 + chance.exponential(latency / 2), () -> end(next));
+            inFlight = next;
+            events.after(latency / 2 + random.exponential(latency / 2), () -> end(next));
         }
     }
 
     private void end(Runnable job) {
-        if (dead || job != underWay) {
+        if (dead || job != inFlight) {
             return;
         }
-        if (stopped || agenda.now() < stalledUntil) {
+        if (stopped || events.now() < stalledUntil) {
             overdue = true;
             if (!stopped) {
-                felt.run();
+                onEffect.run();
             }
             return;
         }
@@ -100,27 +100,29 @@ final class SimDisk implements Executor {
         try {
             job.run();
         } catch (SimFiles.Killed expected) {
-            underWay = null;
+            inFlight = null;
             killed.run();
             return;
         }
         operationsOfAJob = Math.max(1, files.operations() - before);
-        underWay = null;
+        inFlight = null;
         startNext();
     }
 
-    /** The process dies: the job under way gets to some point, the others nowhere. */
+    /**
+     * Crashes the process. The current job runs up to a random point, and queued jobs never run.
+     */
     void die() {
         dead = true;
-        Runnable job = underWay;
+        Runnable job = inFlight;
         if (job != null) {
-            files.killAfter(chance.below(operationsOfAJob + 2));
+            files.killAfter(random.below(operationsOfAJob + 2));
             try {
                 job.run();
             } catch (SimFiles.Killed expected) {
-                underWay = null;
+                inFlight = null;
             } finally {
-                files.spareAgain();
+                files.cancelCrash();
             }
         }
     }

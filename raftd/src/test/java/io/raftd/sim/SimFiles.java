@@ -20,23 +20,23 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A data directory in memory that remembers what was fsynced, and so can lose the rest: by the
- * rules of {@link Files}, as unkindly as they allow. It can also break off in the middle of an
- * operation, fail and fill up.
+ * An in-memory data directory for the simulator. It tracks which changes have been fsynced, and a
+ * power loss can discard the others in any way that the contract of {@link Files} allows. It can
+ * also inject crashes, I/O errors and a full disk.
  */
 final class SimFiles implements Files {
-    /** Bytes free on a disk that is not full, for all that matters here. */
-    static final long ROOM = 1L << 40;
+    /** The free space of a healthy disk in bytes, which is more than any run needs. */
+    static final long AMPLE_SPACE = 1L << 40;
 
     private static final int SECTOR = 512;
 
-    /** The process died in the middle of an operation. */
+    /** Thrown to simulate a process crash during a file operation. */
     static final class Killed extends Error {
         @Serial
         private static final long serialVersionUID = 1L;
     }
 
-    /** What a process may do to files, as far as it can fail or be the last that it does. */
+    /** The file operations at which an error or a crash can be injected. */
     enum Operation {
         READ,
         CREATE,
@@ -52,17 +52,17 @@ final class SimFiles implements Files {
     private static final Set<Operation> FSYNCS =
             EnumSet.of(Operation.FSYNC, Operation.FSYNC_DIRECTORY);
 
-    /** What a power loss spares of the changes that were not fsynced. */
-    private enum Spared {
+    /** Selects which of the changes since the last fsync survive a power loss. */
+    private enum Surviving {
         NONE,
         ALL,
-        /** The first ones in order, the last of them torn at any byte. */
+        /** A prefix of the changes survives. Its last write may be torn at any byte. */
         FIRST,
-        /** Any sectors of any of them, some torn. */
+        /** Random sectors of any change survive, and some sectors are torn. */
         ANY
     }
 
-    /** {@code data} written at {@code at}; null: the file was cut to {@code at} bytes. */
+    /** A write at offset {@code at}, or a truncation to that size if {@code data} is null. */
     private record Change(int at, byte @Nullable [] data) {}
 
     private static final class Content {
@@ -119,22 +119,24 @@ final class SimFiles implements Files {
         }
 
         /**
-         * After a failed fsync Linux still shows what was written, but counts it as clean: no later
-         * fsync writes it. Some of it may have reached the disk before.
+         * Models a failed fsync on Linux. The written pages stay readable but are marked clean, so
+         * no later fsync writes them. Some of them may have reached the disk already.
          */
-        void failFsync(SeededRandom chance) {
-            changes.removeIf(c -> c.data != null && chance.once(0.5));
+        void failFsync(SeededRandom random) {
+            changes.removeIf(c -> c.data != null && random.withProbability(0.5));
         }
 
-        void losePower(SeededRandom chance, Spared spared) {
+        void losePower(SeededRandom random, Surviving surviving) {
             byte[] later = Arrays.copyOf(bytes, size);
             bytes = Arrays.copyOf(durable, durableSize);
             size = durableSize;
-            int count = spared == Spared.FIRST ? chance.below(changes.size() + 1) : changes.size();
-            for (int i = 0; i < count && spared != Spared.NONE; i++) {
-                spare(changes.get(i), chance, spared, i == count - 1);
+            int count = surviving == Surviving.FIRST
+                    ? random.below(changes.size() + 1)
+                    : changes.size();
+            for (int i = 0; i < count && surviving != Surviving.NONE; i++) {
+                keep(changes.get(i), random, surviving, i == count - 1);
             }
-            if (spared == Spared.ANY && later.length > size && chance.once(0.5)) {
+            if (surviving == Surviving.ANY && later.length > size && random.withProbability(0.5)) {
                 put(later.length - 1, new byte[1], 0, 1);
             }
             durable = Arrays.copyOf(bytes, bytes.length);
@@ -142,25 +144,29 @@ final class SimFiles implements Files {
             changes.clear();
         }
 
-        private void spare(Change c, SeededRandom chance, Spared spared, boolean last) {
+        private void keep(Change c, SeededRandom random, Surviving surviving, boolean last) {
             if (c.data == null) {
-                if (spared != Spared.ANY || chance.once(0.5)) {
+                if (surviving != Surviving.ANY || random.withProbability(0.5)) {
                     cut(c.at);
                 }
-            } else if (spared == Spared.ANY) {
-                spareSectors(c.at, c.data, chance);
+            } else if (surviving == Surviving.ANY) {
+                keepSectors(c.at, c.data, random);
             } else {
-                boolean torn = spared == Spared.FIRST && last;
-                int kept = torn ? chance.below(c.data.length + 1) : c.data.length;
+                boolean torn = surviving == Surviving.FIRST && last;
+                int kept = torn ? random.below(c.data.length + 1) : c.data.length;
                 put(c.at, c.data, 0, kept);
             }
         }
 
-        private void spareSectors(int at, byte[] data, SeededRandom chance) {
+        private void keepSectors(int at, byte[] data, SeededRandom random) {
             for (int from = 0; from < data.length; ) {
                 int length = Math.min(SECTOR - (at + from) % SECTOR, data.length - from);
-                if (chance.once(0.5)) {
-                    put(at + from, data, from, chance.once(0.1) ? chance.below(length) : length);
+                if (random.withProbability(0.5)) {
+                    put(
+                            at + from,
+                            data,
+                            from,
+                            random.withProbability(0.1) ? random.below(length) : length);
                 }
                 from += length;
             }
@@ -168,9 +174,10 @@ final class SimFiles implements Files {
     }
 
     /**
-     * A name that was given to {@code content}, or to what was called {@code from}, or taken away.
+     * A change to a directory entry. It creates a file if {@code content} is set, renames a file if
+     * {@code from} is set, and otherwise deletes a file.
      */
-    private record Renaming(
+    private record DirectoryChange(
             String name,
             @Nullable Content content,
             @Nullable String from) {
@@ -190,11 +197,11 @@ final class SimFiles implements Files {
         }
     }
 
-    private final SeededRandom chance;
+    private final SeededRandom random;
     private final CrashPoints points;
     private SortedMap<String, Content> names = new TreeMap<>();
     private final SortedMap<String, Content> durableNames = new TreeMap<>();
-    private final List<Renaming> renamings = new ArrayList<>();
+    private final List<DirectoryChange> directoryChanges = new ArrayList<>();
     private final SortedSet<String> directories = new TreeSet<>();
     private final Set<String> durableDirectories = new HashSet<>();
     private long operations;
@@ -202,93 +209,93 @@ final class SimFiles implements Files {
     private @Nullable Point killAtNext;
     private boolean forgetsFsyncs;
     private Set<Operation> failing = Set.of();
-    private Runnable felt = () -> {};
+    private Runnable onEffect = () -> {};
     private Runnable full = () -> {};
     private boolean failed;
-    private long free = ROOM;
+    private long free = AMPLE_SPACE;
 
-    /** {@code points} counts what is done, and what was the last that a process did. */
-    SimFiles(SeededRandom chance, CrashPoints points) {
-        this.chance = chance;
+    /** Creates an empty directory that reports its operations and crashes to {@code points}. */
+    SimFiles(SeededRandom random, CrashPoints points) {
+        this.random = random;
         this.points = points;
     }
 
-    /** Operations that changed something so far. */
+    /** Returns the number of modifying operations so far. */
     long operations() {
         return operations;
     }
 
-    /** Throws {@link Killed} in the middle of the changing operation after {@code more} others. */
+    /** Lets {@code more} modifying operations pass, then throws {@link Killed} from the next. */
     void killAfter(long more) {
         killAt = operations + more;
     }
 
-    /** As {@link #killAfter}, at the next change of this kind. */
+    /** Throws {@link Killed} from the next operation that matches the point. */
     void killAtNext(Point point) {
         killAtNext = point;
     }
 
-    void spareAgain() {
+    void cancelCrash() {
         killAt = Long.MAX_VALUE;
         killAtNext = null;
     }
 
     /**
-     * From now on a fsync reports success without doing anything: a disk that lies, outside of
-     * Raft's model.
+     * Sets whether fsync reports success without doing anything. Raft does not tolerate such a
+     * disk.
      */
     void forgetFsyncs(boolean forgets) {
         forgetsFsyncs = forgets;
     }
 
-    /** From now on every fsync fails. */
+    /** Sets whether every fsync fails. */
     void failFsyncs(boolean fails) {
         fail(fails ? FSYNCS : Set.of(), () -> {});
     }
 
-    /** From now on these operations fail, as {@code hits} hears each time. */
-    void fail(Set<Operation> operations, Runnable hits) {
+    /** Makes the given operations fail from now on. Each failure runs {@code callback}. */
+    void fail(Set<Operation> operations, Runnable callback) {
         failing = operations;
-        felt = hits;
+        onEffect = callback;
     }
 
-    /** It has so little room that any write may find none. */
+    /** Returns whether free space is limited, so that any write may fail. */
     boolean isFull() {
-        return free < ROOM / 2;
+        return free < AMPLE_SPACE / 2;
     }
 
     boolean isFailing() {
         return !failing.isEmpty();
     }
 
-    /** True when an operation has failed since the last call. */
+    /** Returns whether an operation has failed since the last call. */
     boolean takeFailed() {
         boolean was = failed;
         failed = false;
         return was;
     }
 
-    /** From now on only so many bytes more can be written beyond the ends of the files. */
+    /** Sets the number of bytes by which the files can still grow. */
     void setFree(long bytes) {
         setFree(bytes, () -> {});
     }
 
-    /** As {@link #setFree}; {@code hits} hears of each write that finds no room. */
-    void setFree(long bytes, Runnable hits) {
+    /** Sets the free space. Each write that does not fit runs {@code callback}. */
+    void setFree(long bytes, Runnable callback) {
         free = bytes;
-        full = hits;
+        full = callback;
     }
 
-    /** All files, as they are. */
+    /** Returns a copy of all files, including changes that are not yet fsynced. */
     SortedMap<String, byte[]> image() {
         SortedMap<String, byte[]> image = new TreeMap<>();
         names.forEach((name, c) -> image.put(name, Arrays.copyOf(c.bytes, c.size)));
         return image;
     }
 
-    /** From now on there are these files, durably. */
+    /** Durably replaces all files. */
     void replace(SortedMap<String, byte[]> image) {
-        renamings.clear();
+        directoryChanges.clear();
         names.clear();
         image.forEach((name, bytes) -> {
             Content content = new Content();
@@ -300,17 +307,19 @@ final class SimFiles implements Files {
         durableNames.putAll(names);
     }
 
-    /** Loses what was not fsynced, or some of it. */
+    /** Discards none, some or all of the changes that were not fsynced. */
     void losePower() {
-        Spared spared = chance.pick(List.of(Spared.values()));
-        for (Renaming r : renamings) {
-            if (spared == Spared.ALL || spared != Spared.NONE && chance.once(0.5)) {
+        Surviving surviving = random.pick(List.of(Surviving.values()));
+        for (DirectoryChange r : directoryChanges) {
+            if (surviving == Surviving.ALL
+                    || surviving != Surviving.NONE && random.withProbability(0.5)) {
                 r.apply(durableNames);
             }
         }
-        renamings.clear();
+        directoryChanges.clear();
         directories.removeIf(directory -> !durableDirectories.contains(directory)
-                && (spared == Spared.NONE || spared != Spared.ALL && chance.once(0.5)));
+                && (surviving == Surviving.NONE
+                        || surviving != Surviving.ALL && random.withProbability(0.5)));
         durableDirectories.addAll(directories);
         durableNames
                 .keySet()
@@ -320,16 +329,16 @@ final class SimFiles implements Files {
         Set<Content> all = new HashSet<>();
         for (Content content : names.values()) {
             if (all.add(content)) {
-                content.losePower(chance, spared);
+                content.losePower(random, surviving);
             }
         }
     }
 
-    /** Removes everything, as an operator would who gives the node a new disk. */
+    /** Removes everything, as if the node had a new disk. */
     void wipe() {
         names.clear();
         durableNames.clear();
-        renamings.clear();
+        directoryChanges.clear();
         directories.clear();
         durableDirectories.clear();
     }
@@ -343,7 +352,7 @@ final class SimFiles implements Files {
         return dies;
     }
 
-    /** The process dies before it does this, or it fails, or goes on. */
+    /** Injects a crash or an I/O error before the operation, if one is due. */
     private void attempt(Operation operation, String file) throws IOException {
         if (operation != Operation.READ && dies(operation, file)) {
             throw new Killed();
@@ -354,7 +363,7 @@ final class SimFiles implements Files {
     private void failIfToldTo(Operation operation, String file) throws IOException {
         if (failing.contains(operation)) {
             failed = true;
-            felt.run();
+            onEffect.run();
             throw new IOException(file + ": Input/output error");
         }
     }
@@ -371,9 +380,9 @@ final class SimFiles implements Files {
         return file.substring(0, Math.max(0, file.lastIndexOf('/')));
     }
 
-    private void name(Renaming renaming) {
-        renaming.apply(names);
-        renamings.add(renaming);
+    private void name(DirectoryChange change) {
+        change.apply(names);
+        directoryChanges.add(change);
     }
 
     @Override
@@ -414,7 +423,7 @@ final class SimFiles implements Files {
         if (existing != null) {
             existing.change(new Change(0, null));
         } else {
-            name(new Renaming(file, new Content(), null));
+            name(new DirectoryChange(file, new Content(), null));
         }
     }
 
@@ -426,7 +435,7 @@ final class SimFiles implements Files {
         boolean dies = dies(Operation.WRITE, file);
         if (dies || failing.contains(Operation.WRITE)) {
             content.change(
-                    new Change((int) position, Arrays.copyOf(data, chance.below(data.length + 1))));
+                    new Change((int) position, Arrays.copyOf(data, random.below(data.length + 1))));
         }
         if (dies) {
             throw new Killed();
@@ -448,7 +457,7 @@ final class SimFiles implements Files {
         try {
             attempt(Operation.FSYNC, file);
         } catch (IOException e) {
-            content.failFsync(chance);
+            content.failFsync(random);
             throw e;
         }
         if (!forgetsFsyncs) {
@@ -472,14 +481,14 @@ final class SimFiles implements Files {
     public void rename(String from, String to) throws IOException {
         attempt(Operation.RENAME, to);
         content(from);
-        name(new Renaming(to, null, from));
+        name(new DirectoryChange(to, null, from));
     }
 
     @Override
     public void delete(String file) throws IOException {
         attempt(Operation.DELETE, file);
         free += content(file).size;
-        name(new Renaming(file, null, null));
+        name(new DirectoryChange(file, null, null));
     }
 
     @Override
@@ -495,7 +504,7 @@ final class SimFiles implements Files {
             if (directory.isEmpty()) {
                 durableDirectories.addAll(directories);
             }
-            renamings.removeIf(r -> {
+            directoryChanges.removeIf(r -> {
                 boolean fsynced = directory(r.name).equals(directory);
                 if (fsynced) {
                     r.apply(durableNames);
@@ -510,7 +519,7 @@ final class SimFiles implements Files {
         return free;
     }
 
-    /** The process that had the directory is gone; nothing else changes. */
+    /** Does nothing, because the files outlive the process. */
     @Override
     public void close() {}
 }

@@ -9,41 +9,41 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The links between all pairs of places, nodes and clients, each way by itself: they delay, and may
- * lose, repeat and overtake, or be cut. As on a connection, what is sent first arrives first unless
- * a link is told to reorder.
+ * The simulated network. Nodes and clients are numbered endpoints, with one link in each direction
+ * between any two. A link delays messages, and can drop, duplicate or reorder them. By default it
+ * delivers in order, like a TCP connection.
  */
 final class SimNetwork {
-    /** How much later, on average, some of what is repeated comes again: in another term. */
+    /** The mean delay of a late duplicate, which is long enough to reach a later term. */
     private static final long REPLAY = 3 * SimPlan.SECOND;
 
-    /** What waits on a clogged link at most; a node drops what goes beyond. */
+    /** The most messages that can queue on a clogged or slow link. Further ones are dropped. */
     private static final int MAX_CLOGGED = 500;
 
-    /** How often a node is told, in ns, that a message is still coming in. */
+    /** The interval in nanoseconds at which a node learns that a long message is still arriving. */
     private static final long PROGRESS = 10 * SimPlan.MILLISECOND;
 
-    /** Of so many messages one is kept for a replay. */
-    private static final int KEPT_OF = 16;
+    /** One in this many messages is saved for replay. */
+    private static final int REPLAY_SAMPLING = 16;
 
-    /** Stops what links would carry; {@code message} null: not one between members. */
+    /** Selects traffic to drop. {@code message} is null for anything but a Raft message. */
     interface Obstacle {
         boolean stops(int from, int to, @Nullable Message message);
     }
 
     /**
-     * A message between members. {@code part} happens when some of its bytes have come, and
-     * {@code arrive} when all have.
+     * A Raft message in transit. {@code part} runs when some of its bytes arrive, and
+     * {@code arrive} runs when the message is complete.
      */
-    record Parcel(Message message, int bytes, Runnable part, Runnable arrive) {}
+    record Transmission(Message message, int bytes, Runnable part, Runnable arrive) {}
 
-    private record Raised(Obstacle obstacle, Runnable stopped) {}
+    private record ActiveObstacle(Obstacle obstacle, Runnable stopped) {}
 
-    /** One direction between two places. */
+    /** One direction between two endpoints. */
     private static final class Link {
         private double loss;
         private double repeat;
-        private double overtake;
+        private double reorder;
         private long delay = 200_000;
         private long lastArrival;
         private long sent;
@@ -51,7 +51,7 @@ final class SimNetwork {
         private int connection;
         private @Nullable Clog clog;
         private @Nullable Bandwidth bandwidth;
-        /** When all that was given to a slow link has left it. */
+        /** The time at which a slow link finishes sending its queue. */
         private long busyUntil;
     }
 
@@ -59,7 +59,7 @@ final class SimNetwork {
 
     private record Clog(List<Runnable> waiting, Runnable held) {}
 
-    /** On its way by one connection, with which it is lost. */
+    /** A pending delivery, which is lost if its connection is reset. */
     private record Delivery(Link link, int connection, Runnable arrive) implements Runnable {
         @Override
         public void run() {
@@ -70,10 +70,10 @@ final class SimNetwork {
         }
     }
 
-    private final EventQueue agenda;
-    private final SeededRandom chance;
+    private final EventQueue events;
+    private final SeededRandom random;
     private final Link[][] links;
-    private final List<Raised> obstacles = new ArrayList<>();
+    private final List<ActiveObstacle> obstacles = new ArrayList<>();
     private final @Nullable Runnable[] past = new @Nullable Runnable[64];
     private final @Nullable Runnable[] confirmations = new @Nullable Runnable[256];
     private int confirmed;
@@ -81,68 +81,70 @@ final class SimNetwork {
     private long sent;
     private long repetitions;
 
-    SimNetwork(EventQueue agenda, SeededRandom chance, int places) {
-        this.agenda = agenda;
-        this.chance = chance;
-        links = new Link[places][places];
+    SimNetwork(EventQueue events, SeededRandom random, int endpoints) {
+        this.events = events;
+        this.random = random;
+        links = new Link[endpoints][endpoints];
         for (Link[] row : links) {
-            for (int to = 0; to < places; to++) {
+            for (int to = 0; to < endpoints; to++) {
                 row[to] = new Link();
             }
         }
     }
 
-    /** Lets {@code arrive} happen at {@code to}, after a while, not at all or twice. */
+    /** Runs {@code arrive} after the link's delay. A faulty link may run it twice or never. */
     void send(int from, int to, Runnable arrive) {
         carry(from, to, null, arrive);
     }
 
-    /** As {@link #send}, unless it is of the messages dropped now. */
-    void send(int from, int to, Parcel parcel) {
-        if (dropped.test(parcel.message)) {
+    /** Sends a Raft message, unless the filter set by {@link #drop} matches it. */
+    void send(int from, int to, Transmission transmission) {
+        if (dropped.test(transmission.message)) {
             return;
         }
-        if (sent % KEPT_OF == 0) {
-            past[(int) Long.remainderUnsigned(SeededRandom.mix(sent), past.length)] = parcel.arrive;
+        if (sent % REPLAY_SAMPLING == 0) {
+            past[(int) Long.remainderUnsigned(SeededRandom.mix(sent), past.length)] =
+                    transmission.arrive;
         }
-        if (parcel.message instanceof AppendReply || parcel.message instanceof ReadIndexReply) {
-            confirmations[confirmed++ % confirmations.length] = parcel.arrive;
+        if (transmission.message instanceof AppendReply
+                || transmission.message instanceof ReadIndexReply) {
+            confirmations[confirmed++ % confirmations.length] = transmission.arrive;
         }
         Link link = links[from][to];
         if (link.bandwidth == null) {
-            carry(from, to, parcel.message, parcel.arrive);
+            carry(from, to, transmission.message, transmission.arrive);
         } else if (link.inFlight < MAX_CLOGGED) {
-            transmit(from, to, parcel, link.bandwidth);
+            transmit(from, to, transmission, link.bandwidth);
         }
     }
 
-    /** One message after the other; while a long one passes, its receiver sees its bytes. */
-    private void transmit(int from, int to, Parcel parcel, Bandwidth bandwidth) {
+    /** Queues a message on a slow link. The receiver sees progress while the message arrives. */
+    private void transmit(int from, int to, Transmission transmission, Bandwidth bandwidth) {
         Link link = links[from][to];
-        long begin = Math.max(agenda.now(), link.busyUntil);
-        long end = begin + parcel.bytes * SimPlan.SECOND / bandwidth.bytesPerSecond;
+        long begin = Math.max(events.now(), link.busyUntil);
+        long end = begin + transmission.bytes * SimPlan.SECOND / bandwidth.bytesPerSecond;
         link.busyUntil = end;
         for (long at = begin + PROGRESS; at < end; at += PROGRESS) {
             pass(link, at, () -> {
-                if (!isStopped(from, to, parcel.message)) {
+                if (!isStopped(from, to, transmission.message)) {
                     bandwidth.slowed.run();
-                    parcel.part.run();
+                    transmission.part.run();
                 }
             });
         }
-        pass(link, end, () -> carry(from, to, parcel.message, parcel.arrive));
+        pass(link, end, () -> carry(from, to, transmission.message, transmission.arrive));
     }
 
     private void pass(Link link, long at, Runnable event) {
         link.inFlight++;
-        agenda.at(at, new Delivery(link, link.connection, event));
+        events.at(at, new Delivery(link, link.connection, event));
     }
 
     private void carry(int from, int to, @Nullable Message message, Runnable arrive) {
         Link link = links[from][to];
         sent++;
         link.sent++;
-        if (isStopped(from, to, message) || link.loss > 0 && chance.once(link.loss)) {
+        if (isStopped(from, to, message) || link.loss > 0 && random.withProbability(link.loss)) {
             return;
         }
         if (link.clog != null) {
@@ -153,29 +155,29 @@ final class SimNetwork {
             return;
         }
         deliver(link, arrive);
-        if (link.repeat > 0 && chance.once(link.repeat)) {
-            long later = chance.once(0.5) ? delay(link) : REPLAY;
-            repeat(chance.exponential(later), arrive);
+        if (link.repeat > 0 && random.withProbability(link.repeat)) {
+            long later = random.withProbability(0.5) ? delay(link) : REPLAY;
+            repeat(random.exponential(later), arrive);
         }
     }
 
     private void repeat(long later, Runnable arrive) {
         long repetition = repetitions;
-        agenda.after(later, () -> {
+        events.after(later, () -> {
             if (repetition == repetitions) {
                 arrive.run();
             }
         });
     }
 
-    /** What was repeated, and has not come again yet, no longer does. */
+    /** Cancels all duplicates that have not been delivered yet. */
     void forgetRepeated() {
         repetitions++;
     }
 
     private void deliver(Link link, Runnable arrive) {
-        long arrival = agenda.now() + delay(link);
-        if (link.overtake == 0 || !chance.once(link.overtake)) {
+        long arrival = events.now() + delay(link);
+        if (link.reorder == 0 || !random.withProbability(link.reorder)) {
             arrival = Math.max(arrival, link.lastArrival);
             link.lastArrival = arrival;
         }
@@ -185,7 +187,7 @@ final class SimNetwork {
     private boolean isStopped(int from, int to, @Nullable Message message) {
         boolean stopped = false;
         for (int i = 0; i < obstacles.size(); i++) {
-            Raised r = obstacles.get(i);
+            ActiveObstacle r = obstacles.get(i);
             if (r.obstacle.stops(from, to, message)) {
                 r.stopped.run();
                 stopped = true;
@@ -195,22 +197,22 @@ final class SimNetwork {
     }
 
     private long delay(Link link) {
-        return link.delay / 2 + chance.exponential(link.delay / 2);
+        return link.delay / 2 + random.exponential(link.delay / 2);
     }
 
     /**
-     * From now on no link carries what {@code obstacle} stops, and {@code stopped} hears of each
-     * time; until what is returned is run, or all is healed.
+     * Drops the traffic that {@code obstacle} matches, and runs {@code stopped} for each drop. The
+     * returned action removes the obstacle, as does {@link #heal}.
      */
-    Runnable raise(Obstacle obstacle, Runnable stopped) {
-        Raised raised = new Raised(obstacle, stopped);
+    Runnable addObstacle(Obstacle obstacle, Runnable stopped) {
+        ActiveObstacle raised = new ActiveObstacle(obstacle, stopped);
         obstacles.add(raised);
         return () -> obstacles.remove(raised);
     }
 
     /**
-     * From now on what the link is to carry waits, as {@code held} hears each time, and arrives in
-     * one burst when what is returned is run.
+     * Holds back a link's messages, and runs {@code held} for each. The returned action delivers
+     * them in one burst.
      */
     Runnable clog(int from, int to, Runnable held) {
         Link link = links[from][to];
@@ -226,8 +228,8 @@ final class SimNetwork {
     }
 
     /**
-     * From now on the link carries so many bytes a second, and {@code slowed} hears when a message
-     * takes its time; until what is returned is run, with which the connection ends.
+     * Limits a link's bandwidth, and runs {@code slowed} whenever a message is noticeably delayed.
+     * The returned action lifts the limit and resets the connection.
      */
     Runnable narrow(int from, int to, int bytesPerSecond, Runnable slowed) {
         Link link = links[from][to];
@@ -239,7 +241,7 @@ final class SimNetwork {
         };
     }
 
-    /** All that is under way between two places is lost; true when there was something. */
+    /** Drops all messages in flight between two endpoints. Returns whether there were any. */
     boolean reset(int a, int b) {
         boolean lost = links[a][b].inFlight + links[b][a].inFlight > 0;
         links[a][b].connection++;
@@ -247,7 +249,7 @@ final class SimNetwork {
         return lost;
     }
 
-    /** Up to so many messages of the run so far arrive again; true when there were any. */
+    /** Delivers up to {@code most} old messages again. Returns whether there were any. */
     boolean replay(int most, SeededRandom by) {
         return replay(past, most, by);
     }
@@ -264,18 +266,18 @@ final class SimNetwork {
         return any;
     }
 
-    /** As {@link #replay}, of the latest messages that confirm a leader to somebody who reads. */
+    /** Works like {@link #replay}, but uses recent replies that confirm leadership for reads. */
     boolean replayConfirmations(int most, SeededRandom by) {
         return replay(confirmations, most, by);
     }
 
-    /** From now on messages of this kind are lost; the last call counts. */
+    /** Drops all matching messages from now on. This replaces the previous filter. */
     void drop(Predicate<Message> kind) {
         dropped = kind;
     }
 
     void cut(int from, int to) {
-        raise((a, b, message) -> a == from && b == to, () -> {});
+        addObstacle((a, b, message) -> a == from && b == to, () -> {});
     }
 
     void cutBothWays(int a, int b) {
@@ -284,41 +286,41 @@ final class SimNetwork {
     }
 
     /**
-     * Cuts one place off from {@code others} first ones: what it sends, what it would hear, or
-     * both.
+     * Cuts an endpoint off from the endpoints numbered below {@code others}, in one or both
+     * directions.
      */
-    void isolate(int place, int others, boolean sends, boolean hears) {
-        raise(
-                (from, to, message) -> sends && from == place && to < others
-                        || hears && to == place && from < others,
+    void isolate(int endpoint, int others, boolean outgoing, boolean incoming) {
+        addObstacle(
+                (from, to, message) -> outgoing && from == endpoint && to < others
+                        || incoming && to == endpoint && from < others,
                 () -> {});
     }
 
-    /** Joins what was cut; nothing is dropped by kind any more. */
+    /** Removes all obstacles and the drop filter. */
     void heal() {
         dropped = m -> false;
         obstacles.clear();
     }
 
-    /** How the link {@code from} to {@code to} treats what it carries; delay in ns is a mean. */
-    void quality(int from, int to, long delay, double loss, double repeat, double overtake) {
+    /** Sets a link's mean delay in nanoseconds and its fault probabilities. */
+    void quality(int from, int to, long delay, double loss, double repeat, double reorder) {
         Link link = links[from][to];
         link.delay = delay;
         link.loss = loss;
         link.repeat = repeat;
-        link.overtake = overtake;
+        link.reorder = reorder;
     }
 
-    int places() {
+    int endpoints() {
         return links.length;
     }
 
-    /** How often something was sent so far. */
+    /** Returns the total number of messages sent. */
     long sent() {
         return sent;
     }
 
-    /** How often something was sent from one place to another so far. */
+    /** Returns the number of messages sent, indexed by sender and receiver. */
     long[][] sentByLink() {
         long[][] counts = new long[links.length][links.length];
         for (int from = 0; from < links.length; from++) {

@@ -18,60 +18,60 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A machine with one data directory and one clock, on which the process of a node runs, dies, halts
- * and starts again.
+ * A simulated machine with a data directory and a clock. It starts, pauses, kills and restarts the
+ * process of one node.
  */
 final class SimNode {
-    /** The mean time in ns of a job of a disk that is well. */
+    /** The mean duration of a job on a healthy disk, in nanoseconds. */
     static final long DISK_LATENCY = 300_000;
 
-    private static final Pattern NAMED = Pattern.compile("\\S+: offset \\d+: .+; .+");
+    private static final Pattern DAMAGE_MESSAGE = Pattern.compile("\\S+: offset \\d+: .+; .+");
     private static final long RESTART = 300 * SimPlan.MILLISECOND;
 
     private final Simulator world;
-    private final int place;
+    private final int endpoint;
     private final NodeOptions.Listed listed;
-    private final SeededRandom chance;
+    private final SeededRandom random;
     private final SimFiles files;
     private SimClock clock = new SimClock(0, 0);
     private double drift;
     private long wallOffsetMs;
     private long diskLatency = DISK_LATENCY;
     private @Nullable Incarnation process;
-    private boolean halted;
-    /** What the clock shows while it stands still with the machine. */
+    private boolean paused;
+    /** The frozen clock reading while the machine is suspended, or null. */
     private @Nullable Long asleepAt;
 
-    /** What its files were before they were damaged; null when it has no need of that. */
+    /** The files as they were before injected damage, or null if they need no restoring. */
     private @Nullable SortedMap<String, byte[]> good;
 
-    /** It has given its log up, and was not seen to have it again. */
+    /** Whether the log was dropped and has not been rebuilt yet. */
     private boolean withoutLog;
 
-    /** Its operator is there, and answers a refusal at once. */
-    private boolean attended;
+    /** Whether to restore the files immediately if the node refuses to start. */
+    private boolean restoreOnRefusal;
 
     private boolean refused;
     private boolean joined;
     private boolean lost;
-    /** The cluster has removed the replica, and its directory says so. */
+    /** Whether the data directory records that the replica was removed from the cluster. */
     private boolean retired;
 
     private Runnable whenLost = () -> {};
     private int starts;
 
-    /** The feature level that its release of raftd supports. */
+    /** The feature level that the installed release supports. */
     private int release = MixedReleases.NEW;
 
     private Runnable died = () -> {};
     private Runnable waitedFor = () -> {};
 
-    SimNode(Simulator world, int place, NodeOptions.Listed listed) {
+    SimNode(Simulator world, int endpoint, NodeOptions.Listed listed) {
         this.world = world;
-        this.place = place;
+        this.endpoint = endpoint;
         this.listed = listed;
-        this.chance = world.chance().fork(listed.node());
-        this.files = new SimFiles(chance.fork("files"), world.crashPoints());
+        this.random = world.random().fork(listed.node());
+        this.files = new SimFiles(random.fork("files"), world.crashPoints());
     }
 
     String id() {
@@ -86,11 +86,11 @@ final class SimNode {
         return clock;
     }
 
-    boolean isHalted() {
-        return halted;
+    boolean isPaused() {
+        return paused;
     }
 
-    /** Something arrived that waits until it goes on. */
+    /** Records that an input arrived while the process was paused. */
     void waited() {
         waitedFor.run();
     }
@@ -103,13 +103,13 @@ final class SimNode {
         return diskLatency;
     }
 
-    /** A cluster has taken it in, and it knows of which. */
+    /** Records that the node has received a configuration of its cluster. */
     void joined() {
         joined = true;
     }
 
-    int place() {
-        return place;
+    int endpoint() {
+        return endpoint;
     }
 
     SimFiles files() {
@@ -121,30 +121,30 @@ final class SimNode {
         drift = next.drift();
     }
 
-    /** From now on the monotonic clock runs by so much faster than it is wont to. */
+    /** Makes the monotonic clock run faster than its usual speed by the fraction {@code rate}. */
     void clockFaster(double rate) {
-        long now = world.agenda().now();
+        long now = world.events().now();
         clock = SimClock.showing(clock.at(now), now, drift + rate);
         if (process != null) {
             process.planWake();
         }
     }
 
-    /** The wall clock jumps, to so many ms ahead of the others. */
+    /** Sets the wall clock {@code ms} milliseconds ahead of true time. */
     void wallOffset(long ms) {
         wallOffsetMs = ms;
     }
 
-    /** The mean time in ns of a job of the disk; {@code felt} hears if there is a process. */
-    void slowDisk(long mean, Runnable felt) {
+    /** Sets the mean disk latency in nanoseconds. Runs {@code onEffect} if the process is up. */
+    void slowDisk(long mean, Runnable onEffect) {
         diskLatency = mean;
         if (process != null) {
             process.latency(mean);
-            felt.run();
+            onEffect.run();
         }
     }
 
-    void calmDisk() {
+    void resetDisk() {
         diskLatency = DISK_LATENCY;
         if (process != null) {
             process.latency(DISK_LATENCY);
@@ -152,10 +152,10 @@ final class SimNode {
         }
     }
 
-    /** {@code felt} hears of jobs that are held up. */
-    void stallDisk(long duration, Runnable felt) {
+    /** Stalls the disk, and runs {@code onEffect} if a job is delayed. */
+    void stallDisk(long duration, Runnable onEffect) {
         if (process != null) {
-            process.stallUntil(world.agenda().now() + duration, felt);
+            process.stallUntil(world.events().now() + duration, onEffect);
         }
     }
 
@@ -163,17 +163,17 @@ final class SimNode {
         return process != null;
     }
 
-    /** Null while no process runs, or before its first turn. */
+    /** Returns the node's status, or null if the process is down or has not had a turn yet. */
     @Nullable
     NodeStatus status() {
         return process == null ? null : process.status();
     }
 
     /**
-     * Its disk is gone, and it has a new, empty one: another replica, which no cluster knows. What
-     * is said of all nodes is said of the others.
+     * Restarts the node on an empty disk. It becomes a new replica that the cluster does not know,
+     * so checks on all members skip it until it rejoins.
      */
-    void lose() {
+    void loseDisk() {
         kill();
         note("loses its disk");
         files.wipe();
@@ -186,16 +186,16 @@ final class SimNode {
         start();
     }
 
-    void whenLost(Runnable hears) {
-        whenLost = hears;
+    void whenLost(Runnable callback) {
+        whenLost = callback;
     }
 
-    /** The cluster has taken it in, as the replica that it is now. */
-    void isBack() {
+    /** Records that the cluster has accepted the node's current replica. */
+    void rejoined() {
         lost = false;
     }
 
-    /** It was a member once. */
+    /** Returns whether the node has ever been a member. */
     boolean hasJoined() {
         return joined;
     }
@@ -204,18 +204,18 @@ final class SimNode {
         return lost;
     }
 
-    /** It has no part in the cluster: its disk is another's than a member's, or was given up. */
+    /** Returns whether the node is outside the cluster, because it was wiped or removed. */
     boolean isOutside() {
         return lost || retired;
     }
 
     /**
-     * Starts the process, which recovers what the directory holds; with a failing disk it stops at
-     * once, and one that finds damage is not started again.
+     * Starts the process, which recovers the data directory. The process exits at once if the disk
+     * fails. If it finds damage, it exits and is not restarted.
      */
     void start() {
         Violation.unless(process == null, "%s runs already", id());
-        halted = false;
+        paused = false;
         asleepAt = null;
         files.takeFailed();
         try {
@@ -223,7 +223,7 @@ final class SimNode {
                 note("has a directory that its release refuses, and gets the new one");
                 release = MixedReleases.NEW;
             }
-            process = new Incarnation(this, world, chance.fork("start " + starts++));
+            process = new Incarnation(this, world, random.fork("start " + starts++));
         } catch (StorageFailure failure) {
             stopped(failure);
             return;
@@ -234,10 +234,10 @@ final class SimNode {
         good = null;
         note("starts: " + process.recovered().hardState() + ", log up to "
                 + process.recovered().log().lastIndex());
-        process.poke();
+        process.scheduleTurn();
     }
 
-    /** The first release refuses a directory of a later format. */
+    /** Returns whether the directory's format is too new for the first release. */
     private boolean mustBeNew() {
         Identity identity = Identity.read(files);
         return identity != null && identity.format() > MixedReleases.OLD;
@@ -247,12 +247,15 @@ final class SimNode {
         return release;
     }
 
-    /** Counts the processes so far. */
+    /** Returns the number of process starts so far. */
     int starts() {
         return starts;
     }
 
-    /** Goes on with another release; false when that is the one that it has, or must have. */
+    /**
+     * Switches to another release. Returns false if the node was down, already had that release, or
+     * cannot use it.
+     */
     boolean install(int next) {
         boolean running = isUp();
         if (release == next) {
@@ -266,41 +269,41 @@ final class SimNode {
         return running && release == next;
     }
 
-    /** A connection by {@code wire} to another node is made, and that says what it supports. */
+    /** Completes a handshake on {@code wire}, in which the peer announces its feature level. */
     void connected(SimWire wire, SimNode to) {
         if (process != null && process.wire() == wire && to.process != null) {
             process.met(to.process.recovered().self(), to.release);
         }
     }
 
-    /** Starts the process unless it runs, or refuses to. */
+    /** Starts the process unless it is running, has refused its files, or was removed. */
     void startIfDown() {
         if (process == null && !refused && !retired) {
             start();
         }
     }
 
-    /** Starts the process on files that were changed while it was down, and were these. */
+    /** Starts the process on damaged files. {@code before} holds the undamaged files. */
     void startDamaged(SortedMap<String, byte[]> before) {
         good = before;
-        attended = false;
+        restoreOnRefusal = false;
         startIfDown();
     }
 
     /**
-     * If that process has refused to start, or refuses when it next tries, it is given its files
-     * back, and starts again.
+     * Restores the undamaged files and restarts the process if it has refused to start. If it has
+     * not, the same happens on a later refusal.
      */
     void restore(SortedMap<String, byte[]> before) {
         if (good == before) {
-            attended = true;
+            restoreOnRefusal = true;
             if (refused) {
-                giveBack(before);
+                restoreFiles(before);
             }
         }
     }
 
-    private void giveBack(SortedMap<String, byte[]> before) {
+    private void restoreFiles(SortedMap<String, byte[]> before) {
         note("has its files again");
         files.replace(before);
         refused = false;
@@ -308,12 +311,12 @@ final class SimNode {
     }
 
     /**
-     * The operator has a damaged log dropped, perhaps in two attempts, the first of which is cut
-     * short. False when there is no need, or no way: then nothing was done.
+     * Drops a damaged log, as {@code raftctl log rebuild} does. The first attempt may crash and be
+     * repeated. Returns false, without changes, if a rebuild is unnecessary or impossible.
      */
-    boolean giveUpLog(ReplicaId self, SeededRandom by) {
-        files.spareAgain();
-        if (by.once(0.3)) {
+    boolean dropLog(ReplicaId self, SeededRandom by) {
+        files.cancelCrash();
+        if (by.withProbability(0.3)) {
             files.killAfter(by.below(12));
         }
         boolean begun = LogRebuild.find(files).verdict() == Verdict.READY;
@@ -322,7 +325,7 @@ final class SimNode {
                 LogRebuild.find(files).run(files);
             } catch (SimFiles.Killed cutShort) {
                 note("dies while its log is dropped");
-                files.spareAgain();
+                files.cancelCrash();
                 files.losePower();
                 LogRebuild again = LogRebuild.find(files);
                 if (again.verdict() == Verdict.READY) {
@@ -331,34 +334,34 @@ final class SimNode {
             }
             note("has given its log up");
             withoutLog = true;
-            world.invariants().watch(self).shadow().giveUp();
+            world.invariants().watch(self).durableState().dropLog();
         }
-        files.spareAgain();
+        files.cancelCrash();
         return begun;
     }
 
-    /** It has lost its log, as far as is known. */
+    /** Returns whether the log was dropped and has not been rebuilt yet. */
     boolean isWithoutLog() {
         return withoutLog;
     }
 
-    /** It is seen to have its log. */
+    /** Records that the node has a complete log. */
     void hasLog() {
         withoutLog = false;
     }
 
-    /** {@code hears} when the process dies at a change of files, as its files were told. */
-    void whenDead(Runnable hears) {
-        died = hears;
+    /** Sets the action to run when the process hits an injected crash in a file operation. */
+    void whenDead(Runnable callback) {
+        died = callback;
     }
 
-    void dieNot() {
-        files.spareAgain();
+    void cancelCrash() {
+        files.cancelCrash();
     }
 
-    /** The process was killed in the middle of a change of files. A supervisor starts it again. */
+    /** Handles a crash in a file operation, and schedules a restart as a supervisor would. */
     void died() {
-        dieNot();
+        cancelCrash();
         kill();
         note("has died at a change of files");
         died.run();
@@ -366,10 +369,10 @@ final class SimNode {
     }
 
     private void startLater() {
-        world.agenda().after(chance.exponential(RESTART), this::startIfDown);
+        world.events().after(random.exponential(RESTART), this::startIfDown);
     }
 
-    /** SIGTERM; {@code ended} hears that the process has ended, and then it is started again. */
+    /** Simulates SIGTERM. {@code ended} runs when the process exits, and a restart follows. */
     void stop(Runnable ended) {
         if (process != null) {
             note("is told to stop");
@@ -377,7 +380,7 @@ final class SimNode {
         }
     }
 
-    /** Whoever waits for the process to stop waits no longer. */
+    /** Kills the process if it is shutting down. */
     void killIfStopping() {
         if (process != null && process.isStopping()) {
             kill();
@@ -385,8 +388,8 @@ final class SimNode {
     }
 
     /**
-     * kill -9: what the process had given to the operating system stays, and that tells all others
-     * of the end of their connections.
+     * Simulates SIGKILL. Data already written stays in the page cache, and the peers see their
+     * connections close.
      */
     void kill() {
         if (process != null) {
@@ -394,7 +397,8 @@ final class SimNode {
             die();
             for (SimNode other : world.nodes()) {
                 if (other != this) {
-                    world.network().send(place, other.place, () -> other.redial(this, gone));
+                    world.network()
+                            .send(endpoint, other.endpoint, () -> other.reconnect(this, gone));
                 }
             }
         }
@@ -408,58 +412,60 @@ final class SimNode {
         }
     }
 
-    /** Its connection to {@code peer} has ended; the next one is refused when nobody runs there. */
-    private void redial(SimNode peer, ReplicaId replica) {
+    /**
+     * Reconnects to a peer after a closed connection. The attempt is refused if the peer is down.
+     */
+    private void reconnect(SimNode peer, ReplicaId replica) {
         if (!peer.isUp()) {
             offer(new Input.Gone(replica));
         }
     }
 
-    /** The machine loses power: what was not fsynced may be lost, and nobody is told. */
+    /** Cuts the power. Data that was not fsynced may be lost, and peers are not notified. */
     void losePower() {
         die();
         note("loses power");
         files.losePower();
     }
 
-    void halt() {
-        halt(() -> {});
+    void pause() {
+        pause(() -> {});
     }
 
-    /** SIGSTOP: the process stands still; what arrives waits, and {@code felt} hears of it. */
-    void halt(Runnable felt) {
+    /** Simulates SIGSTOP. Inputs queue up, and each of them runs {@code onEffect}. */
+    void pause(Runnable onEffect) {
         if (process != null) {
             note("is halted");
-            halted = true;
-            waitedFor = felt;
-            process.halt();
+            paused = true;
+            waitedFor = onEffect;
+            process.pause();
         }
     }
 
-    /** The machine sleeps: as {@link #halt}, and the monotonic clock stands still as well. */
-    void suspend(Runnable felt) {
-        halt(felt);
-        if (halted && asleepAt == null) {
-            asleepAt = clock.at(world.agenda().now());
+    /** Suspends the machine, which pauses both the process and the monotonic clock. */
+    void suspend(Runnable onEffect) {
+        pause(onEffect);
+        if (paused && asleepAt == null) {
+            asleepAt = clock.at(world.events().now());
         }
     }
 
-    /** SIGCONT, or the machine wakes up. */
-    void goOn() {
-        if (halted) {
+    /** Resumes a paused process or a suspended machine. */
+    void resume() {
+        if (paused) {
             note("goes on");
-            halted = false;
+            paused = false;
             if (asleepAt != null) {
-                clock = SimClock.showing(asleepAt, world.agenda().now(), clock.drift());
+                clock = SimClock.showing(asleepAt, world.events().now(), clock.drift());
                 asleepAt = null;
             }
             if (process != null) {
-                process.goOn();
+                process.resume();
             }
         }
     }
 
-    /** An input arrives; false when nobody takes it. */
+    /** Passes an input to the node. Returns false if the process is down or rejects the input. */
     boolean offer(Input input) {
         if (process == null) {
             return false;
@@ -467,7 +473,7 @@ final class SimNode {
         return process.offer(input);
     }
 
-    /** A message arrives from another node. */
+    /** Delivers a message from another node. */
     void receive(Message message) {
         if (process != null) {
             if (message.to().equals(process.recovered().self())) {
@@ -478,7 +484,7 @@ final class SimNode {
         }
     }
 
-    /** By a committed configuration, {@code replica} is no member any more. */
+    /** Returns whether this node's committed configuration lists the replica as removed. */
     boolean hasRemoved(ReplicaId replica) {
         NodeStatus s = status();
         return s != null
@@ -487,15 +493,15 @@ final class SimNode {
                 && s.membership().configuration().removed().contains(replica);
     }
 
-    /** {@code by} says so to what may be another replica by now. */
-    void isRemoved(ReplicaId replica, SimNode by) {
+    /** Delivers a peer's notice of removal, unless this node has since become another replica. */
+    void notifyRemoved(ReplicaId replica, SimNode by) {
         NodeStatus s = status();
         if (s != null && s.self().equals(replica)) {
             offer(new Input.Removed(by.id()));
         }
     }
 
-    /** For a client: what {@code reply} is told, it is told at the end of the turn. */
+    /** Wraps a client's reply so that it is delivered at the end of the turn. */
     <T> Reply<T> atEndOfTurn(Reply<T> reply) {
         List<Runnable> answers = process == null ? new ArrayList<>() : process.answers();
         return new Reply<>() {
@@ -512,8 +518,9 @@ final class SimNode {
     }
 
     /**
-     * A failed disk ends the process, as it must; whether the data of a failed fsync is there
-     * nobody knows. A supervisor starts it again. Damage it names, and then stays down.
+     * Handles an exit caused by a storage failure. After an I/O error, the data that was not
+     * fsynced may be lost, and the process is restarted. After damage, the error must describe the
+     * damage, and the process stays down until its files are restored.
      */
     private void stopped(StorageFailure failure) {
         note("stops: " + failure.getMessage());
@@ -524,12 +531,12 @@ final class SimNode {
         if (good != null && failure.kind() != StorageFailure.Kind.FAILED) {
             refused = true;
             Violation.unless(
-                    NAMED.matcher(String.valueOf(failure.getMessage())).lookingAt(),
+                    DAMAGE_MESSAGE.matcher(String.valueOf(failure.getMessage())).lookingAt(),
                     "%s does not name file, offset, reason and way out: %s",
                     id(),
                     failure);
-            if (attended) {
-                giveBack(good);
+            if (restoreOnRefusal) {
+                restoreFiles(good);
             }
             return;
         }
@@ -538,13 +545,13 @@ final class SimNode {
                 "%s stops without a disk fault: %s",
                 id(),
                 failure);
-        if (chance.once(0.5)) {
+        if (random.withProbability(0.5)) {
             files.losePower();
         }
         startLater();
     }
 
-    /** The process has ended, by itself or by a disk that failed it. */
+    /** Handles an exit of the process. {@code failure} is null after a clean shutdown. */
     void ended(@Nullable StorageFailure failure) {
         process = null;
         if (failure == null) {
@@ -555,7 +562,7 @@ final class SimNode {
         }
     }
 
-    /** The process has learnt that the cluster has removed the replica, and ended with that. */
+    /** Handles the exit of a process that has learned of its removal from the cluster. */
     void retired(ReplicaId replica) {
         process = null;
         note("was removed");

@@ -19,37 +19,40 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who takes nodes out of the cluster and brings them back, by asking whoever leads, again and again
- * until it is so. A node that was removed comes back with an empty disk, as another replica.
+ * A simulated operator who removes or demotes nodes and later makes them voters again. It repeats
+ * each request to the current leader until the request succeeds. A removed node rejoins as a new
+ * replica with an empty disk.
  */
 final class SimOperator {
     private final Simulator world;
-    private final SeededRandom chance;
+    private final SeededRandom random;
     private final List<Task> tasks = new ArrayList<>();
 
-    SimOperator(Simulator world, SeededRandom chance) {
+    SimOperator(Simulator world, SeededRandom random) {
         this.world = world;
-        this.chance = chance;
+        this.random = random;
     }
 
-    /** Nothing is left to do. */
+    /** Returns whether no task is in progress. */
     boolean isIdle() {
         return tasks.isEmpty();
     }
 
-    /** Removes a node; {@link #bringBack} ends that. False when it is in hand already. */
+    /** Removes a node until {@link #bringBack}. Returns false if the node already has a task. */
     boolean remove(SimNode node) {
-        return begin(new Task(node, Stage.REMOVE));
+        return begin(new Task(node, Phase.REMOVE));
     }
 
-    /** Makes a voter a learner; {@link #bringBack} ends that. False when it is in hand already. */
+    /** Demotes a voter until {@link #bringBack}. Returns false if the node already has a task. */
     boolean demote(SimNode node) {
-        return begin(new Task(node, Stage.DEMOTE));
+        return begin(new Task(node, Phase.DEMOTE));
     }
 
-    /** A node has lost its disk: with {@link #bringBack} another replica takes its place. */
+    /**
+     * Prepares to replace a wiped node's old replica. {@link #bringBack} starts the replacement.
+     */
     boolean replace(SimNode node) {
-        return begin(new Task(node, Stage.OUT));
+        return begin(new Task(node, Phase.OUT));
     }
 
     private boolean begin(Task task) {
@@ -61,41 +64,41 @@ final class SimOperator {
         return true;
     }
 
-    /** From now on the node is to be a voter again. */
+    /** Starts making the node a voter again. */
     void bringBack(SimNode node) {
         for (Task task : tasks) {
             task.back |= task.node == node;
         }
     }
 
-    /** On the way out of the cluster and back. */
-    private enum Stage {
+    /** The phases of a task. */
+    private enum Phase {
         REMOVE,
         DEMOTE,
-        /** No member, or no voter, until it is brought back. */
+        /** The node stays removed or demoted until {@link SimOperator#bringBack} is called. */
         OUT,
         BACK
     }
 
     private final class Task {
         private final SimNode node;
-        private Stage stage;
+        private Phase phase;
         private boolean back;
         private @Nullable CapturedReply<MembershipOutcome> asked;
-        private int patience;
+        private int pollsLeft;
 
-        Task(SimNode node, Stage stage) {
+        Task(SimNode node, Phase phase) {
             this.node = node;
-            this.stage = stage;
+            this.phase = phase;
         }
 
         void later() {
             long pause = world.settings().electionTimeout() / 4;
-            world.agenda().after(pause + chance.exponential(pause), this::step);
+            world.events().after(pause + random.exponential(pause), this::step);
         }
 
         private void step() {
-            if (asked != null && !asked.isAnswered() && --patience > 0) {
+            if (asked != null && !asked.isAnswered() && --pollsLeft > 0) {
                 later();
                 return;
             }
@@ -115,14 +118,14 @@ final class SimOperator {
             }
         }
 
-        /** True when all is done. */
+        /** Takes the next step. Returns true if the task is finished. */
         private boolean advance(
                 @Nullable MembershipOutcome outcome, SimNode leader, Configuration c) {
-            switch (stage) {
+            switch (phase) {
                 case REMOVE, DEMOTE -> leave(outcome, leader);
                 case OUT -> {
                     if (back) {
-                        stage = Stage.BACK;
+                        phase = Phase.BACK;
                     }
                 }
                 case BACK -> {
@@ -132,16 +135,16 @@ final class SimOperator {
             return false;
         }
 
-        /** Only what the leader has called done is: a directory is not wiped on a guess. */
+        /** Requests the removal or demotion. A disk is wiped only after a confirmed removal. */
         private void leave(@Nullable MembershipOutcome outcome, SimNode leader) {
-            boolean removes = stage == Stage.REMOVE;
+            boolean removes = phase == Phase.REMOVE;
             if (outcome != null) {
-                stage = Stage.OUT;
+                phase = Phase.OUT;
                 if (removes) {
-                    node.lose();
+                    node.loseDisk();
                 }
             } else if (back && !removes) {
-                stage = Stage.BACK;
+                phase = Phase.BACK;
             } else {
                 Name name = new Name(node.id(), null);
                 ask(leader, removes ? new Remove(name) : new Demote(name));
@@ -159,10 +162,10 @@ final class SimOperator {
                 if (!knowsAllCommitted(leader)) {
                     return false;
                 }
-                node.isBack();
+                node.rejoined();
                 return !c.isJoint();
             }
-            // One that was to be a voter, by a configuration that was truncated.
+            // The old replica is a learner if its promotion was truncated from the log.
             ReplicaId learner = lost(c.current().learners(), self);
             Name name = new Name(self.node(), self.disk());
             if (learner != null) {
@@ -178,14 +181,14 @@ final class SimOperator {
             return false;
         }
 
-        /** One that was deposed and has not heard of it would tell of the members before. */
+        /** Returns false for a stale leader, whose configuration may be outdated. */
         private boolean knowsAllCommitted(SimNode leader) {
             NodeStatus status = leader.status();
             return status != null
                     && status.log().commitIndex() == world.invariants().committedIndex();
         }
 
-        /** The replica on the disk that the node has lost, while it is still one of these. */
+        /** Returns the member with this node's id but an earlier disk, or null. */
         private static @Nullable ReplicaId lost(Collection<Member> members, ReplicaId self) {
             return members.stream()
                     .map(Member::replica)
@@ -195,11 +198,11 @@ final class SimOperator {
         }
 
         private void ask(SimNode leader, MembershipChange change) {
-            CapturedReply<MembershipOutcome> told = new CapturedReply<>();
-            if (leader.offer(new Input.ChangeMembers(change, null, false, false, told))) {
+            CapturedReply<MembershipOutcome> reply = new CapturedReply<>();
+            if (leader.offer(new Input.ChangeMembers(change, null, false, false, reply))) {
                 world.timeline().add("", "operator: " + change);
-                asked = told;
-                patience = 20;
+                asked = reply;
+                pollsLeft = 20;
             }
         }
     }

@@ -8,21 +8,21 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a run is made of. Of a seed, each run draws a plan of its own, with some of the faults only:
- * a fault that is always there hides what its absence would show.
+ * The parameters of one simulated run. A random plan enables only some kinds of faults, because a
+ * fault that is always present can hide bugs. All times are in nanoseconds.
  *
- * @param seed of all chance in the run
- * @param nodes in the cluster, from 1
- * @param clients that ask for something at a time
- * @param think mean pause of a client between two requests, in ns
- * @param settings of the core
- * @param segmentSize of the log's files, in bytes
- * @param snapshots when nodes take them
- * @param network how links behave at their best
- * @param clocks how far clocks are off
- * @param faults that may strike
- * @param faultEvery mean time between two strikes of one kind, in ns
- * @param duration of the time with faults, in ns
+ * @param seed the seed of all randomness in the run
+ * @param nodes the number of nodes, at least 1
+ * @param clients the number of concurrent clients
+ * @param think a client's mean pause between two requests
+ * @param settings the settings of the Raft core
+ * @param segmentSize the size of a log segment in bytes
+ * @param snapshots the policy for taking snapshots
+ * @param network the quality of the links when no fault is active
+ * @param clocks the inaccuracy of the clocks
+ * @param faults the kinds of faults to inject
+ * @param faultEvery the mean time between two faults of the same kind
+ * @param duration the length of the period in which faults are injected
  */
 public record SimPlan(
         long seed,
@@ -40,28 +40,35 @@ public record SimPlan(
     static final long MILLISECOND = 1_000_000;
     static final long SECOND = 1000 * MILLISECOND;
     private static final long SMALLEST_SEGMENT = 64 << 10;
-    /** By how much more than its drift a clock may be off for a while. */
-    static final double FASTEST = 0.1;
-    /** In election timeouts. */
+    /** The largest rate error that a fault can add to a clock's normal drift. */
+    static final double MAX_RATE_ERROR = 0.1;
+    /** The longest read lease, in election timeouts. */
     static final int LONGEST_LEASE = 2;
 
     /**
-     * Mean delay in ns of the fastest link; the chances that a link loses, repeats, or lets
-     * overtake; by how much the slowest link is slower.
+     * The quality of the links.
+     *
+     * @param delay the mean delay of the fastest link, in nanoseconds
+     * @param loss the probability that a message is dropped
+     * @param duplicate the probability that a message is duplicated
+     * @param reorder the probability that a message may be reordered
+     * @param skew the extra delay of the slowest link, as a multiple of {@code delay}
      */
-    public record Network(long delay, double loss, double repeat, double overtake, double skew) {
+    public record Network(long delay, double loss, double duplicate, double reorder, double skew) {
         static final Network GOOD = new Network(MILLISECOND / 4, 0, 0, 0, 0);
     }
 
     /**
-     * Rates differ from true time by up to {@code drift}; turns start late by a mean of
-     * {@code turnDelay} ns.
+     * The inaccuracy of clocks and scheduling.
+     *
+     * @param drift the largest relative error of a clock's rate
+     * @param turnDelay the mean delay before a node's turn starts, in nanoseconds
      */
     public record Clocks(double drift, long turnDelay) {
         static final Clocks GOOD = new Clocks(0, 20_000);
     }
 
-    /** No faults, no clients. */
+    /** Returns a plan without faults or clients. */
     public static SimPlan calm(long seed, int nodes) {
         return new SimPlan(
                 seed,
@@ -94,9 +101,9 @@ public record SimPlan(
                 duration);
     }
 
-    /** The same plan, with a snapshot after every five entries, and no entry kept behind one. */
+    /** Returns a copy that takes a snapshot every five entries and discards the covered entries. */
     SimPlan withEagerSnapshots() {
-        Settings forgetful = new Settings(
+        Settings compacting = new Settings(
                 settings.electionTimeout(),
                 settings.heartbeat(),
                 settings.maxAppendBytes(),
@@ -110,7 +117,7 @@ public record SimPlan(
                 nodes,
                 clients,
                 think,
-                forgetful,
+                compacting,
                 segmentSize,
                 new SnapshotPolicy(1 << 20, 5),
                 network,
@@ -120,7 +127,7 @@ public record SimPlan(
                 duration);
     }
 
-    /** The same plan, with these faults and no others. */
+    /** Returns a copy with exactly the given faults. */
     public SimPlan withFaults(Set<Fault> some) {
         return new SimPlan(
                 seed,
@@ -138,8 +145,8 @@ public record SimPlan(
     }
 
     /**
-     * The same plan with an election timeout of 1 s and a heartbeat of 100 ms, which are raftd's
-     * defaults, and three clients that pause for half a second between two requests.
+     * Returns a copy with raftd's default election timeout (1 s) and heartbeat (100 ms). It has
+     * three clients, which pause for half a second between requests.
      */
     public SimPlan atEverydayPace() {
         Settings shipped = new Settings(
@@ -166,83 +173,83 @@ public record SimPlan(
                 duration);
     }
 
-    /** Terms of a lease that all clocks of the run keep to. */
-    ReadLease lease(SeededRandom chance) {
-        double off = clocks.drift + FASTEST;
+    /** Returns a random read lease whose drift bound holds for all clocks of the run. */
+    ReadLease lease(SeededRandom random) {
+        double off = clocks.drift + MAX_RATE_ERROR;
         long drift = (long) Math.ceil(1e6 * ((1 + off) / (1 - off) - 1)) + 1;
         long most = LONGEST_LEASE * settings.electionTimeout() / MILLISECOND;
-        return new ReadLease(chance.between(ReadLease.MIN_MS, most), drift);
+        return new ReadLease(random.between(ReadLease.MIN_MS, most), drift);
     }
 
-    /** Everything is drawn from the seed. */
+    /** Returns a plan in which every parameter is derived from the seed. */
     public static SimPlan random(long seed) {
-        SeededRandom chance = new SeededRandom(seed).fork("plan");
+        SeededRandom random = new SeededRandom(seed).fork("plan");
         Set<Fault> faults = EnumSet.noneOf(Fault.class);
-        double share = chance.unit();
+        double share = random.unit();
         for (Fault fault : Fault.values()) {
-            if (chance.once(share)) {
+            if (random.withProbability(share)) {
                 faults.add(fault);
             }
         }
-        int nodes = chance.pick(List.of(1, 2, 3, 3, 3, 4, 5, 5, 7));
-        int clients = chance.pick(List.of(0, 1, 3, 6, 12));
-        long think = chance.pick(List.of(5, 30, 100, 100, 500)) * MILLISECOND;
+        int nodes = random.pick(List.of(1, 2, 3, 3, 3, 4, 5, 5, 7));
+        int clients = random.pick(List.of(0, 1, 3, 6, 12));
+        long think = random.pick(List.of(5, 30, 100, 100, 500)) * MILLISECOND;
         return new SimPlan(
                 seed,
                 nodes,
                 clients,
                 think,
-                settings(chance),
+                settings(random),
                 SMALLEST_SEGMENT,
-                new SnapshotPolicy(1 << 20, chance.pick(List.of(5, 30, 30, 200, 1_000_000))),
-                network(chance),
+                new SnapshotPolicy(1 << 20, random.pick(List.of(5, 30, 30, 200, 1_000_000))),
+                network(random),
                 new Clocks(
-                        chance.pick(List.of(0.0, 0.001, 0.05, 0.3)),
-                        chance.pick(List.of(1000L, 20_000L, 2 * MILLISECOND))),
+                        random.pick(List.of(0.0, 0.001, 0.05, 0.3)),
+                        random.pick(List.of(1000L, 20_000L, 2 * MILLISECOND))),
                 faults,
-                chance.pick(List.of(SECOND / 4, SECOND, 4 * SECOND)) * Math.max(1, faults.size()),
-                duration(chance, clients, think));
+                random.pick(List.of(SECOND / 4, SECOND, 4 * SECOND)) * Math.max(1, faults.size()),
+                duration(random, clients, think));
     }
 
     /**
-     * Long with little traffic and short with much, so that no plan takes all the time there is.
+     * Picks a duration. Busier runs are shorter, so that no single run takes too much real time.
      */
-    private static long duration(SeededRandom chance, int clients, long think) {
+    private static long duration(SeededRandom random, int clients, long think) {
         double requestsASecond = clients * (double) SECOND / think;
         long mean = (long) (SECOND * Math.max(5, Math.min(100, 4000 / (20 + requestsASecond))));
-        return chance.between(mean / 2, mean * 3 / 2);
+        return random.between(mean / 2, mean * 3 / 2);
     }
 
-    private static Settings settings(SeededRandom chance) {
-        long heartbeat = chance.pick(List.of(20, 50, 100)) * MILLISECOND;
-        long electionTimeout = heartbeat * chance.between(6, 10);
-        if (chance.once(0.3)) {
+    private static Settings settings(SeededRandom random) {
+        long heartbeat = random.pick(List.of(20, 50, 100)) * MILLISECOND;
+        long electionTimeout = heartbeat * random.between(6, 10);
+        if (random.withProbability(0.3)) {
             return Settings.of(electionTimeout, heartbeat);
         }
         return new Settings(
                 electionTimeout,
                 heartbeat,
-                size(chance, 300),
-                size(chance, 300),
-                size(chance, 300),
-                size(chance, 4000),
-                size(chance, 100),
-                chance.pick(List.of(0, 1, 10, 100)));
+                size(random, 300),
+                size(random, 300),
+                size(random, 300),
+                size(random, 4000),
+                size(random, 100),
+                random.pick(List.of(0, 1, 10, 100)));
     }
 
-    /** Small, so that what is bounded by it reaches the bound. */
-    private static int size(SeededRandom chance, int least) {
-        return least + (int) chance.exponential(chance.pick(List.of(500, 5000, 50_000)));
+    /** Picks a size limit that is small enough for a run to reach. */
+    private static int size(SeededRandom random, int least) {
+        return least + (int) random.exponential(random.pick(List.of(500, 5000, 50_000)));
     }
 
-    private static Network network(SeededRandom chance) {
-        return chance.once(0.4)
+    private static Network network(SeededRandom random) {
+        return random.withProbability(0.4)
                 ? Network.GOOD
                 : new Network(
-                        chance.between(100_000, 5 * MILLISECOND),
-                        chance.pick(List.of(0.0, 0.01, 0.1)),
-                        chance.pick(List.of(0.0, 0.01, 0.1)),
-                        chance.pick(List.of(0.0, 0.1, 0.5)),
-                        chance.pick(List.of(0.0, 1.0, 10.0)));
+                        random.between(100_000, 5 * MILLISECOND),
+                        random.pick(List.of(0.0, 0.01, 0.1)),
+                        random.pick(List.of(0.0, 0.01, 0.1)),
+                        random.pick(List.of(0.0, 0.1, 0.5)),
+                        random.pick(List.of(0.0, 1.0, 10.0)));
     }
 }

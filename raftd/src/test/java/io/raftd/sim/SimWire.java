@@ -16,18 +16,20 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * What one incarnation of a node sends: as bytes, to the members that it knows, at the end of a
- * turn. As the handshake of the real links does, whoever knows by a committed configuration that
- * the sender was removed tells it so.
+ * The transport of one simulated process. It encodes messages for known peers and hands them to the
+ * simulated network at the end of a turn. As in the real handshake, a receiver notifies a sender
+ * that a committed configuration has removed.
  */
 final class SimWire implements Transport {
     private final Simulator world;
     private final SimNode from;
     private final List<Runnable> unflushed = new ArrayList<>();
-    /** Those that a message has come from: a real link would know their addresses. */
+    /**
+     * The replicas that have sent a message here. The real transport would know their addresses.
+     */
     private final Set<ReplicaId> met = new HashSet<>();
 
-    /** By node, which of its processes this one is connected to, counted by starts. */
+    /** For each connected peer, the start count of the process at the other end. */
     private final Map<SimNode, Integer> connected = new HashMap<>();
 
     private Set<ReplicaId> peers = Set.of();
@@ -42,17 +44,18 @@ final class SimWire implements Transport {
     }
 
     /**
-     * Where releases are mixed, a connection is made before anything is sent by it, and ends with
-     * either process. What is sent meanwhile is lost.
+     * Returns whether the peer is connected, and starts a handshake if not. Only runs with mixed
+     * releases simulate handshakes. A connection closes when either process exits, and messages
+     * sent without a connection are lost.
      */
     private boolean isConnected(SimNode to) {
         int process = to.starts();
         if (!world.releases().areMixed() || Objects.equals(connected.get(to), process)) {
             return true;
         }
-        world.network().send(from.place(), to.place(), () -> {
+        world.network().send(from.endpoint(), to.endpoint(), () -> {
             if (to.isUp() && to.starts() == process) {
-                world.network().send(to.place(), from.place(), () -> {
+                world.network().send(to.endpoint(), from.endpoint(), () -> {
                     if (to.starts() == process && !Objects.equals(connected.get(to), process)) {
                         connected.put(to, process);
                         from.connected(this, to);
@@ -63,8 +66,8 @@ final class SimWire implements Transport {
         return false;
     }
 
-    /** Whether the connection to that process still stands. */
-    private boolean holds(SimNode to, int process) {
+    /** Returns whether the connection to the given process of the peer is still open. */
+    private boolean isOpen(SimNode to, int process) {
         return !world.releases().areMixed() || to.starts() == process;
     }
 
@@ -75,7 +78,7 @@ final class SimWire implements Transport {
         for (Member m : members) {
             peers.add(m.replica());
             if (!before.contains(m.replica())) {
-                // A new member gets a new connection, so that it says again what it supports.
+                // A new member gets a new connection, so it announces its feature level again.
                 connected.remove(world.node(m.replica().node()));
             }
         }
@@ -93,25 +96,29 @@ final class SimWire implements Transport {
         }
         int process = to.starts();
         Packet<Message> packet = Packet.of(message);
-        SimNetwork.Parcel parcel = new SimNetwork.Parcel(
+        SimNetwork.Transmission transmission = new SimNetwork.Transmission(
                 message,
                 packet.bytes(),
                 () -> {
-                    if (holds(to, process)) {
+                    if (isOpen(to, process)) {
                         to.offer(new Input.Receiving(message.from()));
                     }
                 },
                 () -> {
-                    if (holds(to, process)) {
+                    if (isOpen(to, process)) {
                         arrive(message, to, packet);
                     }
                 });
-        unflushed.add(() -> world.network().send(from.place(), to.place(), parcel));
+        unflushed.add(() -> world.network().send(from.endpoint(), to.endpoint(), transmission));
     }
 
     private void arrive(Message sent, SimNode to, Packet<Message> packet) {
         if (to.hasRemoved(sent.from())) {
-            world.network().send(to.place(), from.place(), () -> from.isRemoved(sent.from(), to));
+            world.network()
+                    .send(
+                            to.endpoint(),
+                            from.endpoint(),
+                            () -> from.notifyRemoved(sent.from(), to));
             return;
         }
         Message received = packet.open();
@@ -123,7 +130,7 @@ final class SimWire implements Transport {
     public void send(String address, BootstrapMessage message) {
         SimNode to = world.nodeAt(address);
         Packet<BootstrapMessage> packet = Packet.of(message);
-        unflushed.add(() -> world.network().send(from.place(), to.place(), () -> {
+        unflushed.add(() -> world.network().send(from.endpoint(), to.endpoint(), () -> {
             BootstrapMessage received = packet.open();
             world.timeline().add(to.id(), received, packet.checksum());
             to.offer(new Input.ReceivedBootstrap(received));

@@ -19,24 +19,28 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster with its clients, run by a {@link SimPlan}. */
+/**
+ * Runs a whole cluster and its clients deterministically, in one thread and in virtual time. It
+ * injects the faults of a {@link SimPlan}, checks safety throughout, and checks that the cluster
+ * recovers after the faults end.
+ */
 public final class Simulator {
-    /** The wall time at which all runs begin, in ms since 1970. */
+    /** The wall-clock time at which every run starts, in milliseconds since the epoch. */
     static final long EPOCH_MS = 1_700_000_000_000L;
 
     private static final int FIRST_PORT = 7001;
     private static final int LINES = 200;
     private static final String ONE_LEADER = "one leader, whom all follow";
 
-    /** Few, so that a flood fills it. */
+    /** The size of a node's inbox, small enough for a burst of writes to fill. */
     private static final long INBOX_BYTES = 4 << 10;
 
-    /** At which a node without a cluster tells each of its list that it is there, in ns. */
+    /** The interval between the bootstrap greetings of a node without a cluster, in nanoseconds. */
     private static final long GREETING_INTERVAL = 100 * SimPlan.MILLISECOND;
 
     private final SimPlan plan;
-    private final SeededRandom chance;
-    private final EventQueue agenda = new EventQueue();
+    private final SeededRandom random;
+    private final EventQueue events = new EventQueue();
     private final EventTrace timeline;
     private final Invariants invariants;
     private final SimNetwork network;
@@ -45,34 +49,34 @@ public final class Simulator {
     private final List<SimClient> clients = new ArrayList<>();
     private final Workload workload;
     private final MixedReleases releases;
-    private final Map<Fault, Long> struck = new EnumMap<>(Fault.class);
+    private final Map<Fault, Long> faultCounts = new EnumMap<>(Fault.class);
     private final SimOperator operator;
     private final RestoreClient restores = new RestoreClient(this);
     private final CrashPoints crashPoints = new CrashPoints();
-    private final List<FaultInstance> harms = new ArrayList<>();
+    private final List<FaultInstance> activeFaults = new ArrayList<>();
     private StateBudget state = StateBudget.UNLIMITED;
     private boolean faulty;
     private boolean working;
 
-    /** The timeline remembers the last 200 events. */
+    /** Creates a simulator that keeps the last 200 events for failure reports. */
     public Simulator(SimPlan plan) {
         this(plan, LINES);
     }
 
-    /** The timeline remembers the last {@code lines} events. */
+    /** Creates a simulator that keeps the last {@code lines} events for failure reports. */
     public Simulator(SimPlan plan, int lines) {
         this.plan = plan;
-        timeline = new EventTrace(agenda, lines);
+        timeline = new EventTrace(events, lines);
         invariants = new Invariants(new MemoryBounds(plan.settings(), inboxBytes(), this::state));
-        chance = new SeededRandom(plan.seed());
-        network = new SimNetwork(agenda, chance.fork("network"), plan.nodes() + plan.clients());
-        workload = new Workload(chance.fork("workload"));
+        random = new SeededRandom(plan.seed());
+        network = new SimNetwork(events, random.fork("network"), plan.nodes() + plan.clients());
+        workload = new Workload(random.fork("workload"));
         releases = new MixedReleases(plan.faults().contains(Fault.DOWNGRADE), nodes);
-        operator = new SimOperator(this, chance.fork("operator"));
+        operator = new SimOperator(this, random.fork("operator"));
         for (int i = 0; i < plan.nodes(); i++) {
             bootstrap.add(new Listed("n" + (i + 1), "127.0.0.1:" + (FIRST_PORT + i)));
         }
-        SeededRandom clocks = chance.fork("clocks");
+        SeededRandom clocks = random.fork("clocks");
         for (int i = 0; i < plan.nodes(); i++) {
             SimNode node = new SimNode(this, i, bootstrap.get(i));
             double drift = (2 * clocks.unit() - 1) * plan.clocks().drift();
@@ -80,29 +84,29 @@ public final class Simulator {
             nodes.add(node);
         }
         for (int i = 0; i < plan.clients(); i++) {
-            SeededRandom own = chance.fork("client " + i);
+            SeededRandom own = random.fork("client " + i);
             clients.add(new SimClient(this, plan.nodes() + i, own, workload));
         }
-        calmNetwork();
+        resetNetwork();
     }
 
     SimPlan plan() {
         return plan;
     }
 
-    SeededRandom chance() {
-        return chance;
+    SeededRandom random() {
+        return random;
     }
 
-    EventQueue agenda() {
-        return agenda;
+    EventQueue events() {
+        return events;
     }
 
     EventTrace timeline() {
         return timeline;
     }
 
-    /** A hash of all that happened: equal for equal plans, on any JVM. */
+    /** Returns a hash of all events. Equal plans give equal hashes on any JVM. */
     public long trace() {
         return timeline.hash();
     }
@@ -139,13 +143,13 @@ public final class Simulator {
         return nodes.size();
     }
 
-    /** How many strikes of each fault have had an effect. */
-    Map<Fault, Long> struck() {
-        return struck;
+    /** Returns the number of times that each fault has had an effect. */
+    Map<Fault, Long> faultCounts() {
+        return faultCounts;
     }
 
-    void felt(Fault fault) {
-        struck.merge(fault, 1L, Long::sum);
+    void countEffect(Fault fault) {
+        faultCounts.merge(fault, 1L, Long::sum);
     }
 
     CrashPoints crashPoints() {
@@ -168,7 +172,7 @@ public final class Simulator {
         return INBOX_BYTES;
     }
 
-    /** What the state of each node may take, from its next start on. */
+    /** Returns the state size limit, which each node reads when it starts. */
     StateBudget state() {
         return state;
     }
@@ -198,16 +202,16 @@ public final class Simulator {
         return by.pick(nodes);
     }
 
-    /** Any node, but the leader more often. */
+    /** Picks a random node, with a bias toward the leader. */
     SimNode victim(SeededRandom by) {
-        SimNode leader = by.once(0.4) ? leader() : null;
+        SimNode leader = by.withProbability(0.4) ? leader() : null;
         return leader == null ? anyNode(by) : leader;
     }
 
     /**
-     * True while those that are lost, this one among them, are a minority of a cluster to which all
-     * belong, and nobody else is on the way out of it or back. Before that, the loss of the first
-     * members is that of the cluster, and another is born.
+     * Returns whether the node's disk can be wiped safely. Nodes without data must remain a
+     * minority, and no membership change may be in progress. All nodes must also have joined,
+     * because otherwise the empty nodes could bootstrap a second cluster.
      */
     boolean mayLose(SimNode node) {
         long others = nodes.stream()
@@ -219,16 +223,16 @@ public final class Simulator {
     }
 
     /**
-     * True while all belong to the cluster, with all that they ever stored. Otherwise an operator
-     * is not to make it smaller: a late answer may pass a lost disk off as one that is there.
+     * Returns whether all nodes have joined and still have their data. Only then may the operator
+     * shrink the cluster, because a delayed reply can make a wiped replica appear alive.
      */
     boolean isWhole() {
         return nodes.stream().allMatch(n -> n.hasJoined() && !n.isLost() && !n.isWithoutLog());
     }
 
     /**
-     * True when those that have their logs can elect a leader without this replica, whatever of the
-     * configurations that nodes know is in force.
+     * Returns whether the other nodes with intact logs form a quorum without this replica, in every
+     * configuration that a running node uses.
      */
     boolean canDoWithout(NodeStatus status) {
         return operator.isIdle()
@@ -245,7 +249,7 @@ public final class Simulator {
         return !replica.equals(without.self()) && !node(replica.node()).isWithoutLog();
     }
 
-    /** For places of nodes. */
+    /** An action on the endpoint numbers of two nodes. */
     interface Pair {
         void of(int a, int b);
     }
@@ -265,50 +269,50 @@ public final class Simulator {
         });
     }
 
-    /** Gives all links one quality; a client's link, one connection an attempt, repeats nothing. */
+    /**
+     * Sets the quality of all links. Client links never duplicate messages, because each attempt
+     * uses its own connection.
+     */
     void quality(SimPlan.Network quality) {
-        SeededRandom skew = chance.fork("skew");
-        for (int from = 0; from < network.places(); from++) {
-            for (int to = 0; to < network.places(); to++) {
+        SeededRandom skew = random.fork("skew");
+        for (int from = 0; from < network.endpoints(); from++) {
+            for (int to = 0; to < network.endpoints(); to++) {
                 boolean client = from >= size() || to >= size();
                 network.quality(
                         from,
                         to,
                         (long) (quality.delay() * (1 + quality.skew() * skew.unit())),
                         quality.loss(),
-                        client ? 0 : quality.repeat(),
-                        quality.overtake());
+                        client ? 0 : quality.duplicate(),
+                        quality.reorder());
             }
         }
     }
 
-    void calmNetwork() {
+    void resetNetwork() {
         quality(plan.network());
     }
 
-    /** Starts all nodes and, if it has any, the clients. */
+    /** Starts all nodes and clients. */
     void start() {
         nodes.forEach(SimNode::startIfDown);
         working = true;
         clients.forEach(SimClient::start);
     }
 
-    /** Lets {@code duration} ns go by. */
+    /** Runs for {@code duration} nanoseconds of virtual time. */
     void run(long duration) {
-        long end = agenda.now() + duration;
-        guarded(() -> agenda.run(end));
+        long end = events.now() + duration;
+        guarded(() -> events.run(end));
     }
 
-    /**
-     * Lets time go by until {@code condition} holds, at most {@code bound} ns, else it is a
-     * violation.
-     */
+    /** Runs until the condition holds. Fails if that takes more than {@code bound} nanoseconds. */
     void await(String what, long bound, BooleanSupplier condition) {
-        long end = agenda.now() + bound;
+        long end = events.now() + bound;
         guarded(() -> {
             while (!condition.getAsBoolean()) {
                 Violation.unless(
-                        agenda.next(end),
+                        events.next(end),
                         "Liveness: not within %d ms: %s",
                         bound / 1_000_000,
                         what);
@@ -316,13 +320,13 @@ public final class Simulator {
         });
     }
 
-    /** Whatever goes wrong is told with all that is needed to see it again. */
+    /** Runs the action, and adds the seed, plan, recent events and node states to any failure. */
     private void guarded(Runnable action) {
         try {
             action.run();
         } catch (Violation | RuntimeException e) {
             String run = "%nseed %d at %,d us; %s%n%s%s"
-                    .formatted(plan.seed(), agenda.now() / 1000, plan, timeline, states());
+                    .formatted(plan.seed(), events.now() / 1000, plan, timeline, states());
             throw new Violation(String.valueOf(e.getMessage()), run, e);
         }
     }
@@ -348,20 +352,22 @@ public final class Simulator {
     }
 
     /**
-     * The whole plan: faults for its duration, then peace, in which everything must come to rest
-     * and agree. Throws a {@link Violation} that tells the run when something did not hold.
+     * Runs the whole plan. After the period with faults, the cluster must recover, converge and
+     * become idle.
+     *
+     * @throws Violation if an invariant is broken
      */
     public RunStatistics runPlan() {
         faulty = true;
-        plan.faults().forEach(fault -> plan(fault, chance.fork("fault " + fault), 0));
-        agenda.after(0, this::start);
+        plan.faults().forEach(fault -> plan(fault, random.fork(fault.streamName()), 0));
+        events.after(0, this::start);
         run(plan.duration());
         faulty = false;
-        makePeace();
+        endAllFaults();
         recover();
         long done = workload.done();
         if (!clients.isEmpty()) {
-            long bound = 20 * (patience() + plan.think());
+            long bound = 20 * (longestTimeout() + plan.think());
             await("writes after the last fault", bound, () -> workload.done() > done + 10);
         }
         working = false;
@@ -370,58 +376,58 @@ public final class Simulator {
                 20 * SimPlan.SECOND,
                 () -> clients.stream().allMatch(SimClient::isIdle));
         agree();
-        rest();
+        checkIdle();
         guarded(() -> workload.check(invariants));
         return new RunStatistics(
                 1,
-                agenda.done(),
-                agenda.now(),
+                events.done(),
+                events.now(),
                 workload.done(),
                 workload.unknown(),
-                struck,
+                faultCounts,
                 crashPoints.deaths());
     }
 
     /**
-     * Each kind has a stream of its own, and so strikes at the same times without the others; the
-     * first time, perhaps, before there is anything.
+     * Schedules the next occurrence of a fault. Each kind has its own random stream, so its times
+     * do not depend on other kinds. The first occurrence may precede the start of the nodes.
      */
-    private void plan(Fault fault, SeededRandom own, int strikes) {
+    private void plan(Fault fault, SeededRandom own, int occurrences) {
         boolean first = fault == Fault.DEATH_IN_BIRTH || fault == Fault.DOWNGRADE;
-        boolean atOnce = strikes == 0 && (first || own.once(0.1));
-        agenda.after(atOnce ? 0 : own.exponential(plan.faultEvery()), () -> {
+        boolean atOnce = occurrences == 0 && (first || own.withProbability(0.1));
+        events.after(atOnce ? 0 : own.exponential(plan.faultEvery()), () -> {
             if (faulty) {
-                strike(fault, own.fork("strike " + strikes));
-                plan(fault, own, strikes + 1);
+                inject(fault, own.fork("strike " + occurrences));
+                plan(fault, own, occurrences + 1);
             }
         });
     }
 
-    /** Lets {@code fault} strike now; it ends by itself, or with {@link #makePeace}. */
-    void strike(Fault fault, SeededRandom by) {
+    /** Injects a fault now. It ends after a random time, or at {@link #endAllFaults}. */
+    void inject(Fault fault, SeededRandom by) {
         timeline.add("", "fault: " + fault);
-        FaultInstance harm = new FaultInstance(this, fault, by);
-        harms.add(harm);
-        // An old release stays until clients have asked for what it does not support.
+        FaultInstance instance = new FaultInstance(this, fault, by);
+        activeFaults.add(instance);
+        // A downgrade lasts longer, so that clients request features the old release lacks.
         int timeouts = fault == Fault.DOWNGRADE ? 30 : 3;
-        agenda.after(by.exponential(timeouts * settings().electionTimeout()), () -> {
-            harms.remove(harm);
-            harm.end();
+        events.after(by.exponential(timeouts * settings().electionTimeout()), () -> {
+            activeFaults.remove(instance);
+            instance.end();
         });
-        fault.strike(harm);
+        fault.inject(instance);
     }
 
-    /** Undoes every fault; all links work, all nodes run. */
-    void makePeace() {
+    /** Ends all faults, repairs all links and starts all nodes. */
+    void endAllFaults() {
         guarded(() -> {
             timeline.add("", "peace");
-            List.copyOf(harms).forEach(FaultInstance::end);
-            harms.clear();
+            List.copyOf(activeFaults).forEach(FaultInstance::end);
+            activeFaults.clear();
             network.heal();
             network.forgetRepeated();
             quality(SimPlan.Network.GOOD);
             for (SimNode node : nodes) {
-                node.goOn();
+                node.resume();
                 node.killIfStopping();
                 node.startIfDown();
                 node.stallDisk(0, () -> {});
@@ -433,16 +439,16 @@ public final class Simulator {
         return nodes.stream().filter(node -> !node.isOutside());
     }
 
-    /** How long the longest election timeout is, by the slowest clock. */
-    long patience() {
+    /** Returns the longest election timeout in virtual time, allowing for the slowest clock. */
+    long longestTimeout() {
         int timeouts = plan.faults().contains(Fault.LEASES) ? 1 + SimPlan.LONGEST_LEASE : 2;
         return (long)
                 (timeouts * settings().electionTimeout() / (1 - plan.clocks().drift()));
     }
 
-    /** A leader is there before five elections could have failed, and all follow it. */
+    /** Waits until all members follow one leader, for at most five of the longest timeouts. */
     void settle() {
-        await(ONE_LEADER, 5 * patience(), this::isSettled);
+        await(ONE_LEADER, 5 * longestTimeout(), this::isSettled);
     }
 
     private boolean isSettled() {
@@ -451,36 +457,36 @@ public final class Simulator {
     }
 
     /**
-     * From the last fault on: a leader as soon as {@link #settle} says, when those that lead or
-     * follow without a quorum have had the time to learn that; and on all nodes what was committed,
-     * in the time of 20 elections and of its transfer.
+     * Checks liveness after the last fault. The first election timeout lets nodes notice a lost
+     * quorum, and a leader must emerge within four more. All members must apply the committed
+     * entries within 20 timeouts plus the transfer time.
      */
     private void recover() {
         long committed = invariants.committedIndex();
-        long end = agenda.now() + 20 * patience() + transfer(committed);
-        run(patience());
-        await(ONE_LEADER, 4 * patience(), this::isSettled);
+        long end = events.now() + 20 * longestTimeout() + transferTime(committed);
+        run(longestTimeout());
+        await(ONE_LEADER, 4 * longestTimeout(), this::isSettled);
         await(
                 "the operator is done",
-                40 * patience() + transfer(committed),
+                40 * longestTimeout() + transferTime(committed),
                 () -> operator.isIdle() && restores.isIdle());
         await(
                 "all have applied what was committed",
-                end - agenda.now(),
+                end - events.now(),
                 () -> members().allMatch(node -> applied(node) >= committed));
     }
 
     /**
-     * To all nodes, up to {@code index}. The smallest window carries an entry a round trip, which
-     * takes two messages, two turns, a read and a fsync.
+     * Estimates the time to replicate up to {@code index} to all members. The smallest window
+     * carries one entry per round trip, which takes two messages, two turns, a read and an fsync.
      */
-    private long transfer(long index) {
+    private long transferTime(long index) {
         long least = members().mapToLong(Simulator::applied).min().orElse(index);
         long half = SimPlan.Network.GOOD.delay() + turnDelay() + SimNode.DISK_LATENCY;
         return 2 * half * (index - least + 2 * chunks());
     }
 
-    /** Of the largest snapshot. */
+    /** Returns the number of chunks in the largest snapshot. */
     private long chunks() {
         long bytes = 0;
         for (SimNode node : nodes) {
@@ -491,9 +497,9 @@ public final class Simulator {
         return bytes / settings().chunkBytes() + 1;
     }
 
-    /** All have applied what the leader has committed. */
+    /** Waits until all members have applied all committed entries. */
     void agree() {
-        long bound = 20 * patience() + transfer(invariants.committedIndex());
+        long bound = 20 * longestTimeout() + transferTime(invariants.committedIndex());
         await("all have applied all", bound, () -> {
             SimNode leader = leader();
             return leader != null
@@ -504,23 +510,23 @@ public final class Simulator {
         });
     }
 
-    /** Without requests only heartbeats travel, and nobody's term changes. */
-    private void rest() {
+    /** Checks that an idle cluster sends only heartbeats and keeps its term. */
+    private void checkIdle() {
         run(settings().heartbeat());
-        long term = invariants.campaigns().highestTerm();
+        long term = invariants.elections().highestTerm();
         long[][] before = network.sentByLink();
         int heartbeats = 20;
         run(heartbeats * settings().heartbeat());
         long[][] after = network.sentByLink();
         guarded(() -> {
-            members().forEach(this::holdsNothing);
+            members().forEach(this::checkNothingPending);
             Violation.unless(
-                    invariants.campaigns().highestTerm() == term,
+                    invariants.elections().highestTerm() == term,
                     "term %d of a healthy leader became %d",
                     term,
-                    invariants.campaigns().highestTerm());
+                    invariants.elections().highestTerm());
             forLinks((from, to) -> Violation.unless(
-                    after[from][to] - before[from][to] <= mostAtRest(from, to, heartbeats),
+                    after[from][to] - before[from][to] <= maxIdleMessages(from, to, heartbeats),
                     "%d messages in %d heartbeats from %s to %s at rest",
                     after[from][to] - before[from][to],
                     heartbeats,
@@ -529,8 +535,10 @@ public final class Simulator {
         });
     }
 
-    /** All that was in its hands has left them, but what only a disk that is lost could take. */
-    private void holdsNothing(SimNode node) {
+    /**
+     * Checks that an idle node has no pending work, except unacknowledged appends to wiped peers.
+     */
+    private void checkNothingPending(SimNode node) {
         NodeStatus status = node.status();
         if (status == null) {
             return;
@@ -548,10 +556,10 @@ public final class Simulator {
     }
 
     /**
-     * A message a heartbeat, by the fastest clock, and the greetings of a node without a cluster;
-     * as much again for what links may still carry.
+     * Returns the most messages that an idle link may carry. This allows one per heartbeat of the
+     * fastest clock, plus bootstrap greetings, and is doubled for messages still in flight.
      */
-    private long mostAtRest(int from, int to, int heartbeats) {
+    private long maxIdleMessages(int from, int to, int heartbeats) {
         double fastest = 1 + plan.clocks().drift();
         boolean greeting = nodes.get(from).isLost() || nodes.get(to).isLost();
         long time = heartbeats * settings().heartbeat();
@@ -559,7 +567,7 @@ public final class Simulator {
         return 2 * (long) (fastest * (heartbeats + greetings)) + 3;
     }
 
-    /** The leader of the highest term that has one now; null when nobody leads. */
+    /** Returns the leader with the highest term, or null if no node is a leader. */
     @Nullable
     SimNode leader() {
         SimNode best = null;

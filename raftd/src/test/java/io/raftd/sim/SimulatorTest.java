@@ -10,9 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Tests the simulator itself: determinism, detection of data loss, and regression seeds. */
 class SimulatorTest {
     @Test
-    void oneSeedIsOneRun() {
+    void sameSeedProducesSameRun() {
         Simulator once = new Simulator(SimPlan.random(3));
         once.runPlan();
         Simulator again = new Simulator(SimPlan.random(3));
@@ -26,18 +27,18 @@ class SimulatorTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 5, 7})
-    void aClusterIsBornOnceAndServes(int nodes) {
+    void clusterBootstrapsWithOneElectionAndServes(int nodes) {
         Simulator world = new Simulator(SimPlan.calm(nodes, nodes).withClients(3));
         world.start();
         world.settle();
         world.await("writes", 10 * SimPlan.SECOND, () -> world.workload().done() > 100);
-        world.makePeace();
+        world.endAllFaults();
         world.agree();
-        assertThat(world.invariants().campaigns().highestTerm()).isEqualTo(1);
+        assertThat(world.invariants().elections().highestTerm()).isEqualTo(1);
     }
 
     @Test
-    void aDiskThatLiesIsFoundOut() {
+    void detectsDiskThatIgnoresFsync() {
         Simulator world = new Simulator(SimPlan.calm(1, 3).withClients(3));
         world.start();
         world.settle();
@@ -47,7 +48,7 @@ class SimulatorTest {
         assertThatThrownBy(() -> {
                     for (int i = 0; i < 10; i++) {
                         world.nodes().forEach(SimNode::losePower);
-                        world.makePeace();
+                        world.endAllFaults();
                         world.run(SimPlan.SECOND);
                     }
                 })
@@ -57,9 +58,9 @@ class SimulatorTest {
                 .hasMessageContaining("n1 ");
     }
 
-    /** Else its appends, come again and again, pass a dead leader off as one that lives. */
+    /** Otherwise, duplicated appends could make a dead leader appear alive. */
     @Test
-    void whatLinksRepeatDoesNotComeIntoThePeace() {
+    void endingFaultsCancelsPendingDuplicates() {
         Simulator world = new Simulator(SimPlan.calm(1, 3));
         world.quality(new SimPlan.Network(SimPlan.MILLISECOND / 4, 0, 1, 0, 0));
         AtomicInteger arrived = new AtomicInteger();
@@ -67,7 +68,7 @@ class SimulatorTest {
             world.network().send(0, 1, arrived::incrementAndGet);
         }
         world.run(SimPlan.SECOND);
-        world.makePeace();
+        world.endAllFaults();
         int before = arrived.get();
         assertThat(before).isBetween(101, 199);
         world.run(60 * SimPlan.SECOND);
@@ -75,18 +76,19 @@ class SimulatorTest {
     }
 
     @Test
-    void aPlanHasFaultsOfItsOwn() {
+    void differentSeedsSelectDifferentFaults() {
         EnumSet<Fault> some = EnumSet.copyOf(SimPlan.random(1).faults());
         assertThat(LongStream.range(2, 10).mapToObj(seed -> SimPlan.random(seed).faults()))
                 .anyMatch(faults -> !faults.equals(some));
     }
 
     /**
-     * The only voter leads with a stalled disk, and a learner that has not said its feature level
-     * yet gets no entries. So the first entry that it is sent follows one that nobody else knows.
+     * In this seed, the only voter has a stalled disk. It withholds entries from a learner whose
+     * feature level is unknown. The first entry that it sends therefore follows an entry that was
+     * never sent or stored.
      */
     @Test
-    void aLeaderMaySendAnEntryAfterOneThatOnlyItKnows() {
+    void leaderMaySendEntryWithUnseenPredecessor() {
         new Simulator(SimPlan.random(1042788638874047716L)).runPlan();
     }
 }

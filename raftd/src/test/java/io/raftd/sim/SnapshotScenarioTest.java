@@ -22,9 +22,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Requests and snapshots that cross each other. */
+/** Simulated scenarios in which snapshot transfers interact with pending requests and crashes. */
 class SnapshotScenarioTest {
-    private final Scenario cluster = Scenario.ofForgetful(3);
+    private final Scenario cluster = Scenario.withEagerSnapshots(3);
     private final SimNode first = cluster.leader();
 
     private List<CapturedReply<Result>> proposeAtTheCutOffLeader() {
@@ -35,8 +35,8 @@ class SnapshotScenarioTest {
         return waiting;
     }
 
-    /** The others elect a leader, which forgets all entries up to beyond those of the first. */
-    private void othersGoOn() {
+    /** Elects a new leader, and writes until it has compacted past the old leader's last index. */
+    private void electAndCompact() {
         cluster.await(
                 "another leads",
                 3 * LONGEST_TIMEOUT,
@@ -49,14 +49,14 @@ class SnapshotScenarioTest {
 
     @Case("S27")
     @Test
-    void whatWaitsForAnEntryThatASnapshotHoldsIsAnsweredOnce() {
+    void pendingWriteCoveredBySnapshotIsAnsweredOnce() {
         cluster.isolate(first);
         List<CapturedReply<Result>> waiting = proposeAtTheCutOffLeader();
         cluster.run(SECOND / 10);
         assertThat(waiting).noneMatch(CapturedReply::isAnswered);
-        first.halt();
-        othersGoOn();
-        first.goOn();
+        first.pause();
+        electAndCompact();
+        first.resume();
         cluster.network().heal();
         cluster.await(
                 "it has the others' state",
@@ -71,7 +71,7 @@ class SnapshotScenarioTest {
 
     @Case("S27")
     @Test
-    void aReadThatWaitsForAnEntryThatASnapshotHoldsIsAnswered() {
+    void pendingReadCoveredBySnapshotIsAnswered() {
         SimNode behind = cluster.followers().get(0);
         cluster.network()
                 .drop(m -> m instanceof AppendEntries a
@@ -85,7 +85,7 @@ class SnapshotScenarioTest {
         cluster.isolate(behind);
         cluster.run(LONGEST_TIMEOUT);
         write(100);
-        // Behind the snapshot there is no entry that would wake the read.
+        // Leave no entry after the snapshot, so that only the snapshot can complete the read.
         cluster.await("a snapshot at the end of the log", 10 * SECOND, () -> {
             cluster.write();
             cluster.run(SECOND / 100);
@@ -99,10 +99,10 @@ class SnapshotScenarioTest {
         assertThat(status(behind).snapshots().newest()).isNotNull();
     }
 
-    /** It began to be sent a snapshot, which is in use until the leader knows better. */
+    /** A transfer blocks log compaction until the leader notices that the follower is dead. */
     @Case("S47")
     @Test
-    void aFollowerThatDiesInATransferDoesNotHoldTheLeadersLog() {
+    void followerCrashDuringTransferDoesNotBlockCompaction() {
         SimNode dead = cluster.followers().get(0);
         cluster.isolate(dead);
         cluster.run(LONGEST_TIMEOUT);
@@ -120,7 +120,7 @@ class SnapshotScenarioTest {
         cluster.world().agree();
     }
 
-    /** So many writes; returns how long the leader's log was at most after the first few. */
+    /** Writes {@code number} times. Returns the leader's largest log length after the first 20. */
     private long write(int number) {
         long longest = 0;
         for (int i = 0; i < number; i++) {

@@ -10,21 +10,21 @@ import io.raftd.node.Refusal.Reason;
 import io.raftd.node.StateMachine.Result;
 import org.junit.jupiter.api.Test;
 
-/** A state at its limit, with snapshots and restarts. */
+/** A simulated scenario in which the key-value state reaches its size limit. */
 class StateLimitScenarioTest {
     private static final int MAX = 200_000;
 
-    private final Scenario cluster = Scenario.ofForgetful(3, MAX);
+    private final Scenario cluster = Scenario.withEagerSnapshots(3, MAX);
     private int keys;
 
     /** Writes values until one is refused. */
     private Reason fill() {
         while (true) {
-            CapturedReply<Result> told =
+            CapturedReply<Result> reply =
                     cluster.put(cluster.leader(), "key" + keys++, new byte[3_000]);
-            cluster.await("an answer", SECOND, told::isAnswered);
-            if (told.refusal() != null) {
-                return told.refusal();
+            cluster.await("an answer", SECOND, reply::isAnswered);
+            if (reply.refusal() != null) {
+                return reply.refusal();
             }
             assertThat(keys).as("keys of 3 kB within 200 kB").isLessThan(100);
         }
@@ -32,14 +32,14 @@ class StateLimitScenarioTest {
 
     private void delete(int key) {
         Command delete = new Command.Delete(("key" + key).getBytes(UTF_8));
-        CapturedReply<Result> told =
+        CapturedReply<Result> reply =
                 cluster.propose(cluster.leader(), cluster.stamp(cluster.leader()), delete);
-        cluster.await("a deletion", SECOND, () -> told.value() != null);
+        cluster.await("a deletion", SECOND, () -> reply.value() != null);
     }
 
     @Case("S51")
     @Test
-    void writesAreRefusedUntilKeysAreDeletedAlsoAfterARestartOfAll() {
+    void fullStateRejectsWritesAcrossRestartUntilKeysAreDeleted() {
         assertThat(fill()).isEqualTo(Reason.STATE_FULL);
         assertThat(keys).isBetween(40, 66);
         cluster.nodes().forEach(SimNode::kill);

@@ -19,11 +19,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Leadership handed over by wish. */
+/** Simulated scenarios for leadership transfer. */
 class TransferScenarioTest {
     @Case("S34")
     @Test
-    void aTransferToTheLeaderIsDoneAndToAStrangerRefused() {
+    void transferToSelfSucceedsAndToNonMemberFails() {
         Scenario cluster = Scenario.of(3);
         SimNode leader = cluster.leader();
         CapturedReply<Long> self = cluster.transfer(leader, leader.id());
@@ -47,30 +47,30 @@ class TransferScenarioTest {
                         && a.to().equals(replica(target))
                         && !a.entries().isEmpty());
         cluster.write();
-        CapturedReply<Long> told = cluster.transfer(cluster.leader(), target.id());
+        CapturedReply<Long> reply = cluster.transfer(cluster.leader(), target.id());
         CapturedReply<Long> second = cluster.transfer(cluster.leader(), null);
         cluster.run(ELECTION_TIMEOUT / 3);
-        assertThat(told.isAnswered()).isFalse();
+        assertThat(reply.isAnswered()).isFalse();
         assertThat(second.refusal()).isEqualTo(Reason.BUSY);
 
         cluster.network().heal();
         cluster.await("it leads", ELECTION_TIMEOUT / 2, () -> cluster.world().leader() == target);
-        cluster.await("the answer", ELECTION_TIMEOUT, told::isAnswered);
-        assertThat(told.value()).isEqualTo(term(target));
+        cluster.await("the answer", ELECTION_TIMEOUT, reply::isAnswered);
+        assertThat(reply.value()).isEqualTo(term(target));
     }
 
     @Case("S34")
     @Test
-    void aTransferToADeadNodeIsGivenUpAndWritesResume() {
+    void transferToDeadNodeTimesOutAndWritesResume() {
         Scenario cluster = Scenario.of(3);
         SimNode leader = cluster.leader();
         SimNode target = cluster.followers().get(0);
         target.kill();
-        CapturedReply<Long> told = cluster.transfer(leader, target.id());
+        CapturedReply<Long> reply = cluster.transfer(leader, target.id());
         cluster.run(HEARTBEAT);
         CapturedReply<Result> during = cluster.put(leader, "k");
-        cluster.await("it is given up", ELECTION_TIMEOUT, told::isAnswered);
-        assertThat(told.refusal()).isEqualTo(Reason.UNSAFE);
+        cluster.await("it is given up", ELECTION_TIMEOUT, reply::isAnswered);
+        assertThat(reply.refusal()).isEqualTo(Reason.UNSAFE);
         assertThat(during.refusal()).isEqualTo(Reason.BUSY);
         cluster.write();
         assertThat(cluster.leader()).isSameAs(leader);
@@ -79,25 +79,25 @@ class TransferScenarioTest {
     @Case("S34")
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aTransferIsDoneOnlyWhenWhoWasMeantLeads(boolean named) {
+    void transferSucceedsOnlyIfRequestedTargetWins(boolean named) {
         Scenario cluster = Scenario.of(3);
         SimNode leader = cluster.leader();
         SimNode target = cluster.followers().get(0);
         SimNode third = cluster.followers().get(1);
         target.kill();
         cluster.network().drop(TimeoutNow.class::isInstance);
-        CapturedReply<Long> told = cluster.transfer(leader, named ? target.id() : null);
+        CapturedReply<Long> reply = cluster.transfer(leader, named ? target.id() : null);
         cluster.run(HEARTBEAT);
         cluster.deliver(new TimeoutNow(replica(leader), replica(third), term(leader)));
-        cluster.await("the answer", LONGEST_TIMEOUT, told::isAnswered);
+        cluster.await("the answer", LONGEST_TIMEOUT, reply::isAnswered);
         assertThat(cluster.leader()).isSameAs(third);
-        assertThat(told.refusal()).isEqualTo(named ? Reason.UNSAFE : null);
-        assertThat(told.value()).isEqualTo(named ? null : Long.valueOf(term(third)));
+        assertThat(reply.refusal()).isEqualTo(named ? Reason.UNSAFE : null);
+        assertThat(reply.value()).isEqualTo(named ? null : Long.valueOf(term(third)));
     }
 
     @Case("S34")
     @Test
-    void aLeaderThatIsElectedAgainDidNotHandOver() {
+    void transferFailsIfOldLeaderIsReelected() {
         Scenario cluster = Scenario.of(3);
         SimNode leader = cluster.leader();
         ReplicaId self = replica(leader);
@@ -106,15 +106,15 @@ class TransferScenarioTest {
         cluster.network()
                 .drop(m -> m instanceof TimeoutNow
                         || m instanceof PreVote && !m.from().equals(self));
-        CapturedReply<Long> told = cluster.transfer(leader, null);
+        CapturedReply<Long> reply = cluster.transfer(leader, null);
         cluster.run(HEARTBEAT);
-        assertThat(told.isAnswered()).isFalse();
+        assertThat(reply.isAnswered()).isFalse();
 
         cluster.deliver(new RequestVote(voter, self, later, 1, 0, true));
         cluster.await(
                 "it leads again",
                 4 * LONGEST_TIMEOUT,
                 () -> cluster.world().leader() == leader && term(leader) > later);
-        assertThat(told.refusal()).isEqualTo(Reason.UNSAFE);
+        assertThat(reply.refusal()).isEqualTo(Reason.UNSAFE);
     }
 }

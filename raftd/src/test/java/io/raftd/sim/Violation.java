@@ -4,8 +4,8 @@ import java.io.Serial;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that must always hold did not. The headline names what and both values; the message of
- * one that ends a run goes on with all that there is to see of the run.
+ * Reports a broken invariant in a simulated run. The headline names the invariant and the
+ * conflicting values. The message may add a report of the run.
  */
 public final class Violation extends AssertionError {
     @Serial
@@ -22,19 +22,19 @@ public final class Violation extends AssertionError {
         this(headline, "", cause);
     }
 
-    /** {@code report} is what there is to see of the run. */
+    /** Creates a violation whose message is the headline followed by a report of the run. */
     public Violation(String headline, String report, Throwable cause) {
         super(headline + report, cause);
         this.headline = headline;
     }
 
-    /** What did not hold, without the report. */
+    /** Returns the message without the report. */
     public String headline() {
         return headline;
     }
 
-    /** Throws unless {@code holds}; the arguments are put into words only then. */
-    @SuppressWarnings("AnnotateFormatMethod") // Error Prone's annotations are no dependency
+    /** Throws a violation if {@code holds} is false. The message is formatted only in that case. */
+    @SuppressWarnings("AnnotateFormatMethod") // we do not depend on these annotations
     static void unless(boolean holds, String invariant, @Nullable Object... values) {
         if (!holds) {
             throw new Violation(invariant.formatted(values));

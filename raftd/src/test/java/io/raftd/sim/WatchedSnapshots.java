@@ -8,10 +8,13 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The real snapshots; what is reported as kept is what the disk is bound to hold. */
-record WatchedSnapshots(SnapshotStore snapshots, DurableState shadow, EventTrace timeline)
+/**
+ * Wraps the real snapshot store in the simulator. It records each stored snapshot in the event
+ * trace and in the model of the node's durable state.
+ */
+record WatchedSnapshots(SnapshotStore snapshots, DurableState durableState, EventTrace timeline)
         implements SnapshotStore {
-    /** A snapshot that is on the disk now. */
+    /** The trace event for a snapshot that has become durable. */
     private record Kept(Snapshot snapshot) {
         @Override
         public String toString() {
@@ -20,13 +23,13 @@ record WatchedSnapshots(SnapshotStore snapshots, DurableState shadow, EventTrace
     }
 
     private void kept(Snapshot snapshot) {
-        shadow.kept(snapshot);
-        timeline.add(shadow.self().node(), new Kept(snapshot), snapshot.index());
+        durableState.kept(snapshot);
+        timeline.add(durableState.self().node(), new Kept(snapshot), snapshot.index());
     }
 
     @Override
     public Snapshot write(SnapshotPoint point, StateMachine.View state) throws IOException {
-        shadow.keeping(point);
+        durableState.aboutToStore(point);
         Snapshot taken = snapshots.write(point, state);
         kept(taken);
         return taken;
@@ -55,7 +58,7 @@ record WatchedSnapshots(SnapshotStore snapshots, DurableState shadow, EventTrace
     @Override
     public @Nullable StateMachine install(Snapshot snapshot, StateMachine reader)
             throws IOException {
-        shadow.keeping(snapshot.point());
+        durableState.aboutToStore(snapshot.point());
         StateMachine state = snapshots.install(snapshot, reader);
         if (state != null) {
             kept(snapshot);

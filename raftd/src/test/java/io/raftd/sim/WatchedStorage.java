@@ -7,10 +7,13 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The real storage; what it reports as done is what the disk is bound to hold, and told. */
-record WatchedStorage(Storage storage, DurableState shadow, EventTrace timeline)
+/**
+ * Wraps the real storage in the simulator. It records each completed write in the event trace and
+ * in the model of the node's durable state.
+ */
+record WatchedStorage(Storage storage, DurableState durableState, EventTrace timeline)
         implements Storage {
-    /** Writes that are on the disk now. */
+    /** The trace event for writes that have become durable. */
     private record Durable(List<Write> writes) {
         @Override
         public String toString() {
@@ -36,13 +39,13 @@ record WatchedStorage(Storage storage, DurableState shadow, EventTrace timeline)
 
     @Override
     public void form(UUID cluster, @Nullable Entry genesis) {
-        shadow.form(cluster, genesis, storage);
+        durableState.form(cluster, genesis, storage);
     }
 
     @Override
     public void persist(List<Write> writes) {
-        shadow.persist(writes, storage);
-        timeline.add(shadow.self().node(), new Durable(writes), shadow.lastIndex());
+        durableState.persist(writes, storage);
+        timeline.add(durableState.self().node(), new Durable(writes), durableState.lastIndex());
     }
 
     @Override

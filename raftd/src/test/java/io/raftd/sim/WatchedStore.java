@@ -6,12 +6,15 @@ import io.raftd.raft.Entry;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** The real store; what it makes of each entry is compared with what others made of it. */
+/**
+ * Wraps the real key-value store in the simulator. After each entry, it reports the result and the
+ * state's digest, so that they can be compared across nodes.
+ */
 final class WatchedStore implements StateMachine {
     private final KeyValueStore store;
     private final Invariants.Watched watched;
 
-    /** It was read from a snapshot, and nothing has been applied to it yet. */
+    /** Whether the store was loaded from a snapshot and has not applied an entry since. */
     private boolean fresh;
 
     WatchedStore(KeyValueStore store, Invariants.Watched watched) {

@@ -7,22 +7,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** What the clients of a run ask for, and what came of it, key by key. */
+/** Generates the operations of simulated clients, and records and checks their outcomes. */
 final class Workload {
     private static final int KEYS_IN_USE = 4;
 
-    private final SeededRandom chance;
+    private final SeededRandom random;
     private final List<Operation> history = new ArrayList<>();
     private final List<byte[]> refused = new ArrayList<>();
     private int nextValue;
     private long done;
     private long unknown;
 
-    Workload(SeededRandom chance) {
-        this.chance = chance;
+    Workload(SeededRandom random) {
+        this.random = random;
     }
 
-    /** All keys that the clients use. */
+    /** Returns all keys that the clients use. */
     static List<String> keys() {
         return IntStream.range(0, KEYS_IN_USE).mapToObj(Workload::key).toList();
     }
@@ -31,20 +31,21 @@ final class Workload {
         return "k" + number;
     }
 
-    /** A call of the next key. Half of the keys are counters, for the most part. */
+    /** Returns a random operation. Half of the keys are used mostly as counters. */
     Call next() {
-        int number = chance.below(KEYS_IN_USE);
+        int number = random.below(KEYS_IN_USE);
         String key = key(number);
-        if (number % 2 == 0 && chance.once(0.9)) {
-            return chance.once(0.7) ? Call.increment(key, 1) : Call.get(key);
+        if (number % 2 == 0 && random.withProbability(0.9)) {
+            return random.withProbability(0.7) ? Call.increment(key, 1) : Call.get(key);
         }
         String value = "v" + nextValue++;
-        return switch (chance.below(5)) {
+        return switch (random.below(5)) {
             case 0 -> Call.get(key);
             case 1 -> Call.put(key, value);
             case 2 -> Call.delete(key);
             case 3 -> {
-                String expected = chance.once(0.3) ? null : "v" + Math.max(0, nextValue - 2);
+                String expected =
+                        random.withProbability(0.3) ? null : "v" + Math.max(0, nextValue - 2);
                 yield Call.compareAndSet(key, expected, value);
             }
             default -> Call.increment(key, 1);
@@ -60,7 +61,7 @@ final class Workload {
         history.add(operation);
     }
 
-    /** The client was told for certain that this command has no effect. */
+    /** Records a command that was definitely rejected. */
     void refused(byte[] command) {
         refused.add(command);
     }
@@ -73,7 +74,7 @@ final class Workload {
         return unknown;
     }
 
-    /** At the end of a run. */
+    /** Checks that no rejected write was committed, and that the history is linearizable. */
     void check(Invariants invariants) {
         for (byte[] command : refused) {
             Long index = invariants.committedAt(command);

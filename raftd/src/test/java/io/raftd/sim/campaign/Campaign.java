@@ -14,11 +14,11 @@ import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The plans of many seeds, each run by one thread, until enough is seen or one fails. */
+/** Runs the simulator with many seeds in parallel, until a goal is reached or a seed fails. */
 final class Campaign {
     private final PrimitiveIterator.OfLong seeds;
     private final Predicate<RunStatistics> enough;
-    private RunStatistics tally = RunStatistics.NONE;
+    private RunStatistics totals = RunStatistics.NONE;
     private boolean failed;
 
     private Campaign(PrimitiveIterator.OfLong seeds, Predicate<RunStatistics> enough) {
@@ -27,8 +27,8 @@ final class Campaign {
     }
 
     /**
-     * Runs {@code seeds} on so many threads until {@code enough} says so of what is done, or the
-     * seeds end. The first violation ends it with what {@link Reproduction} makes of it.
+     * Runs seeds until the totals satisfy {@code enough} or the seeds run out. The first violation
+     * stops the campaign, and is minimized and reported by {@link Reproduction}.
      */
     static RunStatistics run(
             PrimitiveIterator.OfLong seeds, int threads, Predicate<RunStatistics> enough) {
@@ -42,7 +42,7 @@ final class Campaign {
             for (Future<?> worker : all) {
                 worker.get();
             }
-            return campaign.tally;
+            return campaign.totals;
         } catch (ExecutionException e) {
             throw e.getCause() instanceof Error error ? error : new AssertionError(e.getCause());
         } catch (InterruptedException e) {
@@ -69,11 +69,11 @@ final class Campaign {
     }
 
     private synchronized @Nullable Long next() {
-        return failed || !seeds.hasNext() || enough.test(tally) ? null : seeds.next();
+        return failed || !seeds.hasNext() || enough.test(totals) ? null : seeds.next();
     }
 
     private synchronized void add(RunStatistics one) {
-        tally = tally.plus(one);
+        totals = totals.plus(one);
     }
 
     private synchronized void stop() {

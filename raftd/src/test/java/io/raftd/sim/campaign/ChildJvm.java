@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Runs a main class of the tests in a JVM of its own. */
+/** Runs a main class from the test class path in a separate JVM. */
 final class ChildJvm {
     private static final String JAVA = System.getProperty("java.home") + "/bin/java";
 
@@ -20,13 +20,13 @@ final class ChildJvm {
         command.add(System.getProperty("java.class.path"));
     }
 
-    /** On one core of the machine. */
+    /** Pins the JVM to one CPU core. */
     ChildJvm pinned() {
         command.addAll(0, List.of("taskset", "-c", "0"));
         return this;
     }
 
-    /** The lines that {@code main} printed; an error when it failed. */
+    /** Runs the class and returns its output lines. Fails if the exit code is not 0. */
     List<String> run(Class<?> main, Object... arguments) throws IOException, InterruptedException {
         command.add(main.getName());
         for (Object argument : arguments) {

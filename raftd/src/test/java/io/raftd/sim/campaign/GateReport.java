@@ -8,15 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What the gate has shown: {@code target/gate/summary.md}, of one section a proof. */
+/** Collects the results of the release gate's tests in {@code target/gate/summary.md}. */
 public final class GateReport {
     private static final Path DIRECTORY = Path.of("target", "gate");
 
     private GateReport() {}
 
     /**
-     * Prints the section, and puts it into the summary in place of an earlier one of this name;
-     * sections are in the order of their names.
+     * Prints a section and adds it to the summary, replacing any section of the same name. Sections
+     * are sorted by name.
      */
     public static void section(String name, String text) {
         System.out.println(text);

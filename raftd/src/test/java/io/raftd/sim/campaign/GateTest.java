@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What a release must have passed; its figures are in the {@link GateReport}. */
+/**
+ * The long simulator tests that every release must pass: thousands of seeds, speed, and
+ * determinism. The results go to the {@link GateReport}.
+ */
 @Tag("gate")
 @Timeout(value = 2, unit = TimeUnit.HOURS)
 class GateTest {
@@ -20,16 +23,16 @@ class GateTest {
     private static final int TRACES = 200;
 
     @Test
-    void manySeedsWithoutAViolation() {
+    void invariantsHoldForManySeeds() {
         long start = System.nanoTime();
-        RunStatistics tally = Campaign.run(
+        RunStatistics totals = Campaign.run(
                 Seeds.fixedThenFresh(FIXED),
                 Runtime.getRuntime().availableProcessors(),
                 t -> t.runs() >= SEEDS && t.events() >= EVENTS);
         GateReport.section(
-                "1-seeds", "## Seeds\n\n" + Seeds.describe(tally, System.nanoTime() - start));
-        assertThat(tally.missing()).as("faults that never struck").isEmpty();
-        assertThat(tally.survived())
+                "1-seeds", "## Seeds\n\n" + Seeds.describe(totals, System.nanoTime() - start));
+        assertThat(totals.missing()).as("faults that never struck").isEmpty();
+        assertThat(totals.uncoveredCrashPoints())
                 .as("changes of files at which none has died")
                 .isEmpty();
     }
@@ -49,7 +52,7 @@ class GateTest {
     }
 
     @Test
-    void aSeedIsOneRunOnAnyJvm() throws Exception {
+    void seedProducesSameRunOnAnyJvm() throws Exception {
         List<String> traces = SimulationTraceTest.traces(TRACES);
         GateReport.section(
                 "3-traces", "## Traces\n\n%d seeds: equal on two JVMs".formatted(traces.size()));

@@ -15,25 +15,25 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The simplest plan found that still violates what must hold, and how to see it again.
+ * Minimizes a failing simulator run, and reports how to reproduce it.
  *
- * @param drawn the plan of the seed
- * @param plan the same with as few kinds of faults as it takes; none can be left out alone
- * @param violation of it
+ * @param drawn the seed's original plan
+ * @param plan the minimized plan, which passes if any one kind of fault is removed
+ * @param violation the failure of the minimized plan
  */
 record Reproduction(SimPlan drawn, SimPlan plan, Violation violation) {
     private static final Path REPORTS = Path.of("target", "simulation");
     private static final int LINES = 20_000;
 
-    /** A run of a plan, or what stands for it; null when it ends well. */
+    /** Runs a plan and returns its violation, or null if it passes. */
     interface Runner {
         @Nullable
         Violation run(SimPlan plan);
     }
 
     /**
-     * Leaves out fault after fault of a plan that has violated what must hold, as long as some
-     * violation, maybe another one, remains.
+     * Removes kinds of faults from a failing plan, one at a time, while the plan still fails. The
+     * final violation may differ from the original one.
      */
     static Reproduction of(SimPlan drawn, Runner runner) {
         SimPlan plan = drawn;
@@ -64,7 +64,7 @@ record Reproduction(SimPlan drawn, SimPlan plan, Violation violation) {
         return plan.withFaults(rest);
     }
 
-    /** The {@link Runner} of real plans. */
+    /** Implements {@link Runner} with the real simulator. */
     static @Nullable Violation simulate(SimPlan plan) {
         try {
             new Simulator(plan, LINES).runPlan();
@@ -74,7 +74,7 @@ record Reproduction(SimPlan drawn, SimPlan plan, Violation violation) {
         }
     }
 
-    /** The command that does it again. */
+    /** Returns the Maven command that reproduces the failure. */
     String command() {
         String faults = plan.faults().equals(drawn.faults())
                 ? ""
@@ -89,8 +89,8 @@ record Reproduction(SimPlan drawn, SimPlan plan, Violation violation) {
     }
 
     /**
-     * Writes all there is to see of the run into a file of {@code directory}, and returns the error
-     * to end a test with, which names the file and the command.
+     * Writes the report of the run to a file in {@code directory}. Returns an error that names the
+     * file and the command, for the test to throw.
      */
     AssertionError write(Path directory) {
         Path file = directory.resolve("seed-" + plan.seed() + ".txt");

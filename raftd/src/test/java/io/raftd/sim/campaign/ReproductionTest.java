@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests how {@link Reproduction} minimizes and reports a failing simulator run. */
 class ReproductionTest {
     private static final Set<Fault> CULPRITS = EnumSet.of(Fault.KILL, Fault.HALT);
 
@@ -27,7 +28,7 @@ class ReproductionTest {
     }
 
     @Test
-    void onlyTheFaultsThatItTakesAreLeft() throws Exception {
+    void keepsOnlyNecessaryFaults() throws Exception {
         SimPlan plan = SimPlan.random(7).withFaults(EnumSet.allOf(Fault.class));
 
         Reproduction shrunk = Reproduction.of(plan, ReproductionTest::failsWithBoth);
@@ -44,7 +45,7 @@ class ReproductionTest {
     }
 
     @Test
-    void whatFailsWithoutFaultsIsAskedForWithNone() {
+    void commandOmitsFaultsIfPlanIsUnchanged() {
         SimPlan plan = SimPlan.calm(9, 3);
         Violation always = new Violation("broken", "", new RuntimeException());
 
@@ -55,7 +56,7 @@ class ReproductionTest {
     }
 
     @Test
-    void aPlanThatFailsOnlyOnceIsToldOf() {
+    void reportsNondeterministicFailure() {
         SimPlan plan = SimPlan.calm(9, 3);
 
         assertThatThrownBy(() -> Reproduction.of(plan, p -> null))
@@ -63,7 +64,7 @@ class ReproductionTest {
     }
 
     @Test
-    void aRealRunThatEndsWellIsNoViolation() {
+    void passingRunReturnsNoViolation() {
         assertThat(Reproduction.simulate(SimPlan.random(1))).isNull();
     }
 }

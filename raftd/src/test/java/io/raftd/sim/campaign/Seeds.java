@@ -8,32 +8,32 @@ import java.util.Map;
 import java.util.PrimitiveIterator;
 import java.util.stream.LongStream;
 
-/** Which seeds a campaign runs, and what is told of it. */
+/** Supplies the seeds for a series of simulator runs, and summarizes the results. */
 final class Seeds {
     private Seeds() {}
 
-    /** 1 to {@code fixed}, then for ever such as nobody has seen. */
+    /** Returns the seeds 1 to {@code fixed}, followed by endless random seeds. */
     static PrimitiveIterator.OfLong fixedThenFresh(int fixed) {
         LongStream fresh = new SecureRandom().longs(fixed + 1L, Long.MAX_VALUE);
         return LongStream.concat(LongStream.rangeClosed(1, fixed), fresh).iterator();
     }
 
-    /** In some lines. */
-    static String describe(RunStatistics tally, long tookNs) {
+    /** Formats the statistics as a few lines of text. */
+    static String describe(RunStatistics totals, long tookNs) {
         double seconds = tookNs / 1e9;
         return """
                 %,d seeds, %,d events, %,.0f virtual s in %,.0f s; no violation
                 %,d requests done, %,d of unknown outcome
                 faults: %s
                 deaths: %s""".formatted(
-                        tally.runs(),
-                        tally.events(),
-                        tally.virtualSeconds(),
+                        totals.runs(),
+                        totals.events(),
+                        totals.virtualSeconds(),
                         seconds,
-                        tally.done(),
-                        tally.unknown(),
-                        list(tally.struck()),
-                        list(tally.deaths()));
+                        totals.done(),
+                        totals.unknown(),
+                        list(totals.faultCounts()),
+                        list(totals.deaths()));
     }
 
     private static String list(Map<?, Long> counts) {

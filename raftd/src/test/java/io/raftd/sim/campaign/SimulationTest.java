@@ -10,14 +10,17 @@ import java.util.EnumSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Clusters under random faults, for a while. */
+/**
+ * Runs the simulator with fixed and then random seeds for a limited time. With {@code -Dsim.seed},
+ * it replays that one seed.
+ */
 class SimulationTest {
     static final int SECONDS = 110;
 
     private static final int FIXED = 100;
 
     @Test
-    void whatMustHoldHoldsUnderFaults() {
+    void invariantsHoldUnderFaults() {
         Long seed = Long.getLong("sim.seed");
         if (seed != null) {
             replay(SimPlan.random(seed));
@@ -25,12 +28,12 @@ class SimulationTest {
         }
         long start = System.nanoTime();
         long duration = Integer.getInteger("sim.seconds", SECONDS) * 1_000_000_000L;
-        RunStatistics tally = Campaign.run(
+        RunStatistics totals = Campaign.run(
                 Seeds.fixedThenFresh(FIXED),
                 1,
                 t -> t.runs() >= FIXED && System.nanoTime() - start >= duration);
-        System.out.println(Seeds.describe(tally, System.nanoTime() - start));
-        assertThat(tally.missing()).as("faults that never struck").isEmpty();
+        System.out.println(Seeds.describe(totals, System.nanoTime() - start));
+        assertThat(totals.missing()).as("faults that never struck").isEmpty();
     }
 
     private static void replay(SimPlan drawn) {
@@ -42,7 +45,7 @@ class SimulationTest {
         }
     }
 
-    /** By their names, with commas between them. */
+    /** Parses a comma-separated list of fault names. */
     private static Set<Fault> faults(String names) {
         Set<Fault> faults = EnumSet.noneOf(Fault.class);
         if (!names.isEmpty()) {

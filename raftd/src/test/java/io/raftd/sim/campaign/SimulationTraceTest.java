@@ -7,18 +7,18 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Nothing of a run depends on the JVM: not on the compiler, the collector, the locale, nor on the
- * identities of objects and the order of hash sets, which differ from one JVM to the next.
+ * Tests that simulated runs are identical on differently configured JVMs. A run must not depend on
+ * the compiler, garbage collector, locale, identity hash codes or the order of hash sets.
  */
 class SimulationTraceTest {
     private static final int SEEDS = 10;
 
     @Test
-    void aSeedIsOneRunOnAnyJvm() throws Exception {
+    void seedProducesSameRunOnAnyJvm() throws Exception {
         assertThat(traces(SEEDS)).hasSize(SEEDS).doesNotHaveDuplicates();
     }
 
-    /** The traces of the first seeds, equal on two JVMs. */
+    /** Runs the first seeds on two JVMs, checks that the trace hashes match, and returns them. */
     static List<String> traces(int seeds) throws IOException, InterruptedException {
         List<String> one = new ChildJvm("-XX:+UseParallelGC").run(TracePrinter.class, seeds);
         List<String> other = new ChildJvm(

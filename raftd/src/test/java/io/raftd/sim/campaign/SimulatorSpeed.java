@@ -8,11 +8,15 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Prints the virtual seconds and the events that pass in a real second with the given number of
- * nodes: under the plans of seeds 1, 2, ... that have as many, with their faults, but at an
- * everyday pace, see {@link SimPlan#atEverydayPace}. After a warm-up of so many seconds they are
- * measured for as many, in slices that all begin with seed 1. What else a machine does only slows a
- * slice down, and it may be much: so the fastest slice is told, and by the side the median.
+ * Measures the speed of the simulator. The arguments are a node count and a duration in seconds.
+ *
+ * <p>The program runs the random plans that have this node count, at
+ * {@link SimPlan#atEverydayPace}. It warms up for the duration, then measures for the same duration
+ * in slices that each start at seed 1.
+ *
+ * <p>It prints three rates per real second: virtual seconds and events in the fastest slice, and
+ * virtual seconds in the median slice. The fastest slice is the best estimate, because other load
+ * on the machine can only slow a slice down.
  */
 final class SimulatorSpeed {
     private static final int SLICES = 7;
@@ -36,18 +40,18 @@ final class SimulatorSpeed {
                 fastest.virtualSeconds, fastest.events, slices.get(SLICES / 2).virtualSeconds);
     }
 
-    /** What passes in a second. */
+    /** Simulates for the given time, and returns the rates per real second. */
     private static Slice slice(int nodes, double seconds) {
         long start = System.nanoTime();
         long end = start + (long) (seconds * 1e9);
-        RunStatistics tally = RunStatistics.NONE;
+        RunStatistics totals = RunStatistics.NONE;
         for (long seed = 1; System.nanoTime() < end; seed++) {
             SimPlan plan = SimPlan.random(seed);
             if (plan.nodes() == nodes) {
-                tally = tally.plus(new Simulator(plan.atEverydayPace()).runPlan());
+                totals = totals.plus(new Simulator(plan.atEverydayPace()).runPlan());
             }
         }
         double took = (System.nanoTime() - start) / 1e9;
-        return new Slice(tally.virtualSeconds() / took, tally.events() / took);
+        return new Slice(totals.virtualSeconds() / took, totals.events() / took);
     }
 }

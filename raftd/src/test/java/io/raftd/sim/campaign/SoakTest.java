@@ -8,16 +8,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Fresh seeds for {@code -Dsim.hours}, with a line each minute. */
+/** Runs the simulator with random seeds for {@code -Dsim.hours}, printing totals every minute. */
 @Tag("soak")
 @Timeout(value = 365, unit = TimeUnit.DAYS)
 class SoakTest {
     @Test
-    void whatMustHoldHoldsForHours() {
+    void invariantsHoldForHours() {
         double hours = Double.parseDouble(System.getProperty("sim.hours", "1"));
         long start = System.nanoTime();
         long[] nextLine = {start};
-        RunStatistics tally = Campaign.run(
+        RunStatistics totals = Campaign.run(
                 Seeds.fixedThenFresh(0), Runtime.getRuntime().availableProcessors(), t -> {
                     long now = System.nanoTime();
                     if (now >= nextLine[0]) {
@@ -26,7 +26,7 @@ class SoakTest {
                     }
                     return now - start >= hours * TimeUnit.HOURS.toNanos(1);
                 });
-        System.out.println(Seeds.describe(tally, System.nanoTime() - start));
-        assertThat(tally.runs()).isPositive();
+        System.out.println(Seeds.describe(totals, System.nanoTime() - start));
+        assertThat(totals.runs()).isPositive();
     }
 }

@@ -3,7 +3,7 @@ package io.raftd.sim.campaign;
 import io.raftd.sim.SimPlan;
 import io.raftd.sim.Simulator;
 
-/** Prints the trace of each seed from 1 to the given one. */
+/** Simulates seeds 1 to N and prints the hash of each run, for comparison across JVMs. */
 final class TracePrinter {
     private TracePrinter() {}
 

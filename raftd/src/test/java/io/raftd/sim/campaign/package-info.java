@@ -1,14 +1,14 @@
 /**
- * Many seeds of the simulator: the ones of every build, the gate and the soak, and what is made of
- * a seed that fails. Properties that a command may set:
+ * Runs the simulator with many seeds, and minimizes any run that fails. These Maven options select
+ * the runs:
  *
  * <pre>
- *   -Dsim.seed=N        runs the plan of this seed only
- *   -Dsim.faults=A,B    of its faults only these
- *   -Dsim.seconds=S     goes on with fresh seeds for so long, instead of {@value
- *                       io.raftd.sim.campaign.SimulationTest#SECONDS}
- *   -Psim-gate          the gate: what a release must have passed
- *   -Psim-soak -Dsim.hours=N
+ *   -Dsim.seed=N               run only this seed
+ *   -Dsim.faults=A,B           with sim.seed: inject only these faults
+ *   -Dsim.seconds=S            run random seeds for S seconds (default {@value
+ *                              io.raftd.sim.campaign.SimulationTest#SECONDS})
+ *   -Psim-gate                 run the gate, which every release must pass
+ *   -Psim-soak -Dsim.hours=N   run random seeds for N hours
  * </pre>
  */
 @NullMarked
