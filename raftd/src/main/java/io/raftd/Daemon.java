@@ -282,8 +282,8 @@ final class Daemon {
         return node.status();
     }
 
-    private PeerLinks.News news() {
-        return new PeerLinks.News() {
+    private PeerLinks.LinkEvents news() {
+        return new PeerLinks.LinkEvents() {
             @Override
             public void removed(String byWhom) {
                 turns().offer(new Input.Removed(byWhom));

@@ -1,7 +1,6 @@
 package io.raftd;
 
 import io.raftd.transport.Listener;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +29,7 @@ record OpenFiles(int clients, int strangers) {
     /** Of a process that may have so many files open. */
     static OpenFiles of(int limit) {
         int connections = limit - Math.min(RESERVED, limit / 3 * 2);
-        int strangers = Math.min(Listener.MAX_STRANGERS, Math.max(1, connections / 3));
+        int strangers = Math.min(Listener.MAX_UNIDENTIFIED, Math.max(1, connections / 3));
         int clients = Math.min(MAX_CLIENTS, Math.max(1, connections - strangers));
         return new OpenFiles(clients, strangers);
     }

@@ -26,12 +26,12 @@ final class BootstrapCodec {
     private BootstrapCodec() {}
 
     static Frame encode(BootstrapMessage message) {
-        if (message instanceof BootstrapMessage.Bootstrapped born) {
-            Entry genesis = born.genesis();
+        if (message instanceof BootstrapMessage.Bootstrapped formed) {
+            Entry genesis = formed.genesis();
             byte[] body = new byte[genesis.length()];
             System.arraycopy(genesis.buffer(), genesis.offset(), body, 0, body.length);
             Born wire =
-                    Born.newBuilder().setCluster(Uuids.bytes(born.cluster())).build();
+                    Born.newBuilder().setCluster(Uuids.bytes(formed.cluster())).build();
             return frame(Birth.newBuilder().setBorn(wire).build(), body);
         }
         if (message instanceof BootstrapMessage.Admitted admitted) {
@@ -66,7 +66,7 @@ final class BootstrapCodec {
             Birth wire = Birth.parseFrom(frame.header());
             return switch (wire.getKindCase()) {
                 case GREETING -> greeting(wire.getGreeting(), from, address);
-                case BORN -> born(wire.getBorn(), frame.body(), from, address);
+                case BORN -> formed(wire.getBorn(), frame.body(), from, address);
                 case ADMITTED -> admitted(wire.getAdmitted(), from, address);
                 case KIND_NOT_SET ->
                     throw new IllegalArgumentException(
@@ -97,7 +97,7 @@ final class BootstrapCodec {
                 ReplicaIdCodec.replica(admitted.getNode(), admitted.getDisk()));
     }
 
-    private static BootstrapMessage born(Born wire, byte[] body, ReplicaId from, String address) {
+    private static BootstrapMessage formed(Born wire, byte[] body, ReplicaId from, String address) {
         UUID cluster = Uuids.uuid(wire.getCluster());
         Entry genesis = RecordCodec.at(body, 0);
         if (genesis.length() != body.length) {

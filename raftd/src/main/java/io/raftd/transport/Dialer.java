@@ -34,7 +34,7 @@ final class Dialer {
     private final Executor background;
     private final HandshakeInfo local;
     private final long maxDelayMs;
-    private final PeerLinks.News news;
+    private final PeerLinks.LinkEvents events;
     private final ByteBudget budget = new ByteBudget(BYTES);
     private @Nullable LinkFaults faults;
 
@@ -49,20 +49,20 @@ final class Dialer {
             Executor background,
             HandshakeInfo local,
             long maxDelayMs,
-            PeerLinks.News news) {
+            PeerLinks.LinkEvents events) {
         this.sockets = sockets;
         this.background = background;
         this.local = local;
         this.maxDelayMs = maxDelayMs;
-        this.news = news;
+        this.events = events;
     }
 
     HandshakeInfo local() {
         return local;
     }
 
-    PeerLinks.News news() {
-        return news;
+    PeerLinks.LinkEvents events() {
+        return events;
     }
 
     /** Returns the injected link faults, or null if fault injection is disabled. */

@@ -31,7 +31,7 @@ public final class Listener {
     private static final int EADDRINUSE = 98;
 
     /** The maximum number of connections awaiting a HELLO, even with a high open-file limit. */
-    public static final int MAX_STRANGERS = 512;
+    public static final int MAX_UNIDENTIFIED = 512;
 
     private static final Logger log = LoggerFactory.getLogger(Listener.class);
     private static final long WARNING_INTERVAL = TimeUnit.MINUTES.toNanos(1);
@@ -44,7 +44,7 @@ public final class Listener {
      *
      * @param clients creates the handler that reads and writes the frames of a client connection
      * @param maxClients the maximum number of client connections
-     * @param maxStrangers the maximum number of connections that have not sent a HELLO yet.
+     * @param maxUnidentified the maximum number of connections that have not sent a HELLO yet.
      *     Exceeding it closes the oldest of them.
      * @param requestLimits the size limits for a client's frames
      * @param silenceMs the read timeout of a peer connection. It should be much longer than the
@@ -53,7 +53,7 @@ public final class Listener {
     public record Admission(
             Supplier<ChannelHandler> clients,
             int maxClients,
-            int maxStrangers,
+            int maxUnidentified,
             FrameLimits requestLimits,
             long silenceMs) {}
 
@@ -134,7 +134,7 @@ public final class Listener {
                 .addLast(rejectHandler);
         unidentified.add(accepted);
         accepted.closeFuture().addListener(closed -> unidentified.remove(accepted));
-        if (unidentified.size() > admission.maxStrangers()) {
+        if (unidentified.size() > admission.maxUnidentified()) {
             Iterator<Channel> oldest = unidentified.iterator();
             Channel first = oldest.next();
             oldest.remove();
@@ -150,7 +150,7 @@ public final class Listener {
             log.warn(
                     "Too many open files would follow: more than {} connections say nothing, and"
                             + " the oldest are closed",
-                    admission.maxStrangers());
+                    admission.maxUnidentified());
         }
     }
 

@@ -164,7 +164,7 @@ final class PeerLink {
         failed(reason(cause));
         if (reset && isRefused(cause) && !closed && target != null) {
             reset = false;
-            dialer.news().gone(target);
+            dialer.events().gone(target);
         }
     }
 
@@ -304,7 +304,7 @@ final class PeerLink {
                 Refused refused = Refused.parseFrom(frame.header());
                 ErrorCode code = ErrorCode.of(refused.getCode());
                 if (code == ErrorCode.REMOVED) {
-                    dialer.news().removed(name);
+                    dialer.events().removed(name);
                 }
                 lose("refused, " + (code == null ? refused.getCode() : code) + ": "
                         + refused.getMessage());
@@ -324,7 +324,8 @@ final class PeerLink {
             }
             int level = welcome.getFeatureLevel();
             if (target != null) {
-                dialer.news().met(target, new PeerCapabilities(level, welcome.getMaxStateBytes()));
+                dialer.events()
+                        .met(target, new PeerCapabilities(level, welcome.getMaxStateBytes()));
             }
             FrameException outdated = dialer.local().outdated(welcome.getNode(), level);
             if (outdated != null) {

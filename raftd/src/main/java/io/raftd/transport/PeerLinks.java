@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class PeerLinks implements Transport, AutoCloseable {
     /** Receives events from the links, on the event loop. */
-    public interface News {
+    public interface LinkEvents {
         /** Reports that, according to a member, the cluster has removed this replica. */
         void removed(String byWhom);
 
@@ -101,9 +101,9 @@ public final class PeerLinks implements Transport, AutoCloseable {
             Executor background,
             HandshakeInfo local,
             long electionTimeoutMs,
-            News news,
+            LinkEvents events,
             Consumer<Throwable> fatal) {
-        dialer = new Dialer(sockets, background, local, electionTimeoutMs, news);
+        dialer = new Dialer(sockets, background, local, electionTimeoutMs, events);
         progressInterval = TimeUnit.MILLISECONDS.toNanos(electionTimeoutMs) / 10;
         long tick = Math.max(MIN_TICK_MS, electionTimeoutMs / 2);
         ticking = sockets.loop()
@@ -242,7 +242,7 @@ public final class PeerLinks implements Transport, AutoCloseable {
      * yet.
      */
     void met(ReplicaId replica, String address, PeerCapabilities capabilities) {
-        dialer.news().met(replica, capabilities);
+        dialer.events().met(replica, capabilities);
         PeerLink peer = peers.get(replica);
         TemporaryLink nonMember = nonMembers.get(replica);
         if (peer != null) {

@@ -22,8 +22,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Opens connections, one after the other, does harm on each, and leaves most of them hanging, until
- * its time is over. Then it says how many they were.
+ * Floods the nodes of a test cluster with connections that send invalid or incomplete input, and
+ * leaves many of them open. It stops at a deadline and returns the number of connections made.
  */
 final class Attacker implements Callable<Integer> {
     private static final int LEFT_OPEN = 100;
@@ -36,7 +36,12 @@ final class Attacker implements Callable<Integer> {
     private final long paceNs;
     private final Deque<Socket> open = new ArrayDeque<>();
 
-    /** {@code until}: by System.nanoTime; {@code paceNs}: to wait between two connections. */
+    /**
+     * Creates an attacker.
+     *
+     * @param until the deadline, in {@code System.nanoTime()}
+     * @param paceNs the pause between two connections
+     */
     Attacker(List<Endpoint> targets, long seed, long until, long paceNs) {
         this.targets = targets;
         this.random = new Random(seed);
@@ -53,7 +58,7 @@ final class Attacker implements Callable<Integer> {
                 Socket socket = new Socket(target.host(), target.port());
                 open.add(socket);
                 count++;
-                harm(socket);
+                sendBadInput(socket);
                 if (open.size() > LEFT_OPEN) {
                     Socket oldest = open.remove();
                     oldest.setSoLinger(random.nextBoolean(), 0);
@@ -69,7 +74,7 @@ final class Attacker implements Callable<Integer> {
         return count;
     }
 
-    private void harm(Socket socket) throws IOException {
+    private void sendBadInput(Socket socket) throws IOException {
         OutputStream out = socket.getOutputStream();
         byte[] noise = new byte[1 + random.nextInt(100_000)];
         random.nextBytes(noise);

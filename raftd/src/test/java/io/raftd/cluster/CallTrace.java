@@ -13,7 +13,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The system calls of a process as {@code strace -f -ttt -T} has written them down. */
+/**
+ * Parses the output of {@code strace -f -ttt -T} to find out when a process fsynced a value and
+ * when it replied. All times are in seconds.
+ */
 final class CallTrace {
     private static final Set<String> FSYNCS = Set.of("fsync", "fdatasync");
     private static final Set<String> WRITES = Set.of("write", "writev", "pwrite64", "pwritev");
@@ -21,7 +24,7 @@ final class CallTrace {
             Set.of("write", "writev", "sendto", "sendmsg", "sendmmsg");
     private static final Set<String> RECEIVES = Set.of("read", "readv", "recvfrom", "recvmsg");
 
-    /** What {@link Strace#recorded} asks for. */
+    /** The system calls that {@link Strace#recorded} must trace. */
     static final String CALLS = "fsync,fdatasync,write,writev,pwrite64,pwritev,"
             + "sendto,sendmsg,sendmmsg,read,readv,recvfrom,recvmsg";
 
@@ -33,10 +36,16 @@ final class CallTrace {
     private static final Pattern ENDED =
             Pattern.compile(TIMED + "<\\.\\.\\. (\\w+) resumed>(.*) = (-?\\d+).*<\\d+\\.\\d+>");
 
-    /** One call: its first argument, all that is known of the others, and its times in s. */
-    record Call(String name, String file, String text, boolean good, double start, double end) {}
+    /**
+     * One system call.
+     *
+     * @param file the file descriptor in the first argument
+     * @param text the other arguments, as printed
+     */
+    record SystemCall(
+            String name, String file, String text, boolean succeeded, double start, double end) {}
 
-    private final List<Call> calls = new ArrayList<>();
+    private final List<SystemCall> calls = new ArrayList<>();
 
     static CallTrace read(Path file) throws IOException {
         return of(Files.readAllLines(file, StandardCharsets.ISO_8859_1));
@@ -44,7 +53,7 @@ final class CallTrace {
 
     static CallTrace of(List<String> lines) {
         CallTrace trace = new CallTrace();
-        Map<String, Call> begun = new HashMap<>();
+        Map<String, SystemCall> begun = new HashMap<>();
         for (String line : lines) {
             Matcher whole = WHOLE.matcher(line);
             Matcher begins = BEGUN.matcher(line);
@@ -53,7 +62,7 @@ final class CallTrace {
                 double start = Double.parseDouble(begins.group(2));
                 begun.put(
                         begins.group(1),
-                        new Call(
+                        new SystemCall(
                                 begins.group(3),
                                 begins.group(4),
                                 begins.group(5),
@@ -61,23 +70,23 @@ final class CallTrace {
                                 start,
                                 0));
             } else if (ends.matches()) {
-                Call call = begun.remove(ends.group(1));
+                SystemCall call = begun.remove(ends.group(1));
                 if (call != null) {
-                    trace.calls.add(new Call(
+                    trace.calls.add(new SystemCall(
                             call.name,
                             call.file,
                             call.text + ends.group(4),
-                            isGood(ends.group(5)),
+                            isSuccess(ends.group(5)),
                             call.start,
                             Double.parseDouble(ends.group(2))));
                 }
             } else if (whole.matches()) {
                 double start = Double.parseDouble(whole.group(2));
-                trace.calls.add(new Call(
+                trace.calls.add(new SystemCall(
                         whole.group(3),
                         whole.group(4),
                         whole.group(5),
-                        isGood(whole.group(6)),
+                        isSuccess(whole.group(6)),
                         start,
                         start + Double.parseDouble(whole.group(7))));
             }
@@ -85,7 +94,7 @@ final class CallTrace {
         return trace;
     }
 
-    private static boolean isGood(String result) {
+    private static boolean isSuccess(String result) {
         return !result.startsWith("-");
     }
 
@@ -93,31 +102,28 @@ final class CallTrace {
         return calls.size();
     }
 
-    /** When the text was fsynced to the file that it was written to, in s; empty when never. */
+    /** Returns when the first successful fsync after a write of the text finished, if any did. */
     OptionalDouble fsynced(String text) {
         return calls.stream()
                 .filter(write -> WRITES.contains(write.name) && write.text.contains(text))
                 .flatMap(write -> calls.stream()
                         .filter(fsync -> FSYNCS.contains(fsync.name)
-                                && fsync.good
+                                && fsync.succeeded
                                 && fsync.file.equals(write.file)
                                 && fsync.start >= write.end))
-                .mapToDouble(Call::end)
+                .mapToDouble(SystemCall::end)
                 .min();
     }
 
-    /**
-     * When the next was sent to the connection on which the text had come in, in s; empty when it
-     * never came.
-     */
+    /** Returns when the process next wrote to the connection that delivered the text, if it did. */
     OptionalDouble answered(String text) {
         return calls.stream()
-                .filter(come -> RECEIVES.contains(come.name) && come.text.contains(text))
-                .flatMap(come -> calls.stream()
+                .filter(receive -> RECEIVES.contains(receive.name) && receive.text.contains(text))
+                .flatMap(receive -> calls.stream()
                         .filter(send -> SENDS.contains(send.name)
-                                && send.file.equals(come.file)
-                                && send.start >= come.end))
-                .mapToDouble(Call::start)
+                                && send.file.equals(receive.file)
+                                && send.start >= receive.end))
+                .mapToDouble(SystemCall::start)
                 .min();
     }
 }

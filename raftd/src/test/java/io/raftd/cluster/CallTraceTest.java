@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** Tests that {@link CallTrace} finds the times of fsyncs and replies in sample strace output. */
 class CallTraceTest {
     private static final List<String> LINES = List.of(
             "7 100.000100 recvfrom(54, \"..put-1..\", 2048, 0, NULL, NULL) = 24 <0.000020>",
@@ -24,17 +25,17 @@ class CallTraceTest {
     private final CallTrace trace = CallTrace.of(LINES);
 
     @Test
-    void aForceCountsThatBeganAfterTheWriteAndOnItsFile() {
+    void findsFsyncOfSameFileAfterWrite() {
         assertThat(trace.fsynced("put-1")).hasValue(100.0007);
     }
 
     @Test
-    void aForceThatFailedIsNone() {
+    void ignoresFailedFsync() {
         assertThat(trace.fsynced("put-2")).isEmpty();
     }
 
     @Test
-    void anAnswerGoesWhereTheRequestCameFrom() {
+    void findsReplyOnConnectionOfRequest() {
         assertThat(trace.answered("put-1")).hasValue(100.0008);
         assertThat(trace.answered("put-2")).hasValue(100.0012);
         assertThat(trace.answered("put-3")).isEmpty();

@@ -28,13 +28,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clients, each in a thread of its own, that ask for one thing after the other on a few keys, and
- * keep the history of it. The keys are given up for new ones from time to time.
+ * Runs random operations against a live cluster and records their history for a linearizability
+ * check. Each client has its own thread and sends one request at a time. The clients share a few
+ * keys and periodically switch to new keys.
  */
 final class ConcurrentClients implements AutoCloseable {
-    private static final int CALLS_OF_AN_ERA = 2000;
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
-    private static final Duration LAST_PATIENCE = Duration.ofSeconds(30);
+    private static final int CALLS_PER_KEY_SET = 2000;
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration FINAL_READ_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration BOUND = Duration.ofSeconds(60);
 
     private final LiveCluster cluster;
@@ -52,7 +53,7 @@ final class ConcurrentClients implements AutoCloseable {
             int number = i;
             SplittableRandom own = random.split();
             this.clients.add(CompletableFuture.runAsync(
-                    () -> ask(number, own), ConcurrentClients::inThread));
+                    () -> runClient(number, own), ConcurrentClients::inThread));
         }
     }
 
@@ -62,9 +63,9 @@ final class ConcurrentClients implements AutoCloseable {
         thread.start();
     }
 
-    private void ask(int number, SplittableRandom random) {
+    private void runClient(int number, SplittableRandom random) {
         String seen = null;
-        try (ClusterClient client = cluster.client(PATIENCE)) {
+        try (ClusterClient client = cluster.client(REQUEST_TIMEOUT)) {
             while (!stopped) {
                 Call call = next(random, seen);
                 CallResult outcome = run(client, number, call);
@@ -75,23 +76,23 @@ final class ConcurrentClients implements AutoCloseable {
         }
     }
 
-    /** Each value is written once; {@code seen}: the one that this client has read last. */
+    /** Picks a random call with a unique value. {@code seen} is the value this client last read. */
     private Call next(SplittableRandom random, @Nullable String seen) {
         int number = calls.getAndIncrement();
-        int era = number / CALLS_OF_AN_ERA;
-        String key = "value-" + era + "-" + random.nextInt(3);
+        int keySet = number / CALLS_PER_KEY_SET;
+        String key = "value-" + keySet + "-" + random.nextInt(3);
         return switch (random.nextInt(16)) {
             case 0, 1, 2, 3 -> Call.get(key);
             case 4, 5, 6 -> Call.put(key, "v" + number);
             case 7, 8 -> Call.compareAndSet(key, seen, "v" + number);
             case 9 -> Call.delete(key);
-            case 10 -> Call.scan("value-" + era + "-", 2);
-            case 11, 12 -> Call.get("counter-" + era);
-            default -> Call.increment("counter-" + era, 1);
+            case 10 -> Call.scan("value-" + keySet + "-", 2);
+            case 11, 12 -> Call.get("counter-" + keySet);
+            default -> Call.increment("counter-" + keySet, 1);
         };
     }
 
-    /** Null when the client was not told what came of it, or that it did nothing. */
+    /** Sends and records a call. Returns null if it was refused or its outcome is unknown. */
     private @Nullable CallResult run(ClusterClient client, int number, Call call) {
         int id = history.invoked(number, call, System.nanoTime());
         io.raftd.client.Outcome answer = send(client, call);
@@ -130,7 +131,7 @@ final class ConcurrentClients implements AutoCloseable {
                 }
                 yield client.compareAndSet(expect.build(), argument);
             }
-            case RESTORE -> throw new IllegalStateException("no call of this load: " + call);
+            case RESTORE -> throw new IllegalStateException("unsupported call: " + call);
         };
     }
 
@@ -157,7 +158,7 @@ final class ConcurrentClients implements AutoCloseable {
                         .toList();
                 yield new CallResult.Page(pairs, answer.response().getPage().getMore());
             }
-            case RESTORE -> throw new IllegalStateException("no call of this load: " + call);
+            case RESTORE -> throw new IllegalStateException("unsupported call: " + call);
         };
     }
 
@@ -169,7 +170,7 @@ final class ConcurrentClients implements AutoCloseable {
         return unknown.get();
     }
 
-    /** Waits until so many more calls have been answered. */
+    /** Waits until the given number of additional operations have completed. */
     void awaitMore(int operations) {
         long wanted = answered.get() + operations;
         await().atMost(BOUND).until(() -> {
@@ -178,22 +179,22 @@ final class ConcurrentClients implements AutoCloseable {
         });
     }
 
-    /** Throws what ended a client, if anything did. */
+    /** Rethrows the exception of a failed client, if any. */
     void checkAlive() {
         clients.stream().filter(CompletableFuture::isDone).forEach(CompletableFuture::join);
     }
 
-    /** Returns when the time is over; throws what ended a client before that, if anything did. */
-    void goOn(long ms) throws InterruptedException, ExecutionException {
+    /** Lets the clients run for {@code ms} milliseconds. Throws early if a client fails. */
+    void runFor(long ms) throws InterruptedException, ExecutionException {
         try {
             CompletableFuture.anyOf(clients.toArray(CompletableFuture<?>[]::new))
                     .get(ms, TimeUnit.MILLISECONDS);
-        } catch (TimeoutException allGoOn) {
+        } catch (TimeoutException stillRunning) {
             return;
         }
     }
 
-    /** Reads every key once more, so that what is lost is missed, and judges the history. */
+    /** Stops the clients, reads every key to expose lost writes, and checks the history. */
     void finish() {
         stopped = true;
         clients.forEach(CompletableFuture::join);
@@ -203,7 +204,7 @@ final class ConcurrentClients implements AutoCloseable {
                 .map(Call::key)
                 .distinct()
                 .toList();
-        try (ClusterClient client = cluster.client(LAST_PATIENCE)) {
+        try (ClusterClient client = cluster.client(FINAL_READ_TIMEOUT)) {
             for (String key : keys) {
                 assertThat(run(client, 0, Call.get(key)))
                         .as("last read of %s", key)
@@ -213,7 +214,7 @@ final class ConcurrentClients implements AutoCloseable {
         history.check();
     }
 
-    /** Leaves the history, one line a call. */
+    /** Stops the clients and writes the history to a file, one line per call. */
     @Override
     public void close() throws IOException {
         stopped = true;

@@ -13,14 +13,14 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Disks that fail, that are slow, and that fill up, under load. */
+/** Tests a cluster of real processes under load while its disks fail, slow down or fill up. */
 class FailingDiskIT {
     private static final Duration SERVED_WITHIN = Duration.ofSeconds(30);
     private static final int DISK_FAILED = 69;
     private static final int CLIENTS = 4;
 
-    private interface Harm {
-        void to(LiveCluster cluster, ConcurrentClients load) throws Exception;
+    private interface DiskFault {
+        void applyTo(LiveCluster cluster, ConcurrentClients load) throws Exception;
     }
 
     @BeforeAll
@@ -28,14 +28,14 @@ class FailingDiskIT {
         TestHost.needsStrace();
     }
 
-    /** Three nodes under load; what is done to them costs nobody anything acknowledged. */
-    private static void under(SeededRun run, Harm harm) throws Exception {
+    /** Applies a fault to three nodes under load, and checks that no acknowledged write is lost. */
+    private static void underLoad(SeededRun run, DiskFault fault) throws Exception {
         try (LiveCluster cluster = new LiveCluster(run.directory(), 3)) {
             cluster.startAll();
             cluster.awaitReady();
             cluster.awaitWritable(SERVED_WITHIN);
             try (ConcurrentClients load = new ConcurrentClients(cluster, CLIENTS, run.seed())) {
-                harm.to(cluster, load);
+                fault.applyTo(cluster, load);
                 cluster.awaitWritable(SERVED_WITHIN);
                 load.awaitMore(100);
                 load.finish();
@@ -44,43 +44,44 @@ class FailingDiskIT {
         }
     }
 
-    /** A fsync that failed once may never succeed again, though the system would say so. */
+    /** The node must not retry, because a second fsync can succeed even though the data is lost. */
     @Case("S41/process")
     @Test
-    void aNodeWhoseForceFailsStopsAndSaysWhy() throws IOException {
+    void nodeExitsWithReasonWhenFsyncFails() throws IOException {
         SeededRun.of(
                 "fsync-fails",
-                run -> under(run, (cluster, load) -> {
+                run -> underLoad(run, (cluster, load) -> {
                     String leader = cluster.leader();
                     Map<String, String> errors =
                             Map.of(leader, "EIO", other(cluster, leader), "ENOSPC");
                     for (String node : errors.keySet()) {
                         String error = errors.get(node);
-                        with(
+                        injectIntoFsyncs(
                                 "error=" + error + ":when=3",
                                 cluster,
                                 node,
-                                () -> cluster.awaitEnd(node, DISK_FAILED));
+                                () -> cluster.awaitExit(node, DISK_FAILED));
                         assertThat(cluster.process(node).err())
                                 .contains("cannot fsync log/", "then start again")
                                 .contains(
                                         error.equals("EIO") ? "check the disk" : "free some space");
                         load.awaitMore(50);
-                        StoppedReplicas.checkSound(cluster.data(node));
+                        StoppedReplicas.checkIntact(cluster.data(node));
                         cluster.start(node);
                         cluster.process(node).awaitReady();
                     }
                 }));
     }
 
-    /** The leader counts itself when its disk is done; two others are a quorum without it. */
+    /** The two followers form a quorum, so commits do not wait for the leader's own fsync. */
     @Test
-    void aLeaderWithASlowDiskHoldsNobodyUp() throws IOException {
+    void slowLeaderDiskDoesNotBlockClients() throws IOException {
         SeededRun.of(
                 "slow-fsync",
-                run -> under(run, (cluster, load) -> {
+                run -> underLoad(run, (cluster, load) -> {
                     load.awaitMore(100);
-                    with("delay_enter=3s", cluster, cluster.leader(), () -> load.awaitMore(500));
+                    injectIntoFsyncs(
+                            "delay_enter=3s", cluster, cluster.leader(), () -> load.awaitMore(500));
                 }));
     }
 
@@ -90,7 +91,7 @@ class FailingDiskIT {
         TestHost.needsMounts();
         SeededRun.of("full-disk", run -> {
             try (Volumes volumes = Volumes.tmpfs(run.directory(), 3, 4 << 20)) {
-                under(run, (cluster, load) -> fill(volumes, cluster, load));
+                underLoad(run, (cluster, load) -> fill(volumes, cluster, load));
             }
         });
     }
@@ -121,13 +122,14 @@ class FailingDiskIT {
         return cluster.nodes().stream().filter(n -> !n.equals(node)).findFirst().orElseThrow();
     }
 
-    private static void with(String tampering, LiveCluster cluster, String node, Strace.Act act)
+    private static void injectIntoFsyncs(
+            String injection, LiveCluster cluster, String node, Strace.TracedAction action)
             throws Exception {
         Strace.during(
                 cluster.process(node),
                 cluster.directory().resolve(node + ".strace"),
                 Strace.FSYNCS,
-                tampering,
-                act);
+                injection,
+                action);
     }
 }

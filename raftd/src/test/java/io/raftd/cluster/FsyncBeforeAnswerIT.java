@@ -14,7 +14,7 @@ import java.util.OptionalDouble;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What is acknowledged is on the disks of a majority, by the system's own account. */
+/** Uses strace to verify that a majority of nodes fsync each write before the leader replies. */
 class FsyncBeforeAnswerIT {
     private static final Duration BOUND = Duration.ofSeconds(30);
     private static final int PUTS = 100;
@@ -24,9 +24,9 @@ class FsyncBeforeAnswerIT {
         TestHost.needsStrace();
     }
 
-    /** One put after the other, so that no fsync can stand for a later put's. */
+    /** The puts are sequential, so each put needs its own fsync. */
     @Test
-    void aMajorityForcesEachPutBeforeItIsAcknowledged() throws IOException {
+    void majorityFsyncsEachPutBeforeItIsAcknowledged() throws IOException {
         SeededRun.of("fsync-before-answer", run -> {
             try (LiveCluster cluster = new LiveCluster(run.directory(), 3)) {
                 cluster.startAll();
@@ -59,10 +59,11 @@ class FsyncBeforeAnswerIT {
         return cluster.directory().resolve(node + ".calls");
     }
 
-    /** All nodes from the given one on are traced while something is done. */
-    private static void recorded(LiveCluster cluster, int from, Strace.Act act) throws Exception {
+    /** Runs the action while tracing the nodes from list position {@code from} on. */
+    private static void recorded(LiveCluster cluster, int from, Strace.TracedAction action)
+            throws Exception {
         if (from == cluster.nodes().size()) {
-            act.run();
+            action.run();
             return;
         }
         String node = cluster.nodes().get(from);
@@ -70,7 +71,7 @@ class FsyncBeforeAnswerIT {
                 cluster.process(node),
                 file(cluster, node),
                 CallTrace.CALLS,
-                () -> recorded(cluster, from + 1, act));
+                () -> recorded(cluster, from + 1, action));
     }
 
     private static void check(LiveCluster cluster, String leader) throws IOException {

@@ -19,18 +19,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * While strangers flood the port of every node with whatever comes to their minds, good clients are
- * served about as well as before.
+ * Floods every node's port with invalid input, and checks that the write latency of a normal client
+ * stays within bounds.
  */
 class HostileBytesIT {
     private static final Duration SERVED_WITHIN = Duration.ofSeconds(30);
     private static final int ATTACKERS = 4;
     private static final int IDLE = 500;
 
-    /** Of each attacker: the machine's processors are for the nodes, not for making noise. */
+    /** Each attacker's pause between connections, which leaves CPU time for the nodes. */
     private static final long PACE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    /** Below this, in ms, a 99th percentile is the machine's affair. */
+    /** The minimum baseline for the p99 latency. Differences below it are machine noise. */
     private static final double USUAL_MS = 10;
 
     @Case("S44/process")
@@ -100,7 +100,7 @@ class HostileBytesIT {
         }
     }
 
-    /** Of puts, one after the other, for so many seconds. */
+    /** Sends sequential puts for the given time and returns their 99th percentile latency. */
     private static double p99Ms(LiveCluster cluster, int seconds) {
         List<Long> took = new ArrayList<>();
         ByteString value = ByteString.copyFrom(new byte[100]);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whatever comes to the port, the process lives and good clients are served. */
+/** Tests that one raftd process keeps serving clients despite invalid or oversized input. */
 class HostileBytesTest {
     private static final long ATTACK_NS = TimeUnit.SECONDS.toNanos(4);
 
@@ -53,7 +53,7 @@ class HostileBytesTest {
     }
 
     @AfterEach
-    void end() {
+    void stopProcess() {
         attackers.shutdownNow();
         client.close();
         daemon.close();
@@ -65,7 +65,7 @@ class HostileBytesTest {
 
     @Case("S44")
     @Test
-    void goodClientsAreServedAllTheWhile() throws Exception {
+    void servesClientsDuringFlood() throws Exception {
         assertThat(put(1).code()).isEqualTo(ErrorCode.OK);
         long until = System.nanoTime() + ATTACK_NS;
         List<Future<Integer>> attacks = new ArrayList<>();
@@ -83,14 +83,14 @@ class HostileBytesTest {
         }
         assertThat(served).isPositive();
         assertThat(daemon.err().lines().filter(line -> line.contains("refused")).count())
-                .as("lines about strangers")
+                .as("log lines about refusals")
                 .isBetween(1L, 5L);
         assertThat(daemon.err()).doesNotContain("unexpected reason");
         assertThat(daemon.stop()).isZero();
     }
 
     @Test
-    void whatIsOverTheLimitIsRefusedAndLeavesTheClientInPeace() {
+    void clientStaysUsableAfterOversizedRequest() {
         assertThat(put((1 << 20) - 1).code()).isEqualTo(ErrorCode.OK);
         assertThat(put(1 << 20).code()).isEqualTo(ErrorCode.TOO_LARGE);
         assertThat(put(1 << 21).code()).isEqualTo(ErrorCode.TOO_LARGE);

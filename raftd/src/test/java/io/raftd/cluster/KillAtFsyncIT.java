@@ -18,21 +18,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Killed at their k-th fsync or rename, in birth, in recovery and under load, nodes start again by
- * themselves, and nothing that was acknowledged is lost.
+ * Kills real nodes at their k-th fsync or rename, during bootstrap, during recovery and under load.
+ * Each node must restart without manual repair, and no acknowledged write may be lost.
  */
 class KillAtFsyncIT {
     private static final Duration SERVED_WITHIN = Duration.ofSeconds(30);
     private static final long STEP_MS = 50;
     private static final int KILLED = 128 + 9;
 
-    /** The calls of a new node: until it belongs to a cluster it makes not many more. */
-    private static final List<Point> BIRTH = points(8, 2, 2);
+    /** The kill points for a new node. They cover almost all of its calls during bootstrap. */
+    private static final List<Point> BOOTSTRAP_POINTS = points(8, 2, 2);
 
-    /** The calls of a node that recovers, and then serves. */
-    private static final List<Point> LIFE = points(12, 30, 3);
+    /** The kill points for a restarted node, which recovers and then serves clients. */
+    private static final List<Point> RESTART_POINTS = points(12, 30, 3);
 
-    /** Before the k-th of some system calls that a thread makes. */
+    /** A kill point, just before a thread's k-th use of the given system calls. */
     private record Point(String calls, int k) {
         List<String> wrapper() {
             return Strace.from(calls, "signal=KILL:when=" + k);
@@ -60,37 +60,39 @@ class KillAtFsyncIT {
 
     @Case("S39/process")
     @Test
-    void someFsyncs() throws IOException {
+    void survivesKillAtSampledFsyncs() throws IOException {
         SeededRun.of(
-                "kill-at-fsync", run -> kill(run, new Random(run.seed()).nextInt(BIRTH.size()), 2));
+                "kill-at-fsync",
+                run -> kill(run, new Random(run.seed()).nextInt(BOOTSTRAP_POINTS.size()), 2));
     }
 
     @Case("S39/process")
     @Test
     @Tag("gate")
     @Timeout(1800)
-    void allForcesOfAllNodes() throws IOException {
-        for (int deal = 0; deal < BIRTH.size(); deal++) {
-            int dealt = deal;
-            SeededRun.of("kill-at-fsync-" + deal, run -> kill(run, dealt, LIFE.size()));
+    void survivesKillAtEveryFsync() throws IOException {
+        for (int shard = 0; shard < BOOTSTRAP_POINTS.size(); shard++) {
+            int selected = shard;
+            SeededRun.of(
+                    "kill-at-fsync-" + shard, run -> kill(run, selected, RESTART_POINTS.size()));
         }
     }
 
-    /** Each node dies at its points, one life after the other, all of them under load. */
-    private static void kill(SeededRun run, int deal, int most) throws Exception {
+    /** Under load, kills and restarts each node once for each of its kill points. */
+    private static void kill(SeededRun run, int shard, int most) throws Exception {
         try (LiveCluster cluster = new LiveCluster(run.directory(), 3)) {
-            Map<String, Deque<Point>> deaths = new HashMap<>();
+            Map<String, Deque<Point>> pendingKills = new HashMap<>();
             for (String node : cluster.nodes()) {
-                Deque<Point> own = deal(deal + deaths.size(), most);
+                Deque<Point> own = shard(shard + pendingKills.size(), most);
                 cluster.start(node, own.remove().wrapper());
-                deaths.put(node, own);
+                pendingKills.put(node, own);
             }
             try (ConcurrentClients load = new ConcurrentClients(cluster, 4, run.seed())) {
-                while (!deaths.isEmpty()) {
-                    load.goOn(STEP_MS);
+                while (!pendingKills.isEmpty()) {
+                    load.runFor(STEP_MS);
                     for (String node : cluster.nodes()) {
                         if (!cluster.process(node).isAlive()) {
-                            restart(cluster, node, deaths);
+                            restart(cluster, node, pendingKills);
                         }
                     }
                 }
@@ -104,28 +106,28 @@ class KillAtFsyncIT {
     }
 
     /**
-     * One point of the birth, and its share of those of life, but so many at most: all whole deals
-     * together are all points.
+     * Returns one bootstrap point and up to {@code most} restart points. Without that limit, the
+     * shards together cover every point.
      */
-    private static Deque<Point> deal(int number, int most) {
-        Deque<Point> dealt = new ArrayDeque<>();
-        dealt.add(BIRTH.get(number % BIRTH.size()));
-        for (int i = number % BIRTH.size();
-                dealt.size() <= most && i < LIFE.size();
-                i += BIRTH.size()) {
-            dealt.add(LIFE.get(i));
+    private static Deque<Point> shard(int number, int most) {
+        Deque<Point> selected = new ArrayDeque<>();
+        selected.add(BOOTSTRAP_POINTS.get(number % BOOTSTRAP_POINTS.size()));
+        for (int i = number % BOOTSTRAP_POINTS.size();
+                selected.size() <= most && i < RESTART_POINTS.size();
+                i += BOOTSTRAP_POINTS.size()) {
+            selected.add(RESTART_POINTS.get(i));
         }
-        return dealt;
+        return selected;
     }
 
     private static void restart(
-            LiveCluster cluster, String node, Map<String, Deque<Point>> deaths) {
-        cluster.awaitEnd(node, KILLED);
-        StoppedReplicas.checkSound(cluster.data(node));
-        Deque<Point> left = deaths.get(node);
+            LiveCluster cluster, String node, Map<String, Deque<Point>> pendingKills) {
+        cluster.awaitExit(node, KILLED);
+        StoppedReplicas.checkIntact(cluster.data(node));
+        Deque<Point> left = pendingKills.get(node);
         assertThat(left).as("%s died once too often", node).isNotNull();
         if (left.isEmpty()) {
-            deaths.remove(node);
+            pendingKills.remove(node);
             cluster.start(node);
         } else {
             cluster.start(node, left.remove().wrapper());

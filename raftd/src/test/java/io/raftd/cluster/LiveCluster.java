@@ -27,19 +27,18 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Daemons that are the nodes of one cluster, each behind a relay of the {@link RelayNetwork}; all
- * gone when closed. The directory holds, of each node, what it wrote to its streams, and under its
- * name its data.
+ * A test cluster of real raftd processes that communicate through a {@link RelayNetwork}. Its
+ * directory holds each node's output and data. Closing the cluster kills all processes.
  */
 final class LiveCluster implements AutoCloseable {
     static final Duration ELECTION_TIMEOUT = Duration.ofMillis(400);
 
     private static final Duration SETTLED_WITHIN = Duration.ofSeconds(30);
 
-    /** Small, so that a short run fills many. */
+    /** A small segment size, so that a short run fills many segments. */
     private static final long SEGMENT_BYTES = 64 << 10;
 
-    /** A key, and its value, that tells whether writes succeed. */
+    /** The key and value used to check that writes succeed. */
     static final ByteString PROBE = ByteString.copyFromUtf8("probe");
 
     private final Path directory;
@@ -48,7 +47,7 @@ final class LiveCluster implements AutoCloseable {
     private final Map<String, Endpoint> ports = new HashMap<>();
     private final Map<String, DaemonProcess> processes = new HashMap<>();
 
-    /** Starts nothing yet. */
+    /** Allocates ports and relays, but starts no process. */
     LiveCluster(Path directory, int size) throws IOException {
         this.directory = Files.createDirectories(directory);
         nodes = IntStream.rangeClosed(1, size).mapToObj(i -> "n" + i).toList();
@@ -75,7 +74,7 @@ final class LiveCluster implements AutoCloseable {
         return directory.resolve(node).resolve("data");
     }
 
-    /** Where the node itself listens. */
+    /** Returns the node's own listening address, which bypasses its relay. */
     Endpoint port(String node) {
         return Objects.requireNonNull(ports.get(node));
     }
@@ -88,7 +87,7 @@ final class LiveCluster implements AutoCloseable {
         start(node, List.of());
     }
 
-    /** {@code wrapper}: the command under which the daemon runs. */
+    /** Starts a node under a {@code wrapper} command, such as strace. */
     void start(String node, List<String> wrapper) {
         String bootstrap = nodes.stream()
                 .map(n -> n + "=" + network.address(n))
@@ -123,7 +122,7 @@ final class LiveCluster implements AutoCloseable {
         processes.values().forEach(DaemonProcess::awaitReady);
     }
 
-    /** {@code name} without SIG. */
+    /** Sends a signal, whose {@code name} omits the SIG prefix. */
     void signal(String node, String name) {
         try {
             process(node).signal(name);
@@ -135,21 +134,21 @@ final class LiveCluster implements AutoCloseable {
         }
     }
 
-    /** Gone on return, and its data directory is sound. */
+    /** Kills a node, waits for it to exit and checks that its data directory is intact. */
     void kill(String node) {
         process(node).close();
-        StoppedReplicas.checkSound(data(node));
+        StoppedReplicas.checkIntact(data(node));
     }
 
-    /** As an operator does, once the node is ready. */
+    /** Waits until the node is ready, and then stops it with SIGTERM. */
     void stop(String node) {
         process(node).awaitReady();
         signal(node, "TERM");
-        awaitEnd(node, 0);
+        awaitExit(node, 0);
     }
 
-    /** The node ends by itself, with this exit code. */
-    void awaitEnd(String node, int exitCode) {
+    /** Waits for the node to exit and checks its exit code. */
+    void awaitExit(String node, int exitCode) {
         try {
             assertThat(process(node).exitCode()).as(process(node).err()).isEqualTo(exitCode);
         } catch (InterruptedException e) {
@@ -163,7 +162,7 @@ final class LiveCluster implements AutoCloseable {
         return new ClusterClient(new ClientOptions(all, timeout, Duration.ofSeconds(1)));
     }
 
-    /** A write succeeds within the bound. Returns after how many ms. */
+    /** Asserts that a write succeeds within the bound, and returns its duration in milliseconds. */
     long awaitWritable(Duration bound) {
         long begin = System.nanoTime();
         try (ClusterClient client = client(bound)) {
@@ -175,7 +174,7 @@ final class LiveCluster implements AutoCloseable {
         return (System.nanoTime() - begin) / 1_000_000;
     }
 
-    /** The node that says of itself that it leads. */
+    /** Waits until exactly one node reports that it is the leader, and returns that node. */
     String leader() {
         try (ClusterClient client = client(SETTLED_WITHIN)) {
             return await().atMost(SETTLED_WITHIN)
@@ -190,8 +189,8 @@ final class LiveCluster implements AutoCloseable {
     }
 
     /**
-     * All nodes come to the same applied index, the same digest, and the same content. Returns that
-     * index.
+     * Waits until all nodes have the same applied index, and returns that index. Asserts that their
+     * state digests and contents are equal.
      */
     long awaitEqual(Duration bound) {
         try (ClusterClient client = client(Duration.ofSeconds(5))) {
@@ -235,11 +234,11 @@ final class LiveCluster implements AutoCloseable {
     }
 
     /**
-     * Stops all nodes as an operator does. Their logs are then sound, and the same up to the index.
+     * Stops all nodes with SIGTERM, and checks that their logs are intact and equal up to an index.
      */
     void stopAll(long upTo) {
         nodes.forEach(node -> signal(node, "TERM"));
-        nodes.forEach(node -> awaitEnd(node, 0));
+        nodes.forEach(node -> awaitExit(node, 0));
         StoppedReplicas.checkEqual(nodes.stream().map(this::data).toList(), upTo);
     }
 

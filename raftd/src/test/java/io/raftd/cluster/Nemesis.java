@@ -20,11 +20,11 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Does harm to a cluster, drawn from a seed: one fault after the other, some of them at the same
- * time, and all kinds of them before one comes again.
+ * Injects seeded random process and network faults into a live test cluster. Several faults can be
+ * active at once. Every kind of fault occurs once before any kind repeats.
  */
 final class Nemesis {
-    private static final int AT_ONCE = 3;
+    private static final int MAX_ACTIVE = 3;
 
     private final LiveCluster cluster;
     private final RelayNetwork network;
@@ -35,11 +35,11 @@ final class Nemesis {
     private final Set<String> paused = new HashSet<>();
     private int active;
 
-    /** What can happen to a cluster. */
+    /** The kinds of fault. */
     enum Fault {
         KILL,
         KILL_ALL,
-        /** Killed, and the others are not told: what they send to it is lost. */
+        /** Kills a node without closing its peers' connections, so their messages are lost. */
         VANISH,
         RESTART,
         PAUSE,
@@ -61,19 +61,19 @@ final class Nemesis {
         this.random = new Random(seed);
     }
 
-    /** How often each kind has been done. */
+    /** Returns how often each kind of fault has been injected. */
     Map<Fault, Integer> done() {
         return Collections.unmodifiableMap(done);
     }
 
-    /** Until the next step. */
+    /** Returns a random pause to wait before the next step. */
     long pauseMs() {
         return 100L + random.nextInt(1500);
     }
 
-    /** Does the next harm, or ends all that is in force. */
+    /** Injects the next fault, or heals all active faults. */
     void step() {
-        if (active == AT_ONCE || active > 0 && random.nextBoolean()) {
+        if (active == MAX_ACTIVE || active > 0 && random.nextBoolean()) {
             heal();
             return;
         }
@@ -90,7 +90,7 @@ final class Nemesis {
         inject(fault, node);
     }
 
-    /** Ends all faults: every node runs, and every way is good. */
+    /** Heals the network, resumes paused nodes and restarts killed nodes. */
     void heal() {
         note("heal");
         active = 0;
@@ -101,7 +101,7 @@ final class Nemesis {
         down.clear();
     }
 
-    /** When what was done, for whoever looks into a failure. */
+    /** Appends a timestamped line to the fault log, for debugging a failed run. */
     private void note(String what) {
         try {
             Files.writeString(
@@ -131,10 +131,10 @@ final class Nemesis {
             case ONE_WAY -> network.set(node, other, Quality.STALLED);
             case DEAF -> others(node).forEach(o -> network.set(o, node, Quality.STALLED));
             case NO_CLIENTS -> network.set(RelayNetwork.CLIENTS, node, Quality.STALLED);
-            case DELAY -> everyWay(Quality.delayed(1 + random.nextInt(100)));
-            case NARROW -> everyWay(Quality.narrow(10_000 + random.nextInt(1_000_000)));
-            case CUT -> ends(node).forEach(end -> network.cut(node, end));
-            case TEAR -> ends(node).forEach(end -> network.tear(node, end));
+            case DELAY -> setAllLinks(Quality.delayed(1 + random.nextInt(100)));
+            case NARROW -> setAllLinks(Quality.narrow(10_000 + random.nextInt(1_000_000)));
+            case CUT -> counterparts(node).forEach(counterpart -> network.cut(node, counterpart));
+            case TEAR -> counterparts(node).forEach(counterpart -> network.tear(node, counterpart));
         }
     }
 
@@ -174,20 +174,20 @@ final class Nemesis {
         }
     }
 
-    private void everyWay(Quality quality) {
+    private void setAllLinks(Quality quality) {
         for (String node : cluster.nodes()) {
-            for (String end : ends(node)) {
-                network.set(end, node, quality);
-                network.set(node, end, quality);
+            for (String counterpart : counterparts(node)) {
+                network.set(counterpart, node, quality);
+                network.set(node, counterpart, quality);
             }
         }
     }
 
-    /** The clients, and all nodes but this one. */
-    private List<String> ends(String node) {
-        List<String> ends = others(node);
-        ends.add(RelayNetwork.CLIENTS);
-        return ends;
+    /** Returns everyone that the node talks to: the other nodes and the clients. */
+    private List<String> counterparts(String node) {
+        List<String> counterparts = others(node);
+        counterparts.add(RelayNetwork.CLIENTS);
+        return counterparts;
     }
 
     private List<String> others(String node) {

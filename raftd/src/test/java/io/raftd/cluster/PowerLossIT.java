@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * When all nodes lose their power at once, what they had not fsynced is gone, and nothing that was
- * acknowledged. Each node has a file system of its own.
+ * Simulates a simultaneous power loss on all nodes, each on its own ext4 image. Unsynced data is
+ * dropped, and every acknowledged write must survive.
  */
 class PowerLossIT {
     private static final int NODES = 3;
@@ -26,7 +26,7 @@ class PowerLossIT {
 
     @Case("S40/process")
     @Test
-    void nothingAcknowledgedIsLost() throws IOException {
+    void acknowledgedWritesSurvivePowerLoss() throws IOException {
         SeededRun.of("power-loss", run -> losePower(run, 2));
     }
 
@@ -34,7 +34,7 @@ class PowerLossIT {
     @Test
     @Tag("gate")
     @Timeout(1800)
-    void nothingAcknowledgedIsLostAgainAndAgain() throws IOException {
+    void acknowledgedWritesSurviveManyPowerLosses() throws IOException {
         SeededRun.of("power-losses", run -> losePower(run, 50));
     }
 
@@ -58,9 +58,9 @@ class PowerLossIT {
         }
     }
 
-    /** What the tests above rest on: they see it when a node acknowledges what it did not fsync. */
+    /** Validates the tests above. With fsync disabled, they must detect lost writes. */
     @Test
-    void aForceThatDoesNothingIsFoundOut() throws IOException {
+    void detectsLossWhenFsyncIsDisabled() throws IOException {
         SeededRun.of("power-loss-unsynced", run -> {
             try (Volumes volumes = Volumes.ext4(run.directory(), NODES);
                     LiveCluster cluster = new LiveCluster(run.directory(), NODES)) {

@@ -34,32 +34,36 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The network between nodes, and between clients and nodes. Before each node's port stands a relay,
- * whose address is the one that everybody knows; who dialled it, the first frame tells. From each
- * end to each other end leads one way, by which the bytes of all connections between the two travel
- * in that direction, whoever dialled.
+ * A set of TCP relays that injects network faults into a test cluster. Peers and clients reach each
+ * node through that node's relay, which identifies them by their first frame.
+ *
+ * <p>Faults apply between two parties. A party is one node, or all clients together. Each direction
+ * between two parties has a {@link Quality}, which applies to all of their connections, regardless
+ * of which party opened them.
  */
 final class RelayNetwork implements AutoCloseable {
-    /** The end that all clients are. */
+    /** The party that stands for all clients. */
     static final String CLIENTS = "clients";
 
-    /** Bytes that one direction of a connection holds before its sender has to wait. */
+    /**
+     * The number of bytes that one direction of a connection buffers before its sender must wait.
+     */
     private static final int WINDOW = 1 << 20;
 
     private final MultiThreadIoEventLoopGroup group =
             new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final EventLoop loop = group.next();
     private final Map<String, Endpoint> relays = new HashMap<>();
-    private final Map<Way, Quality> qualities = new HashMap<>();
+    private final Map<Direction, Quality> qualities = new HashMap<>();
     private final List<Connection> connections = new ArrayList<>();
 
-    private record Way(String from, String to) {}
+    private record Direction(String from, String to) {}
 
     /**
-     * How bytes travel one way.
+     * The conditions in one direction.
      *
-     * @param open false: they are taken from the sender and never arrive, nor does the end of the
-     *     connection, until the way is open again
+     * @param open whether bytes are delivered. If false, the relay holds back all bytes, and even a
+     *     close, until the direction is open again.
      */
     record Quality(boolean open, long delayMs, long bytesPerSecond) {
         static final Quality GOOD = new Quality(true, 0, Long.MAX_VALUE);
@@ -80,7 +84,7 @@ final class RelayNetwork implements AutoCloseable {
         }
     }
 
-    /** Puts a relay before the port at which a node will listen. */
+    /** Starts a relay for the port on which a node will listen. */
     void add(String node, int port) {
         ServerBootstrap server = new ServerBootstrap()
                 .group(group)
@@ -99,7 +103,7 @@ final class RelayNetwork implements AutoCloseable {
         relays.put(node, new Endpoint("127.0.0.1", relay));
     }
 
-    /** Under which the node is known to the others and to clients. */
+    /** Returns the address of the node's relay, which peers and clients connect to. */
     Endpoint address(String node) {
         Endpoint relay = relays.get(node);
         if (relay == null) {
@@ -110,12 +114,12 @@ final class RelayNetwork implements AutoCloseable {
 
     void set(String from, String to, Quality quality) {
         onLoop(() -> {
-            qualities.put(new Way(from, to), quality);
+            qualities.put(new Direction(from, to), quality);
             connections.forEach(Connection::drain);
         });
     }
 
-    /** All ways are good again, and what waited on them arrives. */
+    /** Restores good quality in all directions and delivers the buffered bytes. */
     void heal() {
         onLoop(() -> {
             qualities.clear();
@@ -123,32 +127,32 @@ final class RelayNetwork implements AutoCloseable {
         });
     }
 
-    /** Resets all connections between two ends. */
+    /** Resets all connections between two parties. */
     void cut(String one, String other) {
         onLoop(() -> between(one, other).forEach(Connection::reset));
     }
 
     /**
-     * Resets each connection between two ends as soon as bytes travel by it, when all but the last
-     * of them have arrived: within a frame.
+     * Resets each connection between two parties in the middle of a frame. The next chunk is
+     * delivered without its last byte, and the reset follows.
      */
     void tear(String one, String other) {
         onLoop(() -> between(one, other).forEach(c -> c.torn = true));
     }
 
     /**
-     * Resets all connections of an end at its side; the other sides are not told, and what they
-     * send is lost.
+     * Resets a party's connections on its side only. The other parties notice nothing, and their
+     * bytes are dropped.
      */
-    void vanish(String end) {
-        onLoop(() -> select(c -> c.joins(end)).forEach(c -> c.vanish(end)));
+    void vanish(String party) {
+        onLoop(() -> select(c -> c.joins(party)).forEach(c -> c.vanish(party)));
     }
 
     private Collection<Connection> between(String one, String other) {
         return select(c -> c.joins(one) && c.joins(other));
     }
 
-    /** A copy: connections that end while it is gone through remove themselves. */
+    /** Returns a copy, because closing connections remove themselves from the list. */
     private Collection<Connection> select(Predicate<Connection> wanted) {
         return connections.stream().filter(wanted).toList();
     }
@@ -163,14 +167,14 @@ final class RelayNetwork implements AutoCloseable {
         group.shutdownGracefully(0, 5, TimeUnit.SECONDS).syncUninterruptibly();
     }
 
-    /** From the one who dialled, through a relay, to a node. On the loop. */
+    /** One relayed connection to a node. Used only on the event loop. */
     private final class Connection {
         private final String node;
         private final int port;
         private final Pipe out;
         private final Pipe back;
 
-        /** Null until the first frame is there. */
+        /** The party that opened the connection, or null until its first frame arrives. */
         private @Nullable String dialler;
 
         private boolean torn;
@@ -184,11 +188,11 @@ final class RelayNetwork implements AutoCloseable {
             near.pipeline().addLast(out);
         }
 
-        boolean joins(String end) {
-            return end.equals(node) || end.equals(dialler);
+        boolean joins(String party) {
+            return party.equals(node) || party.equals(dialler);
         }
 
-        /** {@code first}: the first bytes that the dialler sent. */
+        /** Identifies the connecting party from its first bytes, and connects to the node. */
         void identify(ByteBuf first) {
             dialler = dialler(first);
             ChannelFuture dialled = new Bootstrap()
@@ -213,22 +217,23 @@ final class RelayNetwork implements AutoCloseable {
             });
         }
 
-        /** Whoever does not begin with a whole hello is no node. */
+        /** Returns the node named in the HELLO. Any other input counts as a client's. */
         private static String dialler(ByteBuf first) {
             try {
                 Frame frame = Frame.decode(first.nioBuffer(), FrameLimits.FIRST);
                 String from =
                         frame == null ? "" : Hello.parseFrom(frame.header()).getNode();
                 return from.isEmpty() ? CLIENTS : from;
-            } catch (FrameException | InvalidProtocolBufferException stranger) {
+            } catch (FrameException | InvalidProtocolBufferException notAHello) {
                 return CLIENTS;
             }
         }
 
         Quality quality(Pipe pipe) {
             String from = String.valueOf(dialler);
-            Way way = pipe == out ? new Way(from, node) : new Way(node, from);
-            return qualities.getOrDefault(way, Quality.GOOD);
+            Direction direction =
+                    pipe == out ? new Direction(from, node) : new Direction(node, from);
+            return qualities.getOrDefault(direction, Quality.GOOD);
         }
 
         void drain() {
@@ -241,8 +246,8 @@ final class RelayNetwork implements AutoCloseable {
             back.resetSource();
         }
 
-        void vanish(String end) {
-            Pipe of = end.equals(node) ? back : out;
+        void vanish(String party) {
+            Pipe of = party.equals(node) ? back : out;
             Pipe other = of == out ? back : out;
             other.lost = true;
             of.lost = true;
@@ -260,7 +265,7 @@ final class RelayNetwork implements AutoCloseable {
 
     private record Chunk(ByteBuf bytes, long due) {}
 
-    /** One direction of a connection: what comes from its source waits until it is due. */
+    /** One direction of a connection. It buffers bytes from its source until they are due. */
     private final class Pipe extends ChannelInboundHandlerAdapter {
         private final Connection connection;
         private final Deque<Chunk> waiting = new ArrayDeque<>();
@@ -300,7 +305,7 @@ final class RelayNetwork implements AutoCloseable {
             drain();
         }
 
-        /** Sends what is due, and comes back when more is. */
+        /** Sends the chunks that are due, and schedules itself for the next chunk. */
         void drain() {
             if (lost || sink == null || !connection.quality(this).open) {
                 return;
@@ -357,7 +362,7 @@ final class RelayNetwork implements AutoCloseable {
             connection.ended();
         }
 
-        /** The source takes bytes again: it is the other direction's sink. */
+        /** Resumes the opposite direction, whose sink is this pipe's source. */
         @Override
         public void channelWritabilityChanged(ChannelHandlerContext ctx) {
             connection.drain();

@@ -8,8 +8,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
 /**
- * One run of a test: what chance is drawn from, and a directory for all that it leaves, which is
- * kept when the run fails.
+ * One run of a randomized test, with its seed and its working directory. The directory is kept only
+ * if the run fails.
  */
 record SeededRun(long seed, Path directory) {
     private static final Path KEPT = Path.of("target", "hostile").toAbsolutePath();
@@ -18,7 +18,7 @@ record SeededRun(long seed, Path directory) {
         void run(SeededRun run) throws Exception;
     }
 
-    /** The seed is that of {@code -Dhostile.seed}, or a new one. */
+    /** Runs the body with the seed from {@code -Dhostile.seed}, or with a random seed. */
     static void of(String name, Body body) throws IOException {
         long seed = Long.getLong("hostile.seed", ThreadLocalRandom.current().nextInt());
         System.out.println(name + ": -Dhostile.seed=" + seed);

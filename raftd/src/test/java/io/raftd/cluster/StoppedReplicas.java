@@ -16,46 +16,46 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The data directories of stopped nodes, read from beginning to end. */
+/** Assertions that read and verify the data directories of stopped nodes. */
 final class StoppedReplicas {
     private StoppedReplicas() {}
 
-    /** Holds nothing, or nothing that its node would refuse to start with. */
-    static void checkSound(Path data) {
+    /** Asserts that the directory is uninitialized, or has no damage that would prevent a start. */
+    static void checkIntact(Path data) {
         if (Files.exists(data.resolve("identity"))) {
             read(data);
         }
     }
 
-    /** All are sound, and hold the same entries up to an index. */
+    /** Asserts that all directories are intact and hold the same entries up to an index. */
     static void checkEqual(List<Path> directories, long upTo) {
-        List<Stored> first = upTo(upTo, directories.get(0));
-        assertThat(first).last().extracting(Stored::index).isEqualTo(upTo);
+        List<StoredEntry> first = upTo(upTo, directories.get(0));
+        assertThat(first).last().extracting(StoredEntry::index).isEqualTo(upTo);
         for (Path data : directories) {
             assertThat(upTo(upTo, data)).as("the log in %s", data).isEqualTo(first);
         }
     }
 
-    private static List<Stored> upTo(long index, Path data) {
+    private static List<StoredEntry> upTo(long index, Path data) {
         return read(data).stream().filter(r -> r.index <= index).toList();
     }
 
-    /** An entry, by what tells it from any other one. */
-    private record Stored(long index, long term, int chain) {}
+    /** The fields that uniquely identify an entry. */
+    private record StoredEntry(long index, long term, int chain) {}
 
-    private static List<Stored> read(Path data) {
+    private static List<StoredEntry> read(Path data) {
         Reading reading = new Reading();
         try (DiskFiles files = DiskFiles.openToRead(data)) {
             DataDirectory.inspect(files, reading);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        assertThat(reading.damage).as("what is amiss in %s", data).isEmpty();
+        assertThat(reading.damage).as("damage in %s", data).isEmpty();
         return reading.records;
     }
 
     private static final class Reading implements LogVisitor {
-        private final List<Stored> records = new ArrayList<>();
+        private final List<StoredEntry> records = new ArrayList<>();
         private final List<Defect> damage = new ArrayList<>();
 
         @Override
@@ -63,7 +63,7 @@ final class StoppedReplicas {
 
         @Override
         public void record(Entry entry, long position) {
-            records.add(new Stored(entry.index(), entry.term(), entry.crc()));
+            records.add(new StoredEntry(entry.index(), entry.term(), entry.crc()));
         }
 
         @Override

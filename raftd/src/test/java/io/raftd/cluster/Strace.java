@@ -10,50 +10,53 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Tampers with the system calls of a daemon. Counts, such as {@code when=3}, are of each thread for
- * itself, and of each call.
+ * Uses strace to record the system calls of a test daemon, or to inject faults into them. A count
+ * such as {@code when=3} applies separately to each thread and each system call.
  */
 final class Strace {
     static final String FSYNCS = "fsync,fdatasync";
 
     private static final Duration BOUND = Duration.ofSeconds(20);
 
-    interface Act {
+    interface TracedAction {
         void run() throws Exception;
     }
 
     private Strace() {}
 
     /**
-     * A wrapper for a daemon that is traced from its first instruction on, as long as it lives: at
-     * all its calls when signals are to be sent, else, which is much faster, at those alone.
+     * Returns a command prefix that injects faults for the whole life of a daemon. It uses a
+     * seccomp filter to intercept only the given calls, which is much faster. Signal injection does
+     * not use the filter and intercepts every call.
      */
-    static List<String> from(String calls, String tampering) {
+    static List<String> from(String calls, String injection) {
         List<String> command = new ArrayList<>(List.of("strace", "-D", "-f"));
-        if (!tampering.contains("signal")) {
+        if (!injection.contains("signal")) {
             command.add("--seccomp-bpf");
         }
-        command.addAll(options(calls, tampering));
+        command.addAll(options(calls, injection));
         return command;
     }
 
-    /** Tampers with a running daemon while something is done. {@code output}: of strace. */
-    static void during(DaemonProcess daemon, Path output, String calls, String tampering, Act act)
+    /** Injects faults into a running daemon during the action. Strace writes to {@code output}. */
+    static void during(
+            DaemonProcess daemon, Path output, String calls, String injection, TracedAction action)
             throws Exception {
-        attached(daemon, output, options(calls, tampering), act);
+        attached(daemon, output, options(calls, injection), action);
     }
 
     /**
-     * Writes the calls of a running daemon into the file while something is done, for
-     * {@link CallTrace}.
+     * Records a running daemon's system calls during the action, in a file for {@link CallTrace}.
      */
-    static void recorded(DaemonProcess daemon, Path file, String calls, Act act) throws Exception {
+    static void recorded(DaemonProcess daemon, Path file, String calls, TracedAction action)
+            throws Exception {
         List<String> options =
                 List.of("-ttt", "-T", "-s", "4096", "-o", file.toString(), "-e", "trace=" + calls);
-        attached(daemon, file.resolveSibling(file.getFileName() + ".strace"), options, act);
+        attached(daemon, file.resolveSibling(file.getFileName() + ".strace"), options, action);
     }
 
-    private static void attached(DaemonProcess daemon, Path output, List<String> options, Act act)
+    private static void attached(
+            DaemonProcess daemon, Path output, List<String> options, TracedAction action)
             throws Exception {
         List<String> command = new ArrayList<>(List.of("strace", "-f"));
         command.addAll(options);
@@ -67,20 +70,20 @@ final class Strace {
             await().atMost(BOUND)
                     .until(() ->
                             Files.readString(output).contains("attached") || !strace.isAlive());
-            act.run();
+            action.run();
         } finally {
             strace.destroy();
             strace.waitFor();
         }
     }
 
-    private static List<String> options(String calls, String tampering) {
+    private static List<String> options(String calls, String injection) {
         return List.of(
                 "-o",
                 "/dev/null",
                 "-e",
                 "trace=" + calls,
                 "-e",
-                "inject=" + calls + ":" + tampering);
+                "inject=" + calls + ":" + injection);
     }
 }

@@ -12,19 +12,19 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The machine below the processes: its commands, and whether they may be used here. A test that
- * needs what there is not is skipped with the reason, but fails where {@code -Drequire.root=true}
- * says that nothing may be missing.
+ * Runs system commands for tests, and checks that the host has the tools and privileges that a test
+ * needs. If something is missing, the test is skipped with the reason. With
+ * {@code -Drequire.root=true} it fails instead.
  */
 final class TestHost {
     private TestHost() {}
 
-    /** The test traces processes. */
+    /** Requires a working strace. */
     static void needsStrace() {
         needs("strace", "-o", "/dev/null", "true");
     }
 
-    /** The test makes file systems and mounts them. */
+    /** Requires root, and the tools to create and mount file systems. */
     static void needsMounts() throws IOException {
         if (!Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0)) {
             missing("only root can mount file systems");
@@ -54,7 +54,7 @@ final class TestHost {
         abort(reason);
     }
 
-    /** Runs to its good end. */
+    /** Runs a command and asserts that it exits with code 0. */
     static void run(String... command) throws IOException, InterruptedException {
         Process process = start(command);
         String output = output(process);

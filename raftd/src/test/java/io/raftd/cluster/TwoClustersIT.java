@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clients whose endpoints lead to two clusters. */
+/** Tests that a client with endpoints from two clusters never writes to the wrong cluster. */
 class TwoClustersIT {
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
 
@@ -46,7 +46,7 @@ class TwoClustersIT {
     }
 
     @AfterEach
-    void end() {
+    void stopProcesses() {
         first.close();
         second.close();
     }
@@ -65,7 +65,7 @@ class TwoClustersIT {
         return new ClientOptions(List.of(endpoints), timeout, Duration.ofSeconds(1));
     }
 
-    /** Of one cluster alone. */
+    /** Returns the number of keys in the node's cluster. */
     private static int keys(Endpoint node) {
         try (ClusterClient client = new ClusterClient(options(DaemonProcess.SOON, node))) {
             Outcome all = client.scan(Scan.getDefaultInstance());
@@ -83,7 +83,7 @@ class TwoClustersIT {
 
     @Case("S50")
     @Test
-    void whenNothingTellsWhichIsMeantNeitherIsWrittenTo() {
+    void refusesWriteWhenClusterIsAmbiguous() {
         try (ClusterClient client = new ClusterClient(options(DaemonProcess.SOON, here, there))) {
             assertThat(client.put(KEY, KEY).code()).isEqualTo(ErrorCode.MISMATCH);
         }
@@ -92,7 +92,7 @@ class TwoClustersIT {
 
     @Case("S50")
     @Test
-    void aWriteForAClusterThatIsDownDoesNotGoToTheOther() {
+    void doesNotFailOverToOtherCluster() {
         UUID meant = cluster(here);
         ClientOptions options = options(Duration.ofSeconds(3), here, there);
         try (ClusterClient client = new ClusterClient(options, meant, new ClusterMemory())) {

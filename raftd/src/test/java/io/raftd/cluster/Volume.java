@@ -12,14 +12,14 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 
 /**
- * A file system of its own, mounted on a directory until it is closed; an image in a file, of which
- * a copy can be put in its place: then all is gone that had not been written to the image, as by a
- * loss of power.
+ * A small file system for disk fault tests, which stays mounted until it is closed. An ext4 volume
+ * simulates a power loss by reverting to a copy of its image file. The copy lacks all data that was
+ * only in the page cache.
  */
 final class Volume implements AutoCloseable {
     private static final String BYTES = "32M";
 
-    /** Nothing is written for its age alone while a test runs. */
+    /** A long commit interval keeps ext4 from flushing on its own during a test. */
     private static final String OPTIONS = "loop,commit=600";
 
     private static final int BLOCK = 64 << 10;
@@ -37,7 +37,7 @@ final class Volume implements AutoCloseable {
         copy = mountPoint.resolveSibling(mountPoint.getFileName() + ".copy");
     }
 
-    /** An empty ext4. */
+    /** Creates and mounts an empty ext4 image. */
     static Volume ext4(Path mountPoint) throws IOException, InterruptedException {
         Volume volume = new Volume(mountPoint);
         TestHost.run("truncate", "-s", BYTES, volume.image.toString());
@@ -46,7 +46,7 @@ final class Volume implements AutoCloseable {
         return volume;
     }
 
-    /** So many bytes of memory. */
+    /** Mounts a tmpfs of the given size. */
     static Volume tmpfs(Path mountPoint, long bytes) throws IOException, InterruptedException {
         Volume volume = new Volume(mountPoint);
         volume.mount("-t", "tmpfs", "-o", "size=" + bytes, "tmpfs");
@@ -63,7 +63,7 @@ final class Volume implements AutoCloseable {
         mounted = true;
     }
 
-    /** Copies what has been written to the image by now; nobody may be writing. */
+    /** Copies the image in its current state. No process may be writing to the volume. */
     void freeze() {
         await().atMost(BOUND).until(() -> {
             String before = written();
@@ -72,7 +72,7 @@ final class Volume implements AutoCloseable {
         });
     }
 
-    /** The counters of the device: they stand still while nothing is written to it. */
+    /** Returns the device's I/O counters, which stay unchanged while the device is idle. */
     private String written() throws IOException {
         for (String line : Files.readAllLines(Path.of("/proc/self/mounts"))) {
             String[] words = line.split(" ", 3);
@@ -84,14 +84,14 @@ final class Volume implements AutoCloseable {
         throw new IllegalStateException("nothing is mounted on " + mountPoint);
     }
 
-    /** The power is back: the directory is as it was frozen. Nobody may be using it. */
+    /** Remounts the volume from the copy that {@link #freeze} made. It must not be in use. */
     void revert() throws IOException, InterruptedException {
         unmount();
         Files.move(copy, image, StandardCopyOption.REPLACE_EXISTING);
         mountImage();
     }
 
-    /** Takes all the room that there is; who writes meanwhile may get some of it. */
+    /** Fills all free space with a file. Concurrent writers may get some of the space first. */
     void fill() throws IOException {
         FileStore store = Files.getFileStore(mountPoint);
         try (OutputStream file = Files.newOutputStream(filler())) {
@@ -105,7 +105,7 @@ final class Volume implements AutoCloseable {
         }
     }
 
-    /** Gives the room back. */
+    /** Frees the space that {@link #fill} took. */
     void drain() throws IOException {
         Files.delete(filler());
     }
@@ -119,7 +119,7 @@ final class Volume implements AutoCloseable {
         mounted = false;
     }
 
-    /** The image stays, for whoever looks into a failure. */
+    /** Unmounts the volume. The image file is kept for debugging. */
     @Override
     public void close() {
         try {

@@ -12,21 +12,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A file system for each node of a cluster, to be mounted before its directory is used. */
+/**
+ * Gives each node of a test cluster its own file system, to simulate power losses and full disks.
+ * Create the volumes before starting the nodes.
+ */
 final class Volumes implements AutoCloseable {
     private static final Duration BOUND = Duration.ofSeconds(30);
 
     private final List<Volume> volumes = new ArrayList<>();
 
-    private interface Making {
+    private interface VolumeFactory {
         Volume at(Path mountPoint) throws IOException, InterruptedException;
     }
 
-    private Volumes(Path directory, int nodes, Making making)
+    private Volumes(Path directory, int nodes, VolumeFactory factory)
             throws IOException, InterruptedException {
         try {
             for (int i = 1; i <= nodes; i++) {
-                volumes.add(making.at(directory.resolve("n" + i)));
+                volumes.add(factory.at(directory.resolve("n" + i)));
             }
         } catch (IOException | InterruptedException | RuntimeException | Error e) {
             close();
@@ -34,18 +37,18 @@ final class Volumes implements AutoCloseable {
         }
     }
 
-    /** That keep, when the power goes, what was fsynced. */
+    /** Mounts ext4 volumes, which keep fsynced data across {@link #losePower}. */
     static Volumes ext4(Path directory, int nodes) throws IOException, InterruptedException {
         return new Volumes(directory, nodes, Volume::ext4);
     }
 
-    /** Small ones. */
+    /** Mounts tmpfs volumes of the given size. */
     static Volumes tmpfs(Path directory, int nodes, long bytes)
             throws IOException, InterruptedException {
         return new Volumes(directory, nodes, at -> Volume.tmpfs(at, bytes));
     }
 
-    /** All at once; the nodes are gone on return. */
+    /** Simulates a power loss on all nodes at once. Their processes have exited on return. */
     void losePower(LiveCluster cluster) throws IOException, InterruptedException {
         cluster.nodes().forEach(node -> cluster.signal(node, "STOP"));
         cluster.nodes().forEach(node -> awaitStopped(cluster.process(node)));
@@ -56,7 +59,7 @@ final class Volumes implements AutoCloseable {
         }
     }
 
-    /** All threads have stopped, so that no system call is under way. */
+    /** Waits until all threads have stopped, so that no system call is in progress. */
     private static void awaitStopped(DaemonProcess daemon) {
         Path tasks = Path.of("/proc", Long.toString(daemon.pid()), "task");
         await().atMost(BOUND).until(() -> {
@@ -76,21 +79,21 @@ final class Volumes implements AutoCloseable {
         }
     }
 
-    /** No volume has any room left. */
+    /** Fills every volume. */
     void fill() throws IOException {
         for (Volume volume : volumes) {
             volume.fill();
         }
     }
 
-    /** There is room again. */
+    /** Frees the space that {@link #fill} took. */
     void drain() throws IOException {
         for (Volume volume : volumes) {
             volume.drain();
         }
     }
 
-    /** All of them, whatever becomes of one. */
+    /** Unmounts every volume, even if one of them fails. */
     @Override
     public void close() {
         List<Throwable> failures = new ArrayList<>();

@@ -1,7 +1,7 @@
 /**
- * Real processes under hostile conditions: daemons with a network between them that delays, cuts
- * and stalls, killed and stopped at any instant, on disks that fail, fill up and lose their power.
- * Real clients keep a history all the while, and {@link io.raftd.history} judges it.
+ * Tests clusters of real raftd processes under faults. The network delays, resets and stalls
+ * connections. Processes are killed and paused. Disks fail, fill up and lose power. Real clients
+ * record their operations throughout, and {@link io.raftd.history} checks them for linearizability.
  */
 @NullMarked
 package io.raftd.cluster;

@@ -15,9 +15,12 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * The definition of linearizability, literally: some order of all known and some of the unknown
- * operations, in which none comes after one that was invoked when it had returned, explains what
- * all clients were told. With a store of its own.
+ * A reference linearizability checker that tries every order, used to test the fast checker. It has
+ * its own model of the store.
+ *
+ * <p>A history is linearizable if some sequential order produces every result that the clients saw.
+ * The order includes all completed operations and any subset of those with an unknown outcome. If
+ * one operation returned before another was invoked, it must come first.
  */
 final class BruteForce {
     private BruteForce() {}
@@ -36,15 +39,15 @@ final class BruteForce {
             boolean inTime = rest.stream().allMatch(o -> o.returned() >= next.invoked());
             NavigableMap<String, String> after = new TreeMap<>(store);
             CallResult outcome = execute(next.call(), after);
-            boolean asTold = next.outcome() == null || next.outcome().equals(outcome);
-            if (inTime && asTold && holds(rest, after)) {
+            boolean matches = next.outcome() == null || next.outcome().equals(outcome);
+            if (inTime && matches && holds(rest, after)) {
                 return true;
             }
         }
         return false;
     }
 
-    /** Carries out a call on a store. */
+    /** Applies a call to the store and returns its result. */
     static CallResult execute(Call call, NavigableMap<String, String> store) {
         String key = call.key();
         String value = store.get(key);

@@ -3,19 +3,20 @@ package io.raftd.history;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client asks of the store. Keys are ASCII, so that their order is that of their bytes.
+ * A client's request to the key-value store, as recorded in a history. Keys must be ASCII, so that
+ * string order equals byte order.
  *
- * @param key of a scan, the prefix of its keys
- * @param argument the value to write; of an increment the number to add, of a scan the most keys
- *     that it wants, 0 for all
- * @param expected by a compare-and-set: the value, null for an absent key
+ * @param key the key, or the prefix for a scan
+ * @param argument the value to write, the amount of an increment, or the limit of a scan (0 means
+ *     no limit)
+ * @param expected the value that a compare-and-set expects, or null if it expects an absent key
  */
 public record Call(
         Kind kind,
         String key,
         @Nullable String argument,
         @Nullable String expected) {
-    /** What is done to the key. */
+    /** The type of request. */
     public enum Kind {
         GET,
         PUT,
@@ -25,7 +26,7 @@ public record Call(
         RESTORE,
         SCAN;
 
-        /** Whether it changes nothing. */
+        /** Returns whether this type is read-only. */
         public boolean reads() {
             return this == GET || this == SCAN;
         }
@@ -43,7 +44,7 @@ public record Call(
         return new Call(Kind.DELETE, key, null, null);
     }
 
-    /** {@code expected} is null for an absent key. */
+    /** Returns a compare-and-set. A null {@code expected} requires the key to be absent. */
     public static Call compareAndSet(String key, @Nullable String expected, String value) {
         return new Call(Kind.COMPARE_AND_SET, key, value, expected);
     }
@@ -52,12 +53,12 @@ public record Call(
         return new Call(Kind.INCREMENT, key, Long.toString(by), null);
     }
 
-    /** What a restore of all keys does to one of them; {@code value} is null when it lacks it. */
+    /** Returns the effect of a snapshot restore on one key. A null value deletes the key. */
     public static Call restore(String key, @Nullable String value) {
         return new Call(Kind.RESTORE, key, value, null);
     }
 
-    /** One page of at most {@code limit} keys, 0 for all. */
+    /** Returns a scan for one page of at most {@code limit} keys. A limit of 0 means all keys. */
     public static Call scan(String prefix, int limit) {
         return new Call(Kind.SCAN, prefix, Integer.toString(limit), null);
     }

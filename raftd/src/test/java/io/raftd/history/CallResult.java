@@ -3,24 +3,24 @@ package io.raftd.history;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a client was told of its call. */
+/** The result that a client received for a {@link Call}, as recorded in a history. */
 public sealed interface CallResult {
-    /** A get's value, null when there is no such key. */
+    /** The result of a get. The value is null if the key is absent. */
     record Found(@Nullable String value) implements CallResult {}
 
-    /** A put, delete or compare-and-set was done; whether the key was there before. */
+    /** A successful put, delete or compare-and-set, and whether the key existed before. */
     record Written(boolean existed) implements CallResult {}
 
-    /** An increment was done, and led to this number. */
+    /** A successful increment, with the new value. */
     record Sum(long value, boolean existed) implements CallResult {}
 
-    /** A restore was done. */
+    /** A successful restore. */
     record Restored() implements CallResult {}
 
-    /** The key was not as expected, or no number; nothing was changed. */
+    /** A compare-and-set or an increment that failed and changed nothing. */
     record Failed() implements CallResult {}
 
-    /** A scan's keys in order, and whether there were more than it wanted. */
+    /** The sorted result of a scan, and whether more keys exist beyond its limit. */
     record Page(List<Pair> pairs, boolean more) implements CallResult {
         public Page {
             pairs = List.copyOf(pairs);

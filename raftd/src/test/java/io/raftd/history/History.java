@@ -6,35 +6,35 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all clients of a run asked for, and what came of it; they may tell it from many threads.
- * Times are in ns, of one monotonic clock for all.
+ * Records the calls and results of all clients in a test run, and checks them for linearizability.
+ * This class is thread-safe. All times must be nanoseconds from the same monotonic clock.
  */
 public final class History {
-    /** Null for a call that was refused. */
+    /** The operations by id. A refused call leaves null. */
     private final List<@Nullable Operation> operations = new ArrayList<>();
 
     /**
-     * A client is about to call; returns a number by which to tell of the end. A call whose end is
-     * never told may have taken effect at any time since, or not.
+     * Records the start of a call and returns its id. If no result is ever recorded, the call may
+     * have taken effect at any later time, or never.
      */
     public synchronized int invoked(int client, Call call, long nanos) {
         operations.add(Operation.unknown(client, call, nanos));
         return operations.size() - 1;
     }
 
-    /** The client has the outcome of its call. */
+    /** Records the result of a call. */
     public synchronized void returned(int id, CallResult outcome, long nanos) {
         Operation asked = Objects.requireNonNull(operations.get(id));
         operations.set(
                 id, new Operation(asked.client(), asked.call(), outcome, asked.invoked(), nanos));
     }
 
-    /** The client knows that its call never took effect, and never will. */
+    /** Records that a call has not taken effect and never will. */
     public synchronized void refused(int id) {
         operations.set(id, null);
     }
 
-    /** All that was not refused, in the order of the calls. */
+    /** Returns the operations in invocation order, without the refused calls. */
     public synchronized List<Operation> operations() {
         List<Operation> all = new ArrayList<>(operations.size());
         for (Operation operation : operations) {
@@ -45,7 +45,9 @@ public final class History {
         return all;
     }
 
-    /** Throws AssertionError, with the shortest beginning that shows it, unless linearizable. */
+    /**
+     * Throws an AssertionError with the shortest failing prefix if the history is not linearizable.
+     */
     public void check() {
         String flaw = Linearizability.flaw(operations());
         if (flaw != null) {

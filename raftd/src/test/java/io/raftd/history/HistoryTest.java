@@ -16,11 +16,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
+/** Tests how {@link History} records unanswered, refused and concurrent calls. */
 class HistoryTest {
     private final History history = new History();
 
     @Test
-    void anAnswerThatNeverCameMayHaveBeenAnything() {
+    void unansweredWriteMayTakeEffect() {
         history.invoked(1, Call.put("k", "a"), 1);
         int read = history.invoked(2, Call.get("k"), 2);
         history.returned(read, new Found("a"), 3);
@@ -28,7 +29,7 @@ class HistoryTest {
     }
 
     @Test
-    void whatWasRefusedNeverWas() {
+    void refusedWriteMustNotTakeEffect() {
         int write = history.invoked(1, Call.put("k", "a"), 1);
         int read = history.invoked(2, Call.get("k"), 2);
         history.returned(read, new Found("a"), 3);
@@ -40,7 +41,7 @@ class HistoryTest {
     }
 
     @Test
-    void manyThreadsTell() throws InterruptedException, ExecutionException {
+    void recordsFromManyThreads() throws InterruptedException, ExecutionException {
         AtomicLong counter = new AtomicLong();
         ExecutorService threads = Executors.newFixedThreadPool(4);
         List<Future<?>> done = new ArrayList<>();

@@ -11,13 +11,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a history is linearizable (Herlihy and Wing): whether a store that does one call at a
- * time could have told the clients all that they were told, each between its call and its answer.
- * Keys are independent, so a history is linearizable when that of each key is; keys that a scan
- * sees together are judged together.
+ * Checks whether a history of client operations is linearizable (Herlihy and Wing). It is
+ * linearizable if a sequential store could have produced every result, running each operation
+ * between its invocation and its return.
+ *
+ * <p>Keys are independent, so each key is checked separately. Keys that share a scan are checked
+ * together.
  */
 public final class Linearizability {
-    /** Of one search; some hundred bytes each. */
+    /** The state limit of one search. Each state takes a few hundred bytes. */
     private static final long MAX_STATES = 1_000_000;
 
     private static final int ROWS = 20;
@@ -25,8 +27,10 @@ public final class Linearizability {
     private Linearizability() {}
 
     /**
-     * Null when the history is linearizable; else the shortest beginning of it that is not, for
-     * people to read. Throws IllegalStateException when that is too hard to tell.
+     * Returns null if the history is linearizable, and otherwise describes its shortest failing
+     * prefix.
+     *
+     * @throws IllegalStateException if the search exceeds its state limit
      */
     public static @Nullable String flaw(List<Operation> history) {
         for (List<Operation> part : independent(history)) {
@@ -46,7 +50,7 @@ public final class Linearizability {
                 .toList());
     }
 
-    /** The operations by groups of keys that no scan joins. */
+    /** Partitions the operations into groups of keys, so that no scan spans two groups. */
     private static Iterable<List<Operation>> independent(List<Operation> history) {
         TreeMap<String, String> parents = new TreeMap<>();
         for (Operation o : history) {
@@ -102,17 +106,17 @@ public final class Linearizability {
         int returned = known.size();
         while (returned - ordered > 1) {
             int half = (ordered + returned) >>> 1;
-            List<Operation> some = beginning(history, known, half);
+            List<Operation> some = prefix(history, known, half);
             if (new LinearizationSearch(empty, some, MAX_STATES).succeeds()) {
                 ordered = half;
             } else {
                 returned = half;
             }
         }
-        List<Operation> shortest = beginning(history, known, returned);
+        List<Operation> shortest = prefix(history, known, returned);
         LinearizationSearch search = new LinearizationSearch(empty, shortest, MAX_STATES);
         if (search.succeeds()) {
-            throw new IllegalStateException("an order of the whole is none of its beginning");
+            throw new IllegalStateException("the failing prefix is linearizable");
         }
         return "no order explains %s, the first of %,d to return that cannot be;%n"
                         .formatted(row(known.get(returned - 1), shortest), known.size())
@@ -120,25 +124,28 @@ public final class Linearizability {
                         .formatted(search.furthest(), table(shortest));
     }
 
-    /** The history up to the {@code count}th return: what was under way then is in doubt. */
-    private static List<Operation> beginning(
+    /**
+     * Returns the history up to return number {@code count}. Operations still in progress at that
+     * time get an unknown outcome.
+     */
+    private static List<Operation> prefix(
             List<Operation> history, List<Operation> known, int count) {
         long end = known.get(count - 1).returned();
-        List<Operation> beginning = new ArrayList<>(known.subList(0, count));
+        List<Operation> prefix = new ArrayList<>(known.subList(0, count));
         for (Operation o : history) {
             if (!o.isKnown() && o.invoked() <= end) {
-                beginning.add(o);
+                prefix.add(o);
             }
         }
         for (Operation o : known.subList(count, known.size())) {
             if (o.invoked() <= end) {
-                beginning.add(Operation.unknown(o.client(), o.call(), o.invoked()));
+                prefix.add(Operation.unknown(o.client(), o.call(), o.invoked()));
             }
         }
-        return beginning;
+        return prefix;
     }
 
-    /** The operations that ended last, and the last ones in doubt, by the time of their call. */
+    /** Formats the latest completed and the latest unanswered operations, in invocation order. */
     private static String table(List<Operation> history) {
         Stream<Operation> known = history.stream()
                 .filter(Operation::isKnown)
@@ -157,7 +164,7 @@ public final class Linearizability {
                 : text.toString();
     }
 
-    /** Times in us since the first call. */
+    /** Formats one operation, with times in microseconds since the first invocation. */
     private static String row(Operation o, List<Operation> history) {
         long zero = history.stream().mapToLong(Operation::invoked).min().orElse(0);
         String invoked = "%,d".formatted((o.invoked() - zero) / 1000);

@@ -19,35 +19,38 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The search for an order of some operations in which each has the outcome that its client saw, and
- * none comes after one that was invoked when it had returned. It goes from one operation to the
- * next, and back where nothing fits (Wing and Gong), and remembers which sets of operations led to
- * which state (Lowe). The operation that returned first is tried first, so that what is ordered is
- * a stretch of all returns and few beyond it.
+ * Searches for a linearization of a history: an order of its operations that respects real time and
+ * produces every result that the clients saw.
  *
- * <p>An operation of unknown outcome may come anywhere behind its invocation, or nowhere. If there
- * is an order at all there is one with as few of them as possible, each as late as possible, and of
- * equal ones the oldest; only such are looked for. So none comes where it changes nothing, or where
- * the operation behind it would be the same, or could as well be before it.
+ * <p>The search backtracks (Wing and Gong) and caches which sets of operations led to which state
+ * (Lowe). It tries completed operations in the order of their returns. The <em>frontier</em> is the
+ * first of them that is not yet ordered. Usually few operations after the frontier are ordered, so
+ * cache keys stay small.
+ *
+ * <p>An <em>unknown write</em> is a write whose outcome the client never learned. It may take
+ * effect at any time after its invocation, or never. It is enough to consider orders that use as
+ * few unknown writes as possible, place them as late as possible, and take the oldest of equal
+ * writes first. The search therefore skips an unknown write that changes nothing, makes no
+ * difference to the next operation, or commutes with that operation.
  */
 final class LinearizationSearch {
-    /** What stands for all values on which no outcome depends any more. */
+    /** Replaces every value that no remaining result depends on, so that more states are equal. */
     private static final String UNREAD = "(unread)";
 
     private static final int STATES_SHOWN = 4;
 
     private final List<Operation> known;
-    /** Of the operations from i on the earliest invocation. */
+    /** {@code earliest[i]} is the earliest invocation among the operations from index i on. */
     private final long[] earliest;
 
-    private final List<Unknown> unknown;
+    private final List<UnknownWrites> unknown;
     private final Map<String, Long> lastRead;
-    private final boolean counts;
+    private final boolean hasIncrements;
     private final long maxStates;
     private final BitSet ordered = new BitSet();
     private final BitSet used = new BitSet();
     private final Deque<Position> path = new ArrayDeque<>();
-    /** With which doubtful writes it got there; one set holds no other. */
+    /** For each visited state, the sets of unknown writes that were used to reach it. */
     private final Map<Reached, List<BitSet>> visited = new HashMap<>();
 
     private final Set<SequentialModel> furthest = new LinkedHashSet<>();
@@ -55,44 +58,52 @@ final class LinearizationSearch {
     private long states;
 
     /**
-     * The writes of unknown outcome that ask for the same, as bits from {@code first} on, and one
-     * that stays clear behind them.
+     * A group of identical unknown writes. Their bits in {@link #used} start at {@code first}, and
+     * are followed by one bit that is always clear.
      */
-    private record Unknown(Call call, int first, List<Long> invoked) {}
+    private record UnknownWrites(Call call, int first, List<Long> invoked) {}
 
-    /** A write of unknown outcome was the last to be ordered, when the store was so. */
-    private record Doubt(int unknown, SequentialModel before) {}
+    /** The group of the unknown write that was just ordered, and the state before that write. */
+    private record LastUnknown(int unknown, SequentialModel before) {}
 
-    /** All operations before {@code frontier} and some others led to {@code state}. */
+    /**
+     * A cache key. The operations before the frontier and those in {@code beyond} led to the state.
+     */
     private record Reached(
             int frontier,
             BitSet beyond,
             SequentialModel state,
-            @Nullable Doubt doubt) {}
+            @Nullable LastUnknown lastUnknown) {}
 
-    /** Where the search is, and what it tries there next. */
+    /** A node of the search tree, with the next operation to try from it. */
     private static final class Position {
         private final int frontier;
         private final SequentialModel state;
-        private final @Nullable Doubt doubt;
-        /** By which it came here. */
+        private final @Nullable LastUnknown lastUnknown;
+        /** The index of the operation that led to this position. */
         private final int taken;
 
         private int next;
 
-        Position(int frontier, SequentialModel state, @Nullable Doubt doubt, int taken) {
+        Position(
+                int frontier, SequentialModel state, @Nullable LastUnknown lastUnknown, int taken) {
             this.frontier = frontier;
             this.state = state;
-            this.doubt = doubt;
+            this.lastUnknown = lastUnknown;
             this.taken = taken;
             this.next = frontier;
         }
     }
 
-    /** Over operations on these keys only; gives up when it has seen {@code maxStates}. */
+    /**
+     * Prepares a search.
+     *
+     * @param empty an empty model that covers every key in the history
+     * @param maxStates the number of states after which the search gives up
+     */
     LinearizationSearch(SequentialModel empty, List<Operation> history, long maxStates) {
         this.maxStates = maxStates;
-        counts = history.stream().anyMatch(o -> o.call().kind() == Kind.INCREMENT);
+        hasIncrements = history.stream().anyMatch(o -> o.call().kind() == Kind.INCREMENT);
         lastRead = lastRead(history);
         List<Operation> alike = history.stream().map(this::mergeUnread).toList();
         known = alike.stream()
@@ -108,7 +119,7 @@ final class LinearizationSearch {
         path.push(new Position(0, empty, null, -1));
     }
 
-    /** When an outcome last depended on each value: at the return of its operation. */
+    /** Maps each value to the return time of the last operation whose result depends on it. */
     private static Map<String, Long> lastRead(List<Operation> history) {
         Map<String, Long> last = new HashMap<>();
         for (Operation o : history) {
@@ -117,7 +128,7 @@ final class LinearizationSearch {
         return last;
     }
 
-    /** The values that decide the outcome. */
+    /** Returns the values that the operation's result depends on. */
     private static List<String> read(Operation o) {
         if (o.outcome() instanceof Found found && found.value() != null) {
             return List.of(found.value());
@@ -128,10 +139,10 @@ final class LinearizationSearch {
         return expected == null ? List.of() : List.of(expected);
     }
 
-    /** Whether no outcome of operations that return at {@code time} or later depends on it. */
+    /** Returns whether no result at or after {@code time} depends on the value. */
     private boolean isUnread(String value, long time) {
         return lastRead.getOrDefault(value, Long.MIN_VALUE) < time
-                && !(counts && SequentialModel.isNumber(value));
+                && !(hasIncrements && SequentialModel.isNumber(value));
     }
 
     private Operation mergeUnread(Operation o) {
@@ -141,23 +152,23 @@ final class LinearizationSearch {
         return value != null && isUnread(value, o.invoked()) ? o.withArgument(UNREAD) : o;
     }
 
-    private static List<Unknown> unknown(List<Operation> history) {
+    private static List<UnknownWrites> unknown(List<Operation> history) {
         Map<Call, List<Long>> invoked = new LinkedHashMap<>();
         history.stream()
                 .filter(o -> !o.isKnown() && !o.call().kind().reads())
                 .sorted(Comparator.comparingLong(Operation::invoked))
                 .forEach(o -> invoked.computeIfAbsent(o.call(), c -> new ArrayList<>())
                         .add(o.invoked()));
-        List<Unknown> all = new ArrayList<>();
+        List<UnknownWrites> all = new ArrayList<>();
         int first = 0;
         for (Map.Entry<Call, List<Long>> each : invoked.entrySet()) {
-            all.add(new Unknown(each.getKey(), first, each.getValue()));
+            all.add(new UnknownWrites(each.getKey(), first, each.getValue()));
             first += each.getValue().size() + 1;
         }
         return all;
     }
 
-    /** Whether there is such an order. Throws IllegalStateException when it gives up. */
+    /** Returns whether a linearization exists. Throws IllegalStateException at the state limit. */
     boolean succeeds() {
         while (!path.isEmpty()) {
             Position here = path.element();
@@ -170,13 +181,13 @@ final class LinearizationSearch {
                 path.push(next);
             } else {
                 path.pop();
-                untake(here.taken);
+                undo(here.taken);
             }
         }
         return false;
     }
 
-    /** Some of the states in which the operation that no order reaches was tried in vain. */
+    /** Returns a few of the states at the furthest frontier that the search reached. */
     Set<SequentialModel> furthest() {
         return furthest;
     }
@@ -191,7 +202,7 @@ final class LinearizationSearch {
         }
     }
 
-    /** The next position from here, null when all were tried. */
+    /** Returns the next untried successor, or null if there is none. */
     private @Nullable Position next(Position here) {
         long horizon = known.get(here.frontier).returned();
         while (here.next < known.size()) {
@@ -207,7 +218,7 @@ final class LinearizationSearch {
         }
         while (here.next < known.size() + unknown.size()) {
             int i = here.next++;
-            Unknown write = unknown.get(i - known.size());
+            UnknownWrites write = unknown.get(i - known.size());
             int count = used.nextClearBit(write.first) - write.first;
             if (count < write.invoked.size() && write.invoked.get(count) <= horizon) {
                 Position next = takeUnknown(here, i);
@@ -222,7 +233,7 @@ final class LinearizationSearch {
     private @Nullable Position take(Position here, int i) {
         Operation o = known.get(i);
         Effect effect = here.state.after(o.call());
-        if (!effect.outcome().equals(o.outcome()) || isUnmoved(here.doubt, effect, o)) {
+        if (!effect.outcome().equals(o.outcome()) || isRedundant(here.lastUnknown, effect, o)) {
             return null;
         }
         ordered.set(i);
@@ -230,7 +241,7 @@ final class LinearizationSearch {
         return visit(new Position(frontier, effect.next(), null, i));
     }
 
-    /** The state without what no outcome from the frontier on depends on. */
+    /** Replaces with {@link #UNREAD} the values that no result from the frontier on depends on. */
     private SequentialModel forget(SequentialModel state, int frontier) {
         if (frontier == known.size()) {
             return state;
@@ -240,47 +251,48 @@ final class LinearizationSearch {
     }
 
     private @Nullable Position takeUnknown(Position here, int i) {
-        Unknown write = unknown.get(i - known.size());
+        UnknownWrites write = unknown.get(i - known.size());
         Effect effect = here.state.after(write.call);
-        if (effect.next().equals(here.state) || isUnmoved(here.doubt, effect, i - known.size())) {
+        if (effect.next().equals(here.state)
+                || isRedundant(here.lastUnknown, effect, i - known.size())) {
             return null;
         }
         used.set(used.nextClearBit(write.first));
-        Doubt doubt = new Doubt(i - known.size(), here.state);
-        return visit(new Position(here.frontier, effect.next(), doubt, i));
+        LastUnknown lastUnknown = new LastUnknown(i - known.size(), here.state);
+        return visit(new Position(here.frontier, effect.next(), lastUnknown, i));
     }
 
-    /** Whether the doubtful write before it is of no use to {@code o}, which had this effect. */
-    private boolean isUnmoved(@Nullable Doubt doubt, Effect effect, Operation o) {
-        if (doubt == null) {
+    /** Returns whether the unknown write just before {@code o} could be omitted or postponed. */
+    private boolean isRedundant(@Nullable LastUnknown lastUnknown, Effect effect, Operation o) {
+        if (lastUnknown == null) {
             return false;
         }
-        Effect without = doubt.before.after(o.call());
+        Effect without = lastUnknown.before.after(o.call());
         return without.outcome().equals(o.outcome())
-                && (without.next().equals(effect.next()) || commutes(doubt, without, effect));
+                && (without.next().equals(effect.next()) || commutes(lastUnknown, without, effect));
     }
 
-    private boolean isUnmoved(@Nullable Doubt doubt, Effect effect, int write) {
-        if (doubt == null) {
+    private boolean isRedundant(@Nullable LastUnknown lastUnknown, Effect effect, int write) {
+        if (lastUnknown == null) {
             return false;
         }
-        Effect without = doubt.before.after(unknown.get(write).call);
+        Effect without = lastUnknown.before.after(unknown.get(write).call);
         return without.next().equals(effect.next())
-                || write < doubt.unknown && commutes(doubt, without, effect);
+                || write < lastUnknown.unknown && commutes(lastUnknown, without, effect);
     }
 
-    private boolean commutes(Doubt doubt, Effect without, Effect effect) {
-        Call doubtful = unknown.get(doubt.unknown).call;
-        return without.next().after(doubtful).next().equals(effect.next());
+    private boolean commutes(LastUnknown lastUnknown, Effect without, Effect effect) {
+        Call unknownCall = unknown.get(lastUnknown.unknown).call;
+        return without.next().after(unknownCall).next().equals(effect.next());
     }
 
     private @Nullable Position visit(Position next) {
         BitSet beyond = ordered.get(next.frontier, known.size());
-        Reached reached =
-                new Reached(next.frontier, beyond, forget(next.state, next.frontier), next.doubt);
+        Reached reached = new Reached(
+                next.frontier, beyond, forget(next.state, next.frontier), next.lastUnknown);
         List<BitSet> before = visited.computeIfAbsent(reached, r -> new ArrayList<>(1));
         if (before.stream().anyMatch(this::isUsed)) {
-            untake(next.taken);
+            undo(next.taken);
             return null;
         }
         before.add((BitSet) used.clone());
@@ -291,16 +303,19 @@ final class LinearizationSearch {
         return next;
     }
 
-    /** Whether all these doubtful writes are used up, so that what went on from there had more. */
+    /**
+     * Returns whether the current path has used all of these unknown writes. If so, the earlier
+     * visit had at least the same options, and this path can be pruned.
+     */
     private boolean isUsed(BitSet some) {
         BitSet rest = (BitSet) some.clone();
         rest.andNot(used);
         return rest.isEmpty();
     }
 
-    private void untake(int i) {
+    private void undo(int i) {
         if (i >= known.size()) {
-            Unknown write = unknown.get(i - known.size());
+            UnknownWrites write = unknown.get(i - known.size());
             used.clear(used.nextClearBit(write.first) - 1);
         } else if (i >= 0) {
             ordered.clear(i);

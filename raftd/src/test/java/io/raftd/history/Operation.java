@@ -3,20 +3,22 @@ package io.raftd.history;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of a client, when it was made, and what came of it.
+ * One client call in a history, with its timing and its result.
  *
- * @param outcome null: nobody knows. Then it may have taken effect at any time since, or not
- * @param invoked in ns, before anything of it was sent
- * @param returned in ns, after its outcome was known; Long.MAX_VALUE when it never was
+ * @param outcome the result, or null if it is unknown. Such a call may have taken effect at any
+ *     time after its invocation, or never.
+ * @param invoked the time in nanoseconds before the request was sent
+ * @param returned the time in nanoseconds after the result arrived, or Long.MAX_VALUE if it never
+ *     arrived
  */
 public record Operation(
         int client, Call call, @Nullable CallResult outcome, long invoked, long returned) {
-    /** One whose outcome nobody knows. */
+    /** Returns an operation with an unknown outcome. */
     public static Operation unknown(int client, Call call, long invoked) {
         return new Operation(client, call, null, invoked, Long.MAX_VALUE);
     }
 
-    /** Whether the client was told what came of it. */
+    /** Returns whether the client received a result. */
     public boolean isKnown() {
         return outcome != null;
     }

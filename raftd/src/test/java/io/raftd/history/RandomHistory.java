@@ -8,14 +8,15 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * Draws histories of a store that does one call at a time, each at a moment between its invocation
- * and its return. Keys are pairs with a prefix of their own, which scans use.
+ * Generates random linearizable histories for testing the checker. It runs each call on a
+ * sequential store at some moment between the call's invocation and its return. Keys come in pairs
+ * that share a prefix, so that scans cover more than one key.
  */
 final class RandomHistory {
     private static final List<Call.Kind> KINDS = List.of(Call.Kind.values());
     private static final int STEP = 4;
 
-    private final SplittableRandom chance;
+    private final SplittableRandom random;
     private final int keys;
     private final int clients;
     private final int values;
@@ -23,9 +24,14 @@ final class RandomHistory {
 
     private record Planned(int client, Call call, long invoked, long moment, long returned) {}
 
-    /** Values are drawn from so many numbers; of {@code unknown} calls there is no answer. */
-    RandomHistory(SplittableRandom chance, int keys, int clients, int values, double unknown) {
-        this.chance = chance;
+    /**
+     * Creates a generator.
+     *
+     * @param values the number of distinct values to write
+     * @param unknown the fraction of calls that get no reply
+     */
+    RandomHistory(SplittableRandom random, int keys, int clients, int values, double unknown) {
+        this.random = random;
         this.keys = keys;
         this.clients = clients;
         this.values = values;
@@ -36,10 +42,10 @@ final class RandomHistory {
         long[] free = new long[clients];
         List<Planned> planned = new ArrayList<>();
         for (int i = 0; i < size; i++) {
-            int client = chance.nextInt(clients);
-            long invoked = free[client] + chance.nextInt(STEP);
-            long moment = invoked + chance.nextInt(STEP);
-            long returned = moment + chance.nextInt(STEP);
+            int client = random.nextInt(clients);
+            long invoked = free[client] + random.nextInt(STEP);
+            long moment = invoked + random.nextInt(STEP);
+            long returned = moment + random.nextInt(STEP);
             free[client] = returned + 1;
             planned.add(new Planned(client, call(), invoked, moment, returned));
         }
@@ -47,11 +53,11 @@ final class RandomHistory {
         NavigableMap<String, String> store = new TreeMap<>();
         List<Operation> history = new ArrayList<>();
         for (Planned p : planned) {
-            boolean lost = chance.nextDouble() < unknown;
+            boolean lost = random.nextDouble() < unknown;
             if (lost) {
                 history.add(Operation.unknown(p.client, p.call, p.invoked));
             }
-            if (!lost || chance.nextBoolean()) {
+            if (!lost || random.nextBoolean()) {
                 CallResult outcome = BruteForce.execute(p.call, store);
                 if (!lost) {
                     history.add(new Operation(p.client, p.call, outcome, p.invoked, p.returned));
@@ -62,41 +68,41 @@ final class RandomHistory {
     }
 
     private Call call() {
-        int number = chance.nextInt(keys);
+        int number = random.nextInt(keys);
         String prefix = Character.toString('a' + number / 2);
         String key = prefix + number % 2;
-        return switch (KINDS.get(chance.nextInt(KINDS.size()))) {
+        return switch (KINDS.get(random.nextInt(KINDS.size()))) {
             case GET -> Call.get(key);
             case PUT -> Call.put(key, value());
             case DELETE -> Call.delete(key);
             case COMPARE_AND_SET ->
-                Call.compareAndSet(key, chance.nextInt(3) == 0 ? null : value(), value());
-            case INCREMENT -> Call.increment(key, 1 + chance.nextInt(2));
-            case RESTORE -> Call.restore(key, chance.nextInt(3) == 0 ? null : value());
-            case SCAN -> Call.scan(chance.nextBoolean() ? prefix : key, chance.nextInt(2));
+                Call.compareAndSet(key, random.nextInt(3) == 0 ? null : value(), value());
+            case INCREMENT -> Call.increment(key, 1 + random.nextInt(2));
+            case RESTORE -> Call.restore(key, random.nextInt(3) == 0 ? null : value());
+            case SCAN -> Call.scan(random.nextBoolean() ? prefix : key, random.nextInt(2));
         };
     }
 
     private String value() {
-        int value = chance.nextInt(values);
+        int value = random.nextInt(values);
         return value < 2 ? Integer.toString(value) : "v" + value;
     }
 
-    /** The history with one thing told otherwise, which may or may not make it wrong. */
+    /** Returns a copy with one timing or result changed. The copy may still be linearizable. */
     List<Operation> perturbed(List<Operation> history) {
         List<Operation> other = new ArrayList<>(history);
-        int i = chance.nextInt(other.size());
+        int i = random.nextInt(other.size());
         Operation o = other.get(i);
         if (!o.isKnown()) {
             other.set(i, Operation.unknown(o.client(), o.call(), o.invoked() + 2 * STEP));
-        } else if (chance.nextBoolean()) {
-            int shift = chance.nextInt(4 * STEP) - 2 * STEP;
+        } else if (random.nextBoolean()) {
+            int shift = random.nextInt(4 * STEP) - 2 * STEP;
             long invoked = o.invoked() + shift;
             long returned = o.returned() + shift;
             other.set(i, new Operation(o.client(), o.call(), o.outcome(), invoked, returned));
         } else {
             NavigableMap<String, String> store = new TreeMap<>();
-            for (int n = chance.nextInt(4); n > 0; n--) {
+            for (int n = random.nextInt(4); n > 0; n--) {
                 BruteForce.execute(call(), store);
             }
             CallResult outcome = BruteForce.execute(o.call(), store);

@@ -17,15 +17,16 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sequential specification: a store of some keys that does one call at a time. Immutable; two
- * over the same keys are equal when they hold the same values.
+ * The sequential specification of the key-value store, used by the linearizability checker. An
+ * instance is an immutable state over a fixed set of keys. Two states over the same keys are equal
+ * if their values are equal.
  */
 final class SequentialModel {
     private final List<String> keys;
     private final @Nullable String[] values;
     private final int hash;
 
-    /** What a call does: the store after it, and what the client is told. */
+    /** The state after a call, and the call's result. */
     record Effect(SequentialModel next, CallResult outcome) {}
 
     private SequentialModel(List<String> keys, @Nullable String[] values) {
@@ -34,7 +35,7 @@ final class SequentialModel {
         this.hash = Arrays.hashCode(values);
     }
 
-    /** A store that may hold these keys, and holds none of them yet. */
+    /** Returns an empty store that can hold the given keys. */
     static SequentialModel of(Collection<String> keys) {
         List<String> sorted = keys.stream().distinct().sorted().toList();
         return new SequentialModel(sorted, new @Nullable String[sorted.size()]);
@@ -78,7 +79,7 @@ final class SequentialModel {
         return new Effect(with(at, Long.toString(sum)), new Sum(sum, value != null));
     }
 
-    /** Whether it is written as {@link Long#toString(long)} would. */
+    /** Returns whether the value is a number in the exact form of {@link Long#toString(long)}. */
     static boolean isNumber(String value) {
         try {
             return Long.toString(Long.parseLong(value)).equals(value);
@@ -110,7 +111,7 @@ final class SequentialModel {
         return new SequentialModel(keys, changed);
     }
 
-    /** The same with other names for its values. */
+    /** Returns this state with the function applied to every value. */
     SequentialModel rename(UnaryOperator<String> name) {
         @Nullable String[] renamed = null;
         for (int at = 0; at < values.length; at++) {

@@ -1,7 +1,6 @@
 /**
- * What clients asked of a cluster, when, and what they were told; and whether one store that does
- * one thing at a time could have told them so. Histories come from the simulator as well as from
- * real processes.
+ * Records the operations of clients and checks that they are linearizable. Both the simulator and
+ * the tests with real processes use this package.
  */
 @NullMarked
 package io.raftd.history;

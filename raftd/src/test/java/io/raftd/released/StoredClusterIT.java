@@ -25,11 +25,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three voters and a learner come up as one cluster on what a released version stored. Their ports
- * are part of that.
+ * Starts three voters and a learner on data directories written by an earlier release, and checks
+ * that the cluster works. The ports are fixed, because the stored configuration contains them.
  */
 class StoredClusterIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
     Path directory;
@@ -45,7 +45,7 @@ class StoredClusterIT {
             nodes.add(node);
             int port = Endpoint.parse(node.address()).port();
             await("port " + port + ", on which " + id + " was, is free")
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .until(() -> DaemonProcess.isFree(port));
             processes.add(new DaemonProcess(
                     directory,
@@ -58,16 +58,16 @@ class StoredClusterIT {
     }
 
     @AfterEach
-    void end() {
+    void stopProcesses() {
         processes.forEach(DaemonProcess::close);
     }
 
     @Test
-    void everyNodeReadsEveryKeyAndTheClusterGoesOn() {
+    void clusterServesStoredKeysAndAcceptsWrites() {
         List<Endpoint> endpoints =
                 nodes.stream().map(node -> Endpoint.parse(node.address())).toList();
         try (ClusterClient client =
-                new ClusterClient(new ClientOptions(endpoints, PATIENCE, PATIENCE))) {
+                new ClusterClient(new ClientOptions(endpoints, TIMEOUT, TIMEOUT))) {
             Outcome all = client.scan(Scan.getDefaultInstance());
             assertThat(all.ok()).as("%s", all).isTrue();
             List<Item> items = all.response().getPage().getItemsList();
@@ -78,7 +78,7 @@ class StoredClusterIT {
             Outcome written = client.put(key, key);
             assertThat(written.ok()).as("%s", written).isTrue();
             for (StoredNode node : nodes) {
-                await(node.id() + " has the new key").atMost(PATIENCE).until(() -> {
+                await(node.id() + " has the new key").atMost(TIMEOUT).until(() -> {
                     Outcome read = client.ask(node.id(), get(key));
                     return read.ok() && read.body().equals(key);
                 });

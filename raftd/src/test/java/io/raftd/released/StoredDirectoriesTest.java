@@ -34,8 +34,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Directories of three voters, of a learner, and of a node whose cluster began with a snapshot:
- * nothing that they hold is lost on this version, nor read as something else.
+ * Tests that this version reads an earlier release's data directories exactly as that release did.
+ * They come from three voters, a learner, and a node whose cluster started from a snapshot.
  */
 class StoredDirectoriesTest {
     private static final int PAGE = 1 << 20;
@@ -50,20 +50,20 @@ class StoredDirectoriesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"n1", "n2", "n3", "n4", "n5"})
-    void allOfItIsReadWithoutAChange(String id) throws IOException {
+    void offlineReadMatchesRelease(String id) throws IOException {
         StoredNode node = StoredNode.in(directory, id);
         try (DiskFiles files = DiskFiles.openToRead(node.data())) {
-            OfflineReplica remains = OfflineReplica.read(files);
-            assertThat(remains.damage()).isEmpty();
-            assertThat(facts(remains, events(files))).containsAllEntriesOf(node.facts());
-            StateMachine replayed = remains.replay(files, new KeyValueStore());
+            OfflineReplica stored = OfflineReplica.read(files);
+            assertThat(stored.damage()).isEmpty();
+            assertThat(facts(stored, events(files))).containsAllEntriesOf(node.facts());
+            StateMachine replayed = stored.replay(files, new KeyValueStore());
             assertThat(keys(replayed)).isEqualTo(node.keys());
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"n1", "n2", "n3", "n4", "n5"})
-    void aNodeGoesOnWithAllOfIt(String id) throws IOException {
+    void startupRecoversAllData(String id) throws IOException {
         StoredNode node = StoredNode.in(directory, id);
         DiskFiles files = DiskFiles.open(node.data(), took -> {});
         Opened opened =
@@ -86,26 +86,25 @@ class StoredDirectoriesTest {
         }
     }
 
-    /** As the release named them. */
-    private static Properties facts(OfflineReplica remains, int events) {
-        HardState hardState = requireNonNull(remains.hardState());
-        SnapshotPoint end = requireNonNull(remains.end());
+    /** Describes the replica with the property names that the release used. */
+    private static Properties facts(OfflineReplica stored, int events) {
+        HardState hardState = requireNonNull(stored.hardState());
+        SnapshotPoint end = requireNonNull(stored.end());
         Configuration configuration = end.configuration();
         List<Member> voters = configuration.current().voters();
         List<Member> learners = configuration.current().learners();
         Properties facts = new Properties();
-        facts.setProperty("clusterId", String.valueOf(remains.identity().cluster()));
-        facts.setProperty("node", remains.identity().node());
-        facts.setProperty("diskId", remains.identity().disk().toString());
-        facts.setProperty("address", address(configuration, remains.identity().disk()));
+        facts.setProperty("clusterId", String.valueOf(stored.identity().cluster()));
+        facts.setProperty("node", stored.identity().node());
+        facts.setProperty("diskId", stored.identity().disk().toString());
+        facts.setProperty("address", address(configuration, stored.identity().disk()));
         facts.setProperty("term", Long.toString(hardState.term()));
         facts.setProperty("votedFor", String.valueOf(hardState.vote()));
-        facts.setProperty("firstIndex", Long.toString(remains.firstIndex()));
+        facts.setProperty("firstIndex", Long.toString(stored.firstIndex()));
         facts.setProperty("lastIndex", Long.toString(end.index()));
         facts.setProperty("lastTerm", Long.toString(end.term()));
         facts.setProperty(
-                "snapshotIndex",
-                Long.toString(requireNonNull(remains.snapshot()).index()));
+                "snapshotIndex", Long.toString(requireNonNull(stored.snapshot()).index()));
         facts.setProperty("configIndex", Long.toString(end.configurationIndex()));
         facts.setProperty("joint", Boolean.toString(configuration.isJoint()));
         facts.setProperty("voters", members(voters));
@@ -137,7 +136,7 @@ class StoredDirectoriesTest {
                 .collect(Collectors.joining(","));
     }
 
-    /** How many the journal holds, all of them sound. */
+    /** Asserts that the journal is intact and returns its number of events. */
     private static int events(DiskFiles files) throws IOException {
         JournalPage page = new JournalReader(files).page(0, PAGE);
         assertThat(page.flaws()).isEmpty();

@@ -12,14 +12,15 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
 /**
- * The data directory of a stopped node, as a released version left it.
+ * A test fixture that holds a data directory written by an earlier release, and its expected
+ * contents.
  *
- * @param facts what that version said of the directory
- * @param keys what a client of that node read: a line for each key, in order, of key and value in
- *     Base64, create revision, last revision and version
+ * @param facts the properties that the release reported for the directory
+ * @param keys one line per key, in order, as a client read them. Each line holds the key and value
+ *     in Base64, the create revision, the last revision and the version.
  */
 record StoredNode(String id, Path data, Properties facts, List<String> keys) {
-    /** Unpacks the directories that a commit's programs wrote. */
+    /** Unpacks the fixtures written by the release at the given commit. */
     static void unpack(String commit, Path directory) throws IOException {
         InputStream file = Objects.requireNonNull(
                 StoredNode.class.getResourceAsStream("/released/" + commit + ".zip"), commit);
@@ -34,7 +35,7 @@ record StoredNode(String id, Path data, Properties facts, List<String> keys) {
         }
     }
 
-    /** One of the nodes in an unpacked directory. */
+    /** Loads one node's fixture from an unpacked directory. */
     static StoredNode in(Path directory, String id) throws IOException {
         Properties facts = new Properties();
         facts.load(new StringReader(Files.readString(directory.resolve(id + ".properties"))));
@@ -42,7 +43,7 @@ record StoredNode(String id, Path data, Properties facts, List<String> keys) {
         return new StoredNode(id, directory.resolve(id), facts, keys);
     }
 
-    /** Where the others expect it. */
+    /** Returns the node's address in the stored configuration. */
     String address() {
         return facts.getProperty("address");
     }

@@ -1,7 +1,7 @@
 /**
- * What released versions stored, opened by this one. The directories are in
- * {@code src/test/resources/released}, each beside what its own version read from it, and so is the
- * script that makes them. {@link io.raftd.released.StoredNode} is one of them.
+ * Tests that this version can open data directories written by earlier releases.
+ * {@code src/test/resources/released} holds the directories, their expected contents and the script
+ * that creates them. {@link io.raftd.released.StoredNode} loads one of these directories.
  */
 @NullMarked
 package io.raftd.released;

@@ -13,7 +13,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** When a node that founded a cluster refuses clients, because another cluster misses it. */
+/**
+ * Tests when {@link AddressClaim} makes a one-node cluster refuse clients. It must do so only if
+ * another cluster keeps connecting to the node as its own member, under an old disk id.
+ */
 class AddressClaimTest {
     private static final UUID OTHER = new UUID(8, 8);
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
@@ -22,35 +25,38 @@ class AddressClaimTest {
     private final NodeStatus alone = status(new Member(SampleMessages.N1, "127.0.0.1:7001"));
 
     @Test
-    void clientsAreRefusedOnceTheClaimLasts() {
-        assertThat(claim.heard(call(), alone, 0)).isFalse();
-        assertThat(claim.heard(call(), alone, AddressClaim.MIN_DURATION - 1)).isFalse();
+    void refusesClientsOnceClaimPersists() {
+        assertThat(claim.heard(claimingHello(), alone, 0)).isFalse();
+        assertThat(claim.heard(claimingHello(), alone, AddressClaim.MIN_DURATION - 1))
+                .isFalse();
         assertThat(claim.refusal()).isNull();
-        assertThat(claim.heard(call(), alone, AddressClaim.MIN_DURATION)).isTrue();
+        assertThat(claim.heard(claimingHello(), alone, AddressClaim.MIN_DURATION))
+                .isTrue();
         assertThat(claim.refusal())
                 .contains("n1 is a member of cluster " + OTHER, "--join 127.0.0.1:7002")
                 .contains("--cluster " + SampleMessages.CLUSTER);
     }
 
     @Test
-    void clientsThatWereTurnedAwayAreTurnedAwayOnlyOnce() {
-        claim.heard(call(), alone, 0);
-        assertThat(claim.heard(call(), alone, AddressClaim.MIN_DURATION)).isTrue();
-        assertThat(claim.heard(call(), alone, AddressClaim.MIN_DURATION + SECOND))
+    void reportsClaimOnlyOnce() {
+        claim.heard(claimingHello(), alone, 0);
+        assertThat(claim.heard(claimingHello(), alone, AddressClaim.MIN_DURATION))
+                .isTrue();
+        assertThat(claim.heard(claimingHello(), alone, AddressClaim.MIN_DURATION + SECOND))
                 .isFalse();
         assertThat(claim.refusal()).isNotNull();
     }
 
     @Test
-    void aCallNowAndThenIsNoClaim() {
+    void ignoresOccasionalConnections() {
         for (int i = 0; i < 10; i++) {
             long now = i * (AddressClaim.EXPIRY + 1);
-            assertThat(claim.heard(call(), alone, now)).isFalse();
+            assertThat(claim.heard(claimingHello(), alone, now)).isFalse();
         }
     }
 
     @Test
-    void aNodeThatOthersTakePartWithIsNoMistake() {
+    void ignoresClaimWhenClusterHasSeveralMembers() {
         NodeStatus grown = status(
                 new Member(SampleMessages.N1, "127.0.0.1:7001"),
                 new Member(SampleMessages.N2, "127.0.0.1:7002"));
@@ -58,12 +64,12 @@ class AddressClaimTest {
     }
 
     @Test
-    void whatIsLeftOfTheClusterWhosePlaceThisOneTookHasNoClaim() {
+    void ignoresClaimFromParentCluster() {
         assertNoClaim(new AddressClaim(OTHER), alone, h -> h);
     }
 
     @Test
-    void onlyAnotherClusterThatMissesThisNodesDiskHasAClaim() {
+    void claimRequiresOtherClusterSameNodeAndOtherDisk() {
         assertNoClaim(claim, alone, h -> h.setCluster(Uuids.bytes(SampleMessages.CLUSTER)));
         assertNoClaim(claim, alone, h -> h.setTargetNode("n9"));
         assertNoClaim(claim, alone, h -> h.setTargetDisk(Uuids.bytes(SampleMessages.N1.disk())));
@@ -75,15 +81,15 @@ class AddressClaimTest {
 
     private static void assertNoClaim(
             AddressClaim claim, NodeStatus self, UnaryOperator<Hello.Builder> change) {
-        Hello hello = change.apply(call().toBuilder()).build();
+        Hello hello = change.apply(claimingHello().toBuilder()).build();
         for (int second = 0; second < 10; second++) {
             assertThat(claim.heard(hello, self, second * SECOND)).isFalse();
         }
         assertThat(claim.refusal()).isNull();
     }
 
-    /** As n2 of the other cluster calls n1, whose disk it knows. */
-    private static Hello call() {
+    /** Returns the HELLO that n2 of the other cluster sends to n1, naming n1's old disk. */
+    private static Hello claimingHello() {
         return Hello.newBuilder()
                 .setPurpose(Hello.Purpose.PEER)
                 .setCluster(Uuids.bytes(OTHER))

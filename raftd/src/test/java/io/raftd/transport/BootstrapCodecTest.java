@@ -16,11 +16,12 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
+/** Tests that bootstrap messages survive encoding, and that invalid frames are rejected. */
 class BootstrapCodecTest {
     private static final String ADDRESS = "127.0.0.1:7001";
 
     @Test
-    void greetingsComeBackAsTheyWere() {
+    void roundTripsGreetings() {
         BootstrapMessage empty = new BootstrapMessage.Greeting(
                 SampleMessages.N1,
                 ADDRESS,
@@ -34,14 +35,14 @@ class BootstrapCodecTest {
     }
 
     @Test
-    void theFirstEntryComesBackToTheByte() {
+    void roundTripsFirstEntryExactly() {
         Entry genesis = SampleMessages.genesis();
         Frame frame = BootstrapCodec.encode(new BootstrapMessage.Bootstrapped(
                 SampleMessages.N1, ADDRESS, SampleMessages.CLUSTER, genesis));
-        BootstrapMessage.Bootstrapped born = (BootstrapMessage.Bootstrapped) decoded(frame);
-        assertThat(born.cluster()).isEqualTo(SampleMessages.CLUSTER);
+        BootstrapMessage.Bootstrapped formed = (BootstrapMessage.Bootstrapped) decoded(frame);
+        assertThat(formed.cluster()).isEqualTo(SampleMessages.CLUSTER);
         assertThat(Arrays.copyOfRange(
-                        born.genesis().buffer(), born.genesis().offset(), genesis.length()))
+                        formed.genesis().buffer(), formed.genesis().offset(), genesis.length()))
                 .isEqualTo(Arrays.copyOfRange(genesis.buffer(), 0, genesis.length()));
     }
 
@@ -73,12 +74,12 @@ class BootstrapCodecTest {
                         .setDisk(ByteString.copyFrom(new byte[16])));
         assertBad(frame(badName, Frame.EMPTY), "no space");
         assertBad(frame(Birth.newBuilder(), Frame.EMPTY), "not known to this version");
-        Birth.Builder born = Birth.newBuilder();
-        born.getBornBuilder().setCluster(Uuids.bytes(SampleMessages.CLUSTER));
-        assertBad(frame(born, Frame.EMPTY), "cut off");
+        Birth.Builder formed = Birth.newBuilder();
+        formed.getBornBuilder().setCluster(Uuids.bytes(SampleMessages.CLUSTER));
+        assertBad(frame(formed, Frame.EMPTY), "cut off");
         Entry genesis = SampleMessages.genesis();
         assertBad(
-                frame(born, Arrays.copyOf(genesis.buffer(), genesis.length() + 1)),
+                frame(formed, Arrays.copyOf(genesis.buffer(), genesis.length() + 1)),
                 "more than one entry");
     }
 

@@ -18,18 +18,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A link whose own calls lead to nothing yet, and a peer that calls from its side. */
+/** Tests that an incoming connection from a peer cuts short the retry backoff to that peer. */
 class CallBackTest {
     private static final Duration SOON = Duration.ofSeconds(20);
 
-    /** Of calls in vain in a row, behind which a link waits for longer than {@link #SOON}. */
+    /** After this many consecutive failures, the backoff is longer than {@link #SOON}. */
     private static final int MANY = 12;
 
     private final List<AutoCloseable> open = new ArrayList<>();
     private final ServerSocket port = opened(new ServerSocket(0, 50, loopback()));
-    private final AtomicInteger calls = new AtomicInteger();
+    private final AtomicInteger attempts = new AtomicInteger();
 
-    /** It puts calls off for up to a minute. */
+    /** The node under test. Its backoff grows to one minute. */
     private final TestNode n1 =
             opened(new TestNode(SampleMessages.N1, SampleMessages.CLUSTER, 0, 60_000));
 
@@ -51,13 +51,13 @@ class CallBackTest {
         }
     }
 
-    /** Takes each call for the peer, and ends it. */
-    private void endEachCall() {
+    /** Accepts and immediately closes every connection to the peer's port. */
+    private void closeEachConnection() {
         Thread thread = new Thread(() -> {
             while (!port.isClosed()) {
                 try {
                     port.accept().close();
-                    calls.incrementAndGet();
+                    attempts.incrementAndGet();
                 } catch (IOException closed) {
                     return;
                 }
@@ -67,8 +67,8 @@ class CallBackTest {
         thread.start();
     }
 
-    /** The peer calls n1, and is welcome. */
-    private void peerCalls() throws IOException {
+    /** Connects to n1 as the peer and completes the handshake. */
+    private void connectAsPeer() throws IOException {
         TestClient peer = opened(new TestClient(n1.address()))
                 .send(Hello.newBuilder()
                         .setPurpose(Hello.Purpose.PEER)
@@ -87,58 +87,58 @@ class CallBackTest {
     }
 
     @Test
-    void aPeerThatCallsIsCalledAtOnceHoweverLongItWasAway() throws IOException {
-        endEachCall();
+    void connectsBackToMemberDespiteBackoff() throws IOException {
+        closeEachConnection();
         connect();
-        await().atMost(SOON).until(() -> calls.get() > 0);
+        await().atMost(SOON).until(() -> attempts.get() > 0);
         for (int i = 0; i < MANY; i++) {
-            int before = calls.get();
-            peerCalls();
-            await().atMost(SOON).until(() -> calls.get() > before);
+            int before = attempts.get();
+            connectAsPeer();
+            await().atMost(SOON).until(() -> attempts.get() > before);
         }
         assertThat(n1.gone).isEmpty();
     }
 
     @Test
-    void aStrangerThatCallsIsCalledAtOnceToo() throws IOException {
-        endEachCall();
+    void connectsBackToNonMemberDespiteBackoff() throws IOException {
+        closeEachConnection();
         for (int i = 0; i < MANY; i++) {
-            int before = calls.get();
-            peerCalls();
-            await().atMost(SOON).until(() -> calls.get() > before);
+            int before = attempts.get();
+            connectAsPeer();
+            await().atMost(SOON).until(() -> attempts.get() > before);
         }
     }
 
-    /** Else two nodes whose calls lead to nothing would call each other back without end. */
+    /** Otherwise two nodes with failing connections would trigger each other in a busy loop. */
     @Test
-    void callsKeepTheirDistanceHoweverOftenThePeerCalls() throws IOException {
-        endEachCall();
+    void keepsMinimumDelayBetweenAttempts() throws IOException {
+        closeEachConnection();
         long begin = System.nanoTime();
         connect();
         for (int i = 0; i < 200; i++) {
-            peerCalls();
+            connectAsPeer();
         }
-        int made = calls.get();
+        int made = attempts.get();
         long ms = (System.nanoTime() - begin) / 1_000_000;
         assertThat(made).isLessThanOrEqualTo((int) (ms / Dialer.FIRST_DELAY_MS) + 3);
     }
 
     @Test
-    void aCallThatIsUnderWayIsTheOnlyOne() throws IOException {
+    void makesOneAttemptAtATime() throws IOException {
         connect();
         for (int i = 0; i < 20; i++) {
-            peerCalls();
+            connectAsPeer();
         }
         port.accept();
         port.setSoTimeout(3 * (int) Dialer.FIRST_DELAY_MS);
-        assertThat(isCalled()).isFalse();
+        assertThat(acceptsAnotherConnection()).isFalse();
     }
 
-    private boolean isCalled() throws IOException {
+    private boolean acceptsAnotherConnection() throws IOException {
         try {
             port.accept();
             return true;
-        } catch (SocketTimeoutException nobody) {
+        } catch (SocketTimeoutException timeout) {
             return false;
         }
     }

@@ -23,6 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/**
+ * Tests the framing, size limits and buffering of {@link FrameDecoder} and {@link FrameEncoder}.
+ */
 class FrameHandlersTest {
     private static final FrameLimits LIMITS = new FrameLimits(1000, 200_000);
 
@@ -30,7 +33,7 @@ class FrameHandlersTest {
     private final EmbeddedChannel in = new EmbeddedChannel(new FrameDecoder(LIMITS, budget));
 
     @Test
-    void framesComeOutHoweverTheBytesCome() {
+    void decodesFramesFromAnyFragmentation() {
         byte[] bytes = concat(
                 bytes(FrameKind.REQUEST, 1, 10, 300),
                 bytes(FrameKind.MESSAGE, 0, 0, 0),
@@ -47,7 +50,7 @@ class FrameHandlersTest {
     }
 
     @Test
-    void aFrameThatIsCutOffNeverComesOut() {
+    void neverEmitsTruncatedFrame() {
         byte[] bytes = bytes(FrameKind.REQUEST, 1, 10, 30);
         for (int length = 0; length < bytes.length; length++) {
             EmbeddedChannel cut = new EmbeddedChannel(new FrameDecoder(LIMITS, budget));
@@ -60,7 +63,7 @@ class FrameHandlersTest {
     @Case("S44")
     @ParameterizedTest
     @ValueSource(ints = {1001, Integer.MAX_VALUE, -1, Integer.MIN_VALUE})
-    void lengthsOverTheLimitAreRefusedBeforeTheirBytesCome(int length) {
+    void rejectsOversizedFrameByItsPrefix(int length) {
         assertRefused(ErrorCode.TOO_LARGE, prefix(FrameKind.REQUEST, length, 0));
         assertRefused(
                 ErrorCode.TOO_LARGE,
@@ -68,7 +71,7 @@ class FrameHandlersTest {
     }
 
     @Test
-    void whatIsNoFrameIsKnownByItsFirstFourBytes() {
+    void rejectsInvalidInputAfterFourBytes() {
         assertRefused(ErrorCode.INVALID, new byte[] {0x16, 3, 1, 2});
         assertRefused(ErrorCode.INVALID, "GET / HTTP/1.1\r\n\r\n".getBytes(US_ASCII));
         assertRefused(ErrorCode.INVALID, new byte[4]);
@@ -82,7 +85,7 @@ class FrameHandlersTest {
 
     @Case("S44")
     @Test
-    void noRandomBytesPass() {
+    void rejectsRandomBytes() {
         Random random = new Random(1);
         for (int i = 0; i < 2000; i++) {
             byte[] bytes = new byte[4 + random.nextInt(60)];
@@ -108,7 +111,7 @@ class FrameHandlersTest {
     }
 
     @Test
-    void aTurnsOutputIsOneWrite() {
+    void combinesSmallFramesIntoOneWrite() {
         EmbeddedChannel out = new EmbeddedChannel(new FrameEncoder());
         out.write(Frame.of(FrameKind.RESPONSE, 1, new byte[3], new byte[4]), out.voidPromise());
         out.write(
@@ -136,7 +139,7 @@ class FrameHandlersTest {
     }
 
     @Test
-    void whatWasGatheredIsFreedWithTheConnection() {
+    void releasesBufferWhenConnectionCloses() {
         FrameEncoder encoder = new FrameEncoder();
         EmbeddedChannel out = new EmbeddedChannel(encoder);
         out.write(Frame.of(FrameKind.RESPONSE, 1, new byte[3], new byte[4]), out.voidPromise());

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Two nodes over real sockets, with faults between them. */
+/** Tests injected partitions and delays between two nodes connected over real sockets. */
 class LinkFaultsTest {
     private static final Duration SOON = Duration.ofSeconds(20);
     private static final Fault CUT_OFF = new Fault(true, true, 0);
@@ -56,7 +56,7 @@ class LinkFaultsTest {
     }
 
     @Test
-    void oneSideIsEnoughToCutBothOffAndHealingLetsThemGoOn() {
+    void partitionOnOneNodeBlocksBothUntilHealed() {
         n1.fault("n2", CUT_OFF);
         n1.send(to2(2));
         n2.send(to1(2));
@@ -72,7 +72,7 @@ class LinkFaultsTest {
     }
 
     @Test
-    void clientsComeThroughWhileTheOthersAreCutOff() throws IOException {
+    void partitionDoesNotAffectClients() throws IOException {
         n1.fault("n2", CUT_OFF);
         try (TestClient client = new TestClient(n1.address())) {
             client.send(TestClient.hello());
@@ -81,7 +81,7 @@ class LinkFaultsTest {
     }
 
     @Test
-    void oneDirectionIsStoppedAndTheOtherGoesOn() {
+    void oneWayFaultLeavesOtherDirectionWorking() {
         n1.fault("n2", new Fault(true, false, 0));
         n1.send(to2(2));
         n2.sendUntilReceived(to1(2), n1);
@@ -94,7 +94,7 @@ class LinkFaultsTest {
     }
 
     @Test
-    void ofAMessageThatIsLostNoBytesArrive() {
+    void hidesPartialArrivalOfDroppedMessage() {
         List<Object> heard = new ArrayList<>();
         LinkFaults faults = new LinkFaults();
         EmbeddedChannel channel =
@@ -113,7 +113,7 @@ class LinkFaultsTest {
     }
 
     @Test
-    void aSlowLinkKeepsTheOrderEvenWhenItIsHealed() {
+    void delayedMessagesStayInOrderAfterHealing() {
         n1.fault("n2", new Fault(false, false, 100));
         long start = System.nanoTime();
         n1.send(to2(2));
@@ -126,7 +126,7 @@ class LinkFaultsTest {
     }
 
     @Test
-    void whatComesInIsLateAsWell() {
+    void delaysIncomingMessages() {
         n1.fault("n2", new Fault(false, false, 100));
         long start = System.nanoTime();
         n2.send(to1(2));

@@ -36,7 +36,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What comes to the port of n2, a member of the cluster. */
+/** Tests how the port of cluster member n2 handles clients, peers and invalid input. */
 class ListenerTest {
     private final List<AutoCloseable> open = new ArrayList<>();
     private final TestNode node = new TestNode(SampleMessages.N2, SampleMessages.CLUSTER, 0);
@@ -56,7 +56,7 @@ class ListenerTest {
     }
 
     @Test
-    void aClientIsWelcomeAndToldWhoLeads() throws IOException {
+    void welcomesClientAndNamesLeader() throws IOException {
         TestClient client = dial().send(TestClient.hello());
         Welcome welcome = Welcome.parseFrom(client.frame().header());
         assertThat(welcome.getNode()).isEqualTo("n2");
@@ -69,7 +69,7 @@ class ListenerTest {
     }
 
     @Test
-    void whatFollowsTheHelloInTheSamePacketIsNotLost() throws IOException {
+    void handlesRequestInSamePacketAsHello() throws IOException {
         ByteBuffer both = ByteBuffer.allocate(4096)
                 .put(Frame.encode(FrameKind.HELLO, 0, TestClient.hello().build(), Frame.EMPTY))
                 .put(Frame.encode(
@@ -83,7 +83,7 @@ class ListenerTest {
 
     @Case("S44")
     @Test
-    void strangersAreToldWhyAndNobodyElseIsDisturbed() throws IOException {
+    void refusesInvalidInputWithoutAffectingOtherClients() throws IOException {
         TestClient good = dial().send(TestClient.hello());
         assertThat(good.frame().kind()).isEqualTo(FrameKind.WELCOME);
 
@@ -117,7 +117,7 @@ class ListenerTest {
 
     @Case("S33/links")
     @Test
-    void hellosToSomebodyElseAreRefused() throws IOException {
+    void refusesHelloWithWrongTargetOrPurpose() throws IOException {
         assertRefused(ErrorCode.MISMATCH, "not n9", hello(h -> h.setTargetNode("n9")));
         assertRefused(
                 ErrorCode.MISMATCH,
@@ -132,7 +132,7 @@ class ListenerTest {
     }
 
     @Test
-    void hellosOfNodesAreComplete() throws IOException {
+    void refusesIncompleteOrMalformedPeerHello() throws IOException {
         assertRefused(ErrorCode.INVALID, "without cluster", peer(Hello.Builder::clearCluster));
         assertRefused(ErrorCode.INVALID, "target", peer(Hello.Builder::clearTargetDisk));
         assertRefused(ErrorCode.INVALID, "does not match", peer(h -> h.setNode("../etc")));
@@ -153,7 +153,7 @@ class ListenerTest {
 
     @Case("S30")
     @Test
-    void whoWasRemovedIsToldSo() throws IOException {
+    void refusesReplicaOnceRemovalIsCommitted() throws IOException {
         node.remove(SampleMessages.N1, false);
         assertThat(peer(h -> h).frame().kind()).as("not committed").isEqualTo(FrameKind.WELCOME);
         node.remove(SampleMessages.N1, true);
@@ -165,7 +165,7 @@ class ListenerTest {
 
     @Case("S30")
     @Test
-    void whoIsRemovedWhileItIsConnectedIsToldWithItsNextSignOfLife() throws IOException {
+    void refusesRemovedReplicaAtNextKeepalive() throws IOException {
         TestClient peer = peer(h -> h);
         assertThat(peer.frame().kind()).isEqualTo(FrameKind.WELCOME);
         node.remove(SampleMessages.N1, true);
@@ -175,7 +175,7 @@ class ListenerTest {
 
     @Case("S44")
     @Test
-    void aBadMessageEndsTheConnectionAndReachesNobody() throws IOException {
+    void invalidMessageClosesConnectionAndIsNotDelivered() throws IOException {
         TestClient peer = peer(h -> h);
         assertThat(peer.frame().kind()).isEqualTo(FrameKind.WELCOME);
         byte[] header = PeerMessage.newBuilder().setTerm(-1).build().toByteArray();
@@ -187,7 +187,7 @@ class ListenerTest {
     }
 
     @Test
-    void peersSendNothingButMessages() throws IOException {
+    void refusesBootstrapFrameOnPeerConnection() throws IOException {
         TestClient peer = peer(h -> h);
         assertThat(peer.frame().kind()).isEqualTo(FrameKind.WELCOME);
         peer.send(FrameKind.BIRTH, 0, Frame.EMPTY);
@@ -195,7 +195,7 @@ class ListenerTest {
     }
 
     @Test
-    void aSignOfLifeIsAnsweredAndASilentPeerIsClosed() throws IOException {
+    void answersKeepaliveAndDisconnectsSilentPeer() throws IOException {
         TestClient peer = peer(h -> h);
         assertThat(peer.frame().kind()).isEqualTo(FrameKind.WELCOME);
         peer.send(FrameKind.MESSAGE, 0, Frame.EMPTY);
@@ -205,7 +205,7 @@ class ListenerTest {
 
     @Case("S48")
     @Test
-    void theBytesOfAMessageAreAnsweredLikeSignsOfLife() throws IOException {
+    void partialMessageCountsAsKeepalive() throws IOException {
         TestClient peer = peer(h -> h);
         assertThat(peer.frame().kind()).isEqualTo(FrameKind.WELCOME);
         List<Entry> entries = SampleMessages.entries(13, 7, 1, 10_000);
@@ -242,7 +242,7 @@ class ListenerTest {
     }
 
     @Test
-    void moreClientsThanAllowedAreTurnedAway() throws IOException {
+    void refusesClientsOverLimit() throws IOException {
         TestClient first = dial().send(TestClient.hello());
         first.frame();
         for (int i = 1; i < TestNode.MAX_CLIENTS; i++) {
@@ -256,9 +256,9 @@ class ListenerTest {
     }
 
     @Test
-    void theOldestStrangerGoesWhenThereAreTooMany() throws IOException {
+    void closesOldestUnidentifiedConnectionOverLimit() throws IOException {
         TestClient oldest = dial();
-        for (int i = 0; i < Listener.MAX_STRANGERS; i++) {
+        for (int i = 0; i < Listener.MAX_UNIDENTIFIED; i++) {
             dial();
         }
         assertThatThrownBy(oldest::frame).isInstanceOf(EOFException.class);
@@ -266,7 +266,7 @@ class ListenerTest {
     }
 
     @Test
-    void anAddressInUseIsKnownAsSuch() throws IOException {
+    void recognizesAddressInUse() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             InetSocketAddress address =
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), taken.getLocalPort());

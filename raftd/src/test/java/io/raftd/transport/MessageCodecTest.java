@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+/** Tests that Raft messages survive encoding, and that corrupt or invalid frames are rejected. */
 class MessageCodecTest {
     private static final ReplicaId A = SampleMessages.N1;
     private static final ReplicaId B = SampleMessages.N2;
@@ -59,12 +60,12 @@ class MessageCodecTest {
 
     @ParameterizedTest
     @MethodSource("messages")
-    void everyMessageComesBackAsItWas(Message message) throws FrameException {
+    void roundTripsEveryMessage(Message message) throws FrameException {
         assertThat(MessageCodec.decode(frame(message), A, B)).isEqualTo(message);
     }
 
     @Test
-    void entriesComeBackToTheByte() throws FrameException {
+    void roundTripsEntriesExactly() throws FrameException {
         List<Entry> entries = new ArrayList<>(SampleMessages.entries(13, 6, 3, 100));
         entries.add(SampleMessages.entry(16, 7, entries.get(2).crc(), new byte[0]));
         Message.AppendEntries sent = append(12, 6, entries);
@@ -76,10 +77,10 @@ class MessageCodecTest {
         assertThat(got).usingRecursiveComparison().ignoringFields("entries").isEqualTo(sent);
     }
 
-    /** Every bit of every record is vouched for before the core sees any of it. */
+    /** Checksums cover every bit of the body, so no corrupt entry reaches the Raft core. */
     @Case("S44")
     @Test
-    void noFlippedBitOfTheBodyPasses() throws FrameException {
+    void rejectsAnyBitFlipInBody() throws FrameException {
         Frame frame = frame(append(12, 6, SampleMessages.entries(13, 7, 2, 5)));
         for (int bit = 0; bit < frame.body().length * 8; bit++) {
             byte[] body = frame.body().clone();
@@ -90,7 +91,7 @@ class MessageCodecTest {
 
     @Case("S44")
     @Test
-    void noShortenedBodyPasses() throws FrameException {
+    void rejectsTruncatedBody() throws FrameException {
         List<Entry> entries = SampleMessages.entries(13, 7, 2, 5);
         Frame frame = frame(append(12, 6, entries));
         for (int length = 1; length < frame.body().length; length++) {
@@ -118,7 +119,7 @@ class MessageCodecTest {
     }
 
     @Test
-    void entriesHaveTheirPlace() throws FrameException {
+    void rejectsEntriesWithWrongIndexTermOrChain() throws FrameException {
         List<Entry> three = SampleMessages.entries(13, 7, 3, 5);
         assertMisplaced("entry 13 in the place of 12", append(7, 11, 6), three);
         assertMisplaced(
@@ -137,7 +138,7 @@ class MessageCodecTest {
                 List.of(three.get(0), back));
     }
 
-    /** The frame that a sender would make of the entries if it did not look at their places. */
+    /** Puts the entries into a frame without validating them, and expects decoding to fail. */
     private static void assertMisplaced(
             String message, Message.AppendEntries without, List<Entry> entries)
             throws FrameException {
@@ -162,7 +163,7 @@ class MessageCodecTest {
     }
 
     @Test
-    void onlyAppendsHaveBodies() {
+    void rejectsUnexpectedBody() {
         byte[] header = PeerMessage.newBuilder()
                 .setTimeoutNow(TimeoutNow.getDefaultInstance())
                 .build()
@@ -202,7 +203,7 @@ class MessageCodecTest {
         return Frame.of(FrameKind.MESSAGE, 0, header, body);
     }
 
-    /** As it comes off the wire. */
+    /** Encodes a message and returns the frame as a receiver would read it. */
     private static Frame frame(Message message) throws FrameException {
         MessageCodec.Encoded encoded = MessageCodec.encode(message);
         ByteBuf wire = Unpooled.buffer();

@@ -9,10 +9,10 @@ import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 
 /**
- * What one node sends another, as the bytes of its frame: whoever opens it gets a message of its
- * own, and shares nothing with the sender.
+ * A message between nodes, encoded as on the wire, for tests without a real network. The receiver
+ * decodes its own message and shares no buffers with the sender.
  *
- * @param <M> the kind of message
+ * @param <M> the message type
  */
 public final class Packet<M> {
     private final Frame frame;
@@ -42,17 +42,17 @@ public final class Packet<M> {
                 frame, () -> BootstrapCodec.decode(frame, message.from(), message.address()));
     }
 
-    /** Reads the message from the bytes. */
+    /** Decodes the message. */
     public M open() {
         return opened.get();
     }
 
-    /** How many bytes the frame takes on its way. */
+    /** Returns the size of the frame on the wire. */
     public int bytes() {
         return FrameBuffers.length(frame);
     }
 
-    /** A checksum of all bytes. */
+    /** Returns a checksum of the header and the body. */
     public long checksum() {
         CRC32C crc = new CRC32C();
         crc.update(frame.header(), 0, frame.header().length);

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.ConnectException;
 import org.junit.jupiter.api.Test;
 
+/** Tests that {@link PeerLink} recognizes a refused connection from the exception's message. */
 class PeerLinkTest {
     @Test
-    void aRefusedCallIsToldInAnyLanguage() {
+    void recognizesRefusedConnectionByErrnoOrText() {
         assertThat(PeerLink.isRefused(new ConnectException(
                         "finishConnect(..) failed with error(-111): Verbindungsaufbau abgelehnt")))
                 .isTrue();

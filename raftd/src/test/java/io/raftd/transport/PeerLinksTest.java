@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Two nodes over real sockets. */
+/**
+ * Tests the links between two nodes over real sockets: delivery, handshakes, reconnects and failure
+ * detection.
+ */
 class PeerLinksTest {
     private static final Duration SOON = Duration.ofSeconds(20);
     private static final Message HELLO =
@@ -46,14 +49,14 @@ class PeerLinksTest {
         return node;
     }
 
-    /** Gives no link up while a test lasts, however slow the machine is. */
-    private TestNode patient(ReplicaId self) {
+    /** Starts a node whose links do not time out during a test, even on a slow machine. */
+    private TestNode nodeWithLongTimeout(ReplicaId self) {
         TestNode node = new TestNode(self, SampleMessages.CLUSTER, 0, 60_000);
         open.add(node);
         return node;
     }
 
-    /** Greetings that were still on their way do not count. */
+    /** Returns only the AppendEntries received, ignoring the messages that set up the link. */
     private static List<Message.AppendEntries> appends(TestNode node) {
         return node.received.stream()
                 .map(input -> ((Input.Received) input).message())
@@ -64,8 +67,8 @@ class PeerLinksTest {
 
     @Test
     void messagesArriveInOrderWithTheirEntries() {
-        TestNode sender = patient(SampleMessages.N1);
-        TestNode n2 = patient(SampleMessages.N2);
+        TestNode sender = nodeWithLongTimeout(SampleMessages.N1);
+        TestNode n2 = nodeWithLongTimeout(SampleMessages.N2);
         sender.connect(n2.member());
         sender.sendUntilReceived(HELLO, n2);
         for (int i = 0; i < 50; i++) {
@@ -90,23 +93,23 @@ class PeerLinksTest {
     }
 
     @Test
-    void eachSideSaysItsTraitsInTheHandshake() {
-        TestNode n2 = patient(SampleMessages.N2);
+    void handshakeExchangesCapabilities() {
+        TestNode n2 = nodeWithLongTimeout(SampleMessages.N2);
         n1.connect(n2.member());
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(n1.met)
-                        .as("heard from the one that was called")
-                        .contains(new Input.Met(SampleMessages.N2, TestNode.TRAITS)));
+                        .as("from the WELCOME")
+                        .contains(new Input.Met(SampleMessages.N2, TestNode.CAPABILITIES)));
         assertThat(n2.met)
-                .as("heard from the caller")
-                .contains(new Input.Met(SampleMessages.N1, TestNode.TRAITS));
+                .as("from the HELLO")
+                .contains(new Input.Met(SampleMessages.N1, TestNode.CAPABILITIES));
     }
 
-    /** It could not read what it would be sent. Both sides say what to do. */
+    /** The outdated node could not read the cluster's data. Both sides report how to fix this. */
     @Case("S33/level")
     @Test
     void aNodeThatDoesNotSupportTheFeatureLevelIsRefused() {
-        TestNode n2 = patient(SampleMessages.N2);
+        TestNode n2 = nodeWithLongTimeout(SampleMessages.N2);
         n1.raise(2);
         n1.connect(n2.member());
         n2.connect(n1.member());
@@ -119,7 +122,7 @@ class PeerLinksTest {
     }
 
     @Test
-    void aLinkComesBackWithItsPeer() {
+    void reconnectsAfterPeerRestarts() {
         TestNode first = node(SampleMessages.N2, SampleMessages.CLUSTER, 0);
         n1.connect(first.member());
         n1.sendUntilReceived(HELLO, first);
@@ -133,7 +136,7 @@ class PeerLinksTest {
     }
 
     @Test
-    void aPeerWhoseConnectionEndsAndThatRefusesTheNextIsGone() {
+    void reportsPeerGoneAfterCloseAndRefusedReconnect() {
         TestNode n2 = node(SampleMessages.N2, SampleMessages.CLUSTER, 0);
         n1.connect(n2.member());
         n1.sendUntilReceived(HELLO, n2);
@@ -143,48 +146,50 @@ class PeerLinksTest {
         assertThat(n1.gone).containsExactly(SampleMessages.N2);
     }
 
-    /** An address where connections are refused until the test ends: bound, but not listening. */
-    private String deserted() throws IOException {
+    /** Returns an address that refuses connections, because it is bound but not listening. */
+    private String refusingAddress() throws IOException {
         Socket socket = new Socket();
         open.add(socket);
         socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         return "127.0.0.1:" + socket.getLocalPort();
     }
 
-    /** Without a leader nobody can write the new address down, so each node is told. */
+    /** Without a leader the new address cannot be committed, so each node gets an override. */
     @Test
-    void aPeerThatHasMovedIsCalledThereUntilTheConfigurationNamesAnotherPlace() throws IOException {
+    void addressOverrideLastsUntilConfiguredAddressChanges() throws IOException {
         TestNode n2 = node(SampleMessages.N2, SampleMessages.CLUSTER, 0);
-        Member old = new Member(SampleMessages.N2, deserted());
+        Member old = new Member(SampleMessages.N2, refusingAddress());
         n1.connect(old);
         awaitProblem("refused");
         String now = n2.member().address();
-        ReplicaId stranger = new ReplicaId("n9", new UUID(9, 9));
-        assertThat(n1.moved(stranger, now)).contains("no other member");
+        ReplicaId nonMember = new ReplicaId("n9", new UUID(9, 9));
+        assertThat(n1.moved(nonMember, now)).contains("no other member");
         assertThat(n1.moved(SampleMessages.N2, now)).isNull();
         n1.sendUntilReceived(HELLO, n2);
         n1.connect(old);
-        assertThat(n1.moved(SampleMessages.N2, deserted()))
-                .as("of two copies of a disk only one takes part")
+        assertThat(n1.moved(SampleMessages.N2, refusingAddress()))
+                .as("only one copy of a disk may take part")
                 .isEqualTo("n2 answers at " + now);
         n1.sendUntilReceived(HELLO, n2);
-        n1.connect(new Member(SampleMessages.N2, deserted()));
+        n1.connect(new Member(SampleMessages.N2, refusingAddress()));
         awaitProblem("refused");
     }
 
     @Test
-    void aCallerFromAnotherAddressThanTheConfigurationHasIsNoted() throws IOException {
+    void reportsPeerThatAnnouncesDifferentAddress() throws IOException {
         TestNode n2 = node(SampleMessages.N2, SampleMessages.CLUSTER, 0);
-        n1.connect(new Member(SampleMessages.N2, deserted()));
+        n1.connect(new Member(SampleMessages.N2, refusingAddress()));
         n2.connect(n1.member());
         await().atMost(SOON).until(() -> n1.elsewhere().equals(List.of(n2.member())));
         n1.connect(n2.member());
         assertThat(n1.elsewhere()).isEmpty();
     }
 
-    /** A connection may end for many reasons; who answers the next call is there. */
+    /**
+     * A connection can close for many reasons. A peer that accepts a reconnect is still running.
+     */
     @Test
-    void aPeerThatTakesTheNextConnectionIsNotGone() throws IOException {
+    void peerThatAcceptsReconnectIsNotReportedGone() throws IOException {
         TestNode n2 = node(SampleMessages.N2, SampleMessages.CLUSTER, 0);
         Relay relay = new Relay(n2.address());
         open.add(relay);
@@ -198,7 +203,7 @@ class PeerLinksTest {
     }
 
     @Test
-    void aPeerThatWasNeverThereIsNotGone() {
+    void neverConnectedPeerIsNotReportedGone() {
         TestNode n2 = node(SampleMessages.N2, SampleMessages.CLUSTER, 0);
         Member never = n2.member();
         n2.close();
@@ -212,21 +217,21 @@ class PeerLinksTest {
     }
 
     @Test
-    void aNameIsLookedUp() {
+    void resolvesHostName() {
         TestNode n2 = node(SampleMessages.N2, SampleMessages.CLUSTER, 0);
         n1.connect(new Member(SampleMessages.N2, "localhost:" + n2.address().getPort()));
         n1.sendUntilReceived(HELLO, n2);
     }
 
     @Test
-    void aNameThatNobodyHasIsAProblem() {
+    void reportsUnknownHost() {
         n1.connect(new Member(SampleMessages.N2, "nobody.invalid:7001"));
         await().atMost(SOON)
                 .until(() -> n1.problems().equals(List.of("unknown host nobody.invalid")));
     }
 
     @Test
-    void anAddressThatIsNoneIsAProblem() {
+    void reportsMalformedAddress() {
         n1.connect(new Member(SampleMessages.N2, "nowhere"));
         awaitProblem("expected HOST:PORT");
     }
@@ -244,7 +249,7 @@ class PeerLinksTest {
 
     @Case("S30")
     @Test
-    void whoeverSaysThatThisNodeWasRemovedIsHeard() {
+    void learnsOfOwnRemovalFromPeer() {
         TestNode n2 = node(SampleMessages.N2, SampleMessages.CLUSTER, 0);
         n2.remove(SampleMessages.N1, true);
         n1.connect(n2.member());
@@ -252,11 +257,11 @@ class PeerLinksTest {
         assertThat(n1.removed).isNotEmpty().allSatisfy(by -> assertThat(by).contains("n2"));
     }
 
-    /** It may not know yet that it is no member any more, nor what its leaving commits. */
+    /** A removed peer may still need to learn of its removal and that the removal is committed. */
     @Test
-    void theLastWordsToAPeerThatIsNoMemberAnyMoreArrive() {
-        TestNode sender = patient(SampleMessages.N1);
-        TestNode n2 = patient(SampleMessages.N2);
+    void stillDeliversToJustRemovedPeer() {
+        TestNode sender = nodeWithLongTimeout(SampleMessages.N1);
+        TestNode n2 = nodeWithLongTimeout(SampleMessages.N2);
         sender.connect(n2.member());
         sender.sendUntilReceived(HELLO, n2);
         sender.connect();
@@ -284,7 +289,7 @@ class PeerLinksTest {
     }
 
     @Test
-    void aPeerThatTakesEverythingAndSaysNothingIsGivenUp() throws IOException {
+    void unansweredHandshakeTimesOut() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             n1.connect(new Member(SampleMessages.N2, "127.0.0.1:" + silent.getLocalPort()));
             try (Socket accepted = silent.accept()) {
@@ -295,7 +300,7 @@ class PeerLinksTest {
     }
 
     @Test
-    void aPeerThatFallsSilentIsGivenUpAndDialledAgain() throws IOException {
+    void reconnectsWhenKeepalivesAreUnanswered() throws IOException {
         try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             n1.connect(new Member(SampleMessages.N2, "127.0.0.1:" + port.getLocalPort()));
             try (Socket accepted = port.accept()) {
@@ -305,17 +310,19 @@ class PeerLinksTest {
                                         SampleMessages.N2, SampleMessages.CLUSTER),
                                 "test",
                                 1,
-                                TestNode.TRAITS)));
+                                TestNode.CAPABILITIES)));
                 awaitProblem("no sign of life from it");
                 port.accept().close();
             }
         }
     }
 
-    /** The signs of life that follow a large message wait until it has passed. */
+    /**
+     * Keepalives queue up after a large message, so the message itself must keep the link alive.
+     */
     @Case("S48")
     @Test
-    void aConnectionOutlivesAMessageThatTakesLongerThanItMayBeSilent() throws IOException {
+    void connectionSurvivesMessageSlowerThanTimeout() throws IOException {
         TestNode n2 = node(SampleMessages.N2, SampleMessages.CLUSTER, 0);
         Relay relay = new Relay(n2.address(), 300_000);
         open.add(relay);
@@ -330,11 +337,11 @@ class PeerLinksTest {
     }
 
     @Test
-    void whatAPeerDoesNotTakeIsDroppedBeyondABound() throws IOException {
+    void dropsMessagesWhenWriteBufferIsFull() throws IOException {
         List<Entry> large = SampleMessages.entries(13, 7, 1, 1 << 20);
         Message append = new Message.AppendEntries(
                 SampleMessages.N1, SampleMessages.N2, 7, 12, 6, 11, 0, 5, large);
-        TestNode sender = patient(SampleMessages.N1);
+        TestNode sender = nodeWithLongTimeout(SampleMessages.N1);
         try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             sender.connect(new Member(SampleMessages.N2, "127.0.0.1:" + port.getLocalPort()));
             try (Socket accepted = port.accept()) {
@@ -342,7 +349,7 @@ class PeerLinksTest {
                         () -> SampleMessages.status(SampleMessages.N2, SampleMessages.CLUSTER),
                         "test",
                         1 << 20,
-                        TestNode.TRAITS);
+                        TestNode.CAPABILITIES);
                 accepted.getOutputStream().write(TestClient.welcome(local));
                 long before = usedBytes();
                 await().atMost(SOON).until(() -> {
@@ -362,7 +369,7 @@ class PeerLinksTest {
     }
 
     @Test
-    void birthMessagesGoToAddresses() {
+    void sendsBootstrapMessagesByAddress() {
         TestNode n2 = node(SampleMessages.N2, null, 0);
         BootstrapMessage.Greeting greeting = new BootstrapMessage.Greeting(
                 SampleMessages.N1,

@@ -13,8 +13,9 @@ import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.FrameLimits;
 import org.junit.jupiter.api.Test;
 
+/** Tests that a refusal still passes through byte-level handlers, such as TLS. */
 class RejectHandlerTest {
-    /** Stands where TLS does: it changes every byte that leaves. */
+    /** Stands in for TLS by inverting every outgoing byte. */
     private static final class Cipher extends ChannelOutboundHandlerAdapter {
         @Override
         public void write(ChannelHandlerContext ctx, Object msg, ChannelPromise promise) {
@@ -27,7 +28,7 @@ class RejectHandlerTest {
     }
 
     @Test
-    void theRefusalIsEncryptedLikeAllElse() {
+    void refusalIsEncrypted() {
         RejectHandler rejectHandler = new RejectHandler();
         EmbeddedChannel channel = new EmbeddedChannel(
                 new Cipher(),

@@ -11,7 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
-/** A port that leads to another, over connections that can be ended while both ends live. */
+/** A TCP proxy for tests. It can limit bandwidth, and close connections while both sides run. */
 final class Relay implements AutoCloseable {
     private static final int CHUNK = 8 << 10;
 
@@ -25,7 +25,7 @@ final class Relay implements AutoCloseable {
         this(to, Integer.MAX_VALUE);
     }
 
-    /** Each connection carries so many bytes a second, each way. */
+    /** Creates a relay that limits each direction of each connection to {@code bytesPerSecond}. */
     Relay(InetSocketAddress to, int bytesPerSecond) throws IOException {
         this.to = to;
         this.bytesPerSecond = bytesPerSecond;
@@ -37,14 +37,14 @@ final class Relay implements AutoCloseable {
         return port.getLocalPort();
     }
 
-    /** How many connections were made so far. */
+    /** Returns the number of connections accepted so far. */
     int accepted() {
         return accepted.get();
     }
 
-    /** Ends all connections; the next one is taken. */
+    /** Closes all current connections. New connections are still accepted. */
     void cut() {
-        sockets.forEach(Relay::end);
+        sockets.forEach(Relay::closeSocket);
         sockets.clear();
     }
 
@@ -79,12 +79,12 @@ final class Relay implements AutoCloseable {
                 n = from.getInputStream().read(bytes);
             }
         } catch (IOException ended) {
-            end(from);
+            closeSocket(from);
         }
-        end(to);
+        closeSocket(to);
     }
 
-    private static void end(Socket socket) {
+    private static void closeSocket(Socket socket) {
         try {
             socket.close();
         } catch (IOException e) {

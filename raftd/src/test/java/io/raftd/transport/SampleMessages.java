@@ -16,18 +16,18 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** Values that the tests of this package send. */
+/** Sample ids, log entries and node statuses for the transport tests. */
 final class SampleMessages {
     static final UUID CLUSTER = new UUID(1, 2);
     static final ReplicaId N1 = new ReplicaId("n1", new UUID(10, 11));
     static final ReplicaId N2 = new ReplicaId("n2", new UUID(20, 21));
 
-    /** Nobody calls it. */
+    /** A placeholder. No test connects to this address. */
     private static final String ADDRESS = "127.0.0.1:7001";
 
     private SampleMessages() {}
 
-    /** Sound records that follow each other from {@code first} on, of one term. */
+    /** Returns valid consecutive entries of one term, starting at index {@code first}. */
     static List<Entry> entries(long first, long term, int count, int payload) {
         List<Entry> entries = new ArrayList<>();
         int previous = 77;
@@ -63,7 +63,10 @@ final class SampleMessages {
         return status(self, ADDRESS, cluster, 1, List.of(), 1);
     }
 
-    /** All up to index 1 is committed; by the configuration of an index, these were removed. */
+    /**
+     * Returns a status with commit index 1. Its configuration is therefore committed only if
+     * {@code configurationIndex} is 1.
+     */
     static NodeStatus status(
             ReplicaId self,
             String address,
@@ -79,7 +82,7 @@ final class SampleMessages {
         return status(self, address, cluster, configurationIndex, configuration);
     }
 
-    /** Of a node that is a member by this configuration, which is committed. */
+    /** Returns the status of a member with the given committed configuration. */
     static NodeStatus status(ReplicaId self, UUID cluster, Configuration configuration) {
         return status(self, ADDRESS, cluster, 1, configuration);
     }

@@ -14,7 +14,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A blocking connection that sends whatever it is told to. */
+/** A blocking test connection to a node's port. It sends arbitrary bytes and reads frames. */
 final class TestClient implements AutoCloseable {
     private static final int TIMEOUT_MS = 20_000;
 
@@ -47,7 +47,7 @@ final class TestClient implements AutoCloseable {
         return send(Frame.encode(kind, id, Hello.getDefaultInstance(), body));
     }
 
-    /** The next frame; EOFException when there is none. */
+    /** Reads the next frame. Throws EOFException if the connection closes first. */
     Frame frame() throws IOException {
         byte[] chunk = new byte[1 << 16];
         while (true) {
@@ -73,14 +73,14 @@ final class TestClient implements AutoCloseable {
         return frame;
     }
 
-    /** The connection's last frame. */
+    /** Reads a REFUSED frame and checks that the connection closes after it. */
     Refused refused() throws IOException {
         Frame frame = frame();
         if (frame.kind() != FrameKind.REFUSED) {
             throw new IOException("got " + frame.kind());
         }
         if (socket.getInputStream().read() >= 0) {
-            throw new IOException("more behind the last frame");
+            throw new IOException("more bytes after the last frame");
         }
         return Refused.parseFrom(frame.header());
     }

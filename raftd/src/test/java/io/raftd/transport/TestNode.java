@@ -30,19 +30,22 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** The transport of a node, on a port of its own, without a node behind it. */
+/**
+ * Runs a node's real listener and peer links on a loopback port, without a Raft core. It records
+ * all inputs and link events for tests to check.
+ */
 final class TestNode implements AutoCloseable {
     static final int MAX_CLIENTS = 3;
-    static final PeerCapabilities TRAITS = new PeerCapabilities(1, 1 << 30);
+    static final PeerCapabilities CAPABILITIES = new PeerCapabilities(1, 1 << 30);
 
-    /** Links are given up after a second of silence. */
+    /** With this value, a link times out after one second of silence. */
     private static final long ELECTION_TIMEOUT_MS = 200;
 
     final List<Input> received = new CopyOnWriteArrayList<>();
-    /** From whom bytes of a message came before its end. */
+    /** The senders of messages that were reported as partly received. */
     final List<ReplicaId> receiving = new CopyOnWriteArrayList<>();
 
-    /** Who has said that this node was removed. */
+    /** The peers that have reported this node's removal. */
     final List<String> removed = new CopyOnWriteArrayList<>();
 
     final List<ReplicaId> gone = new CopyOnWriteArrayList<>();
@@ -60,14 +63,14 @@ final class TestNode implements AutoCloseable {
     private final Listener listener;
     private final InetSocketAddress address;
 
-    /** Where others call it back. */
+    /** The address that this node announces in handshakes. */
     private volatile String announced;
 
-    /** By the configuration of this index. */
+    /** The replicas removed by the configuration at {@code index}. */
     private record Removal(long index, List<ReplicaId> removed) {}
 
-    private PeerLinks.News news() {
-        return new PeerLinks.News() {
+    private PeerLinks.LinkEvents events() {
+        return new PeerLinks.LinkEvents() {
             @Override
             public void removed(String byWhom) {
                 removed.add(byWhom);
@@ -93,9 +96,9 @@ final class TestNode implements AutoCloseable {
         this.self = self;
         this.cluster.set(cluster);
         announced = "127.0.0.1:" + port;
-        HandshakeInfo local = new HandshakeInfo(this::status, "test", 1 << 20, TRAITS);
+        HandshakeInfo local = new HandshakeInfo(this::status, "test", 1 << 20, CAPABILITIES);
         links = onLoop(() -> new PeerLinks(
-                sockets, background, local, electionTimeoutMs, news(), failures::add));
+                sockets, background, local, electionTimeoutMs, events(), failures::add));
         onLoop(() -> {
             links.inject(faults);
             return true;
@@ -108,7 +111,7 @@ final class TestNode implements AutoCloseable {
                 new Listener.Admission(
                         Echo::new,
                         MAX_CLIENTS,
-                        Listener.MAX_STRANGERS,
+                        Listener.MAX_UNIDENTIFIED,
                         FrameLimits.request(1 << 20),
                         5 * electionTimeoutMs),
                 new AddressClaim(null));
@@ -137,7 +140,7 @@ final class TestNode implements AutoCloseable {
         return listener.bind(at);
     }
 
-    /** Sends every frame back, and drops all else. */
+    /** A client handler that echoes frames and drops everything else. */
     private static final class Echo extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext ctx, Object msg) {
@@ -161,12 +164,12 @@ final class TestNode implements AutoCloseable {
         cluster.set(id);
     }
 
-    /** From now on the configuration in force says that {@code replica} was removed. */
+    /** Makes the current configuration list {@code replica} as removed. */
     void remove(ReplicaId replica, boolean committed) {
         removal = new Removal(committed ? 1 : 2, List.of(replica));
     }
 
-    /** From now on the cluster has this one, by a configuration that is committed. */
+    /** Sets the cluster's committed feature level. */
     void raise(int level) {
         featureLevel = level;
     }
@@ -178,7 +181,7 @@ final class TestNode implements AutoCloseable {
         });
     }
 
-    /** Sends until the other side has got something that it had not before. */
+    /** Resends the message until the other node receives a new input. */
     void sendUntilReceived(Message message, TestNode to) {
         int before = to.received.size();
         await().atMost(Duration.ofSeconds(20)).until(() -> {
@@ -209,7 +212,7 @@ final class TestNode implements AutoCloseable {
         return onLoop(() -> List.copyOf(links.problems().values()));
     }
 
-    /** From now on with the node of that name; null: nothing. */
+    /** Injects a fault on the link to a peer. A null fault heals the link. */
     void fault(String peer, LinkFaults.@Nullable Fault fault) {
         onLoop(() -> {
             faults.put(fault == null ? Map.of() : Map.of(peer, fault));
