@@ -4,14 +4,14 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
-/** Reads byte arrays eight bytes at a time. */
+/** Reads byte arrays eight bytes at a time, for fast hashing and key comparison. */
 final class ByteWords {
     private static final VarHandle LONG =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private ByteWords() {}
 
-    /** The eight bytes from {@code at} on, big-endian; 0 for those behind the end. */
+    /** Returns the eight bytes at offset {@code at}, big-endian and zero-padded past the end. */
     static long at(byte[] bytes, int at) {
         if (bytes.length - at >= Long.BYTES) {
             return (long) LONG.get(bytes, at);

@@ -1,17 +1,17 @@
 package io.raftd.kv;
 
 /**
- * A write to the store. The arrays belong to the command and are never changed. Constructors throw
- * IllegalArgumentException for a key that is empty or too long.
+ * A write to the key-value store. A command owns its arrays, and nobody may modify them. The
+ * constructors throw IllegalArgumentException if the key is empty or too long.
  */
 public sealed interface Command
         permits Command.Put, Command.Delete, Command.CompareAndSet, Command.Increment, RestoreStep {
-    /** The longest key of the format, in bytes. */
+    /** The maximum key length. It is part of the log format. */
     int MAX_KEY_BYTES = 4096;
 
     <R> R accept(Handler<R> handler);
 
-    /** One method a command, so that none is forgotten. */
+    /** A visitor with one method per command type. */
     interface Handler<R> {
         R put(Put command);
 
@@ -36,7 +36,7 @@ public sealed interface Command
         }
     }
 
-    /** Removes a key; without effect when it is absent. */
+    /** Removes a key if it exists. */
     record Delete(byte[] key) implements Command {
         public Delete {
             checkKey(key);
@@ -48,7 +48,7 @@ public sealed interface Command
         }
     }
 
-    /** Sets the value of a key that is as expected, else fails. */
+    /** Sets the value of a key only if the key meets the expectation. */
     record CompareAndSet(byte[] key, Expect expect, byte[] value) implements Command {
         public CompareAndSet {
             checkKey(key);
@@ -61,8 +61,8 @@ public sealed interface Command
     }
 
     /**
-     * Adds to the decimal number that is the key's value; an absent key counts as 0. A number is as
-     * {@link Long#toString(long)} writes it: ASCII digits, at most a minus before them.
+     * Adds {@code by} to a key's integer value. A missing key counts as 0. The value must be ASCII
+     * text in exactly the format of {@link Long#toString(long)}.
      */
     record Increment(byte[] key, long by) implements Command {
         public Increment {
@@ -75,12 +75,12 @@ public sealed interface Command
         }
     }
 
-    /** What a compare-and-set wants to find. */
+    /** The condition of a compare-and-set. */
     sealed interface Expect {
         /** The key has exactly this value. */
         record Value(byte[] value) implements Expect {}
 
-        /** The key was last modified at this revision; 0: it is absent. */
+        /** The key was last modified at this revision. Revision 0 means that it does not exist. */
         record Revision(long revision) implements Expect {
             public Revision {
                 if (revision < 0) {

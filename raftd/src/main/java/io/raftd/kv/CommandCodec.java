@@ -18,12 +18,12 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The binary form of a {@link Proposal}, payload of COMMAND entries. It is in the log for ever: a
- * byte's meaning never changes, and what is new gets a new kind or version. Numbers are big-endian,
- * sizes in bytes.
+ * Encodes and decodes a {@link Proposal} as the payload of a COMMAND log entry. Old logs must stay
+ * readable, so a format change needs a new kind or version. Numbers are big-endian. Sizes in
+ * parentheses are in bytes.
  *
  * <pre>
- *   proposal         = version(1, = 1) kind(1) stamp (key body | restore's id(16) body)
+ *   proposal         = version(1, = 1) kind(1) stamp (key body | restore id(16) body)
  *   stamp            = session id(16) sequence(8) first incomplete(8) cluster time in ms(8)
  *   key              = length(2) byte*
  *   bytes            = length(4) byte*
@@ -32,9 +32,9 @@ import java.util.UUID;
  *           compare, set (kind 3) = expect bytes                    the new value
  *           increment    (kind 4) = by(8)
  *           begin restore  (kind 5) = items(8) bytes(8) digest(8)
- *           batch of it    (kind 6) = number(8) count(4) pair*
- *           commit it      (kind 7) =
- *           abort it       (kind 8) =
+ *           restore batch  (kind 6) = number(8) count(4) pair*
+ *           commit restore (kind 7) =
+ *           abort restore  (kind 8) =
  *   expect           = 0 | 1 revision(8) | 2 bytes                  absent, revision, value
  *   pair             = key bytes
  * </pre>
@@ -53,19 +53,19 @@ public final class CommandCodec {
     private static final byte REVISION = 1;
     private static final byte VALUE = 2;
 
-    /** Bytes before the key: version, kind, stamp and the key's length. */
+    /** The size of the fields before the key: version, kind, stamp and key length. */
     private static final int FIXED = 44;
 
-    /** The longest key and value, together, that a put can carry. */
+    /** The maximum combined size of the key and value in a put. */
     static final int MAX_ITEM_BYTES = Entry.MAX_BYTES - Entry.HEADER - FIXED - Integer.BYTES;
 
-    /** Bytes before the body of a step of a restore: version, kind, stamp and the restore's id. */
+    /** The size of the fields before a restore step's body: version, kind, stamp and id. */
     private static final int RESTORE_FIXED = 58;
 
-    /** Bytes of a pair besides key and value. */
+    /** The size of a pair's two length fields. */
     private static final int PAIR_FIXED = Short.BYTES + Integer.BYTES;
 
-    /** The longest key and value, together, that a batch of a restore can carry. */
+    /** The maximum combined size of one key and its value in a restore batch. */
     static final int MAX_PAIR_BYTES = Entry.MAX_BYTES
             - Entry.HEADER
             - RESTORE_FIXED
@@ -80,8 +80,9 @@ public final class CommandCodec {
     }
 
     /**
-     * The proposal in these bytes. Throws IllegalArgumentException, saying what is wrong, unless
-     * they are exactly one.
+     * Decodes a proposal.
+     *
+     * @throws IllegalArgumentException unless the range holds exactly one valid proposal
      */
     public static Proposal decode(byte[] b, int offset, int length) {
         ByteBuffer in = ByteBuffer.wrap(b, offset, length);

@@ -3,56 +3,53 @@ package io.raftd.kv;
 import io.raftd.node.StateMachine;
 
 /**
- * What a command did. Small, for the store keeps it until the client has it: it never holds a value
- * of the store.
+ * The result of applying a command to the key-value store. The store caches each result until the
+ * client has received it, so results are small and never contain a stored value.
  */
 public sealed interface CommandResult extends StateMachine.Result {
     /**
-     * Done.
+     * The command succeeded.
      *
-     * @param revision of the store after the command
-     * @param existed whether the key did before; a delete of an absent one changes nothing. Of a
-     *     step of a restore: whether it was done already; of an abort, whether there was something
-     * @param value an increment's new number, else 0
+     * @param revision the store's revision after the command
+     * @param existed whether the key existed before. For an abort, whether the restore existed. For
+     *     other restore steps, whether the step had already been applied.
+     * @param value the new value after an increment, otherwise 0
      */
     record Written(long revision, boolean existed, long value) implements CommandResult {}
 
-    /** The key was not as expected and is unchanged; this is how it is, all 0 when it is absent. */
+    /**
+     * A compare-and-set failed and changed nothing. The fields describe the key's current state,
+     * and are all 0 if the key does not exist.
+     */
     record CompareFailed(long createRevision, long modRevision, long version)
             implements CommandResult {}
 
-    /** A definite failure: this command changed nothing and never will. */
+    /** The reason why a command was rejected without changing any key. */
     enum Rejected implements CommandResult {
-        /** The value to increment is not a decimal number of 64 bits. */
+        /** The value to increment is not a 64-bit decimal integer. */
         NOT_A_NUMBER,
-        /** The sum is not a number of 64 bits. */
+        /** The result of the increment does not fit in 64 bits. */
         OVERFLOW,
-        /**
-         * The session is unknown and not new; an earlier attempt at the same sequence may have
-         * taken effect.
-         */
+        /** The session has expired. An earlier attempt at the same write may have taken effect. */
         SESSION_EXPIRED,
-        /**
-         * The client had this sequence's answer already: it said so in a later write of the
-         * session.
-         */
+        /** The client has already confirmed that it received the result of this write. */
         STALE
     }
 
-    /** Why a step of a restore was refused; it changed nothing. */
+    /** The reason why a restore step was rejected without effect. */
     enum NotRestored implements CommandResult {
-        /** There is no restore of that id: it was given up, is too old, or another one began. */
+        /** No restore with this id is in progress. It was aborted, expired or replaced. */
         NO_STAGING,
-        /** Neither the next batch nor the last one. */
+        /** The batch is neither the next one nor a repeat of the previous one. */
         OUT_OF_SEQUENCE,
         /** A key is not greater than the one before. */
         OUT_OF_ORDER,
-        /** More than {@link RestoreStep#MAX_BYTES}, or than was announced. */
+        /** The restore exceeds {@link RestoreStep#MAX_BYTES} or its announced size. */
         TOO_LARGE,
-        /** What has come is not all that was announced, or has another digest. */
+        /** The staged items do not match the announced count, size or digest. */
         INCOMPLETE
     }
 
-    /** Of an entry that is no command. */
+    /** The result of a log entry that is not a command. */
     record Nothing() implements CommandResult {}
 }

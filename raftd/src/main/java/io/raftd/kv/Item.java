@@ -1,17 +1,18 @@
 package io.raftd.kv;
 
 /**
- * A key and what it holds.
+ * A key with its value and metadata, as returned by a query.
  *
- * @param createRevision the store's revision after the write that made the key
- * @param modRevision the same of its last write
- * @param version writes since it was made, from 1
+ * @param createRevision the store's revision after the write that created the key
+ * @param modRevision the store's revision after the last write to the key
+ * @param version the number of writes to the key, counting its creation as 1
  */
 public record Item(byte[] key, byte[] value, long createRevision, long modRevision, long version) {
     private static final int OVERHEAD = 32;
 
     /**
-     * What the item counts for in a page: key and value, and {@value #OVERHEAD} bytes for the rest.
+     * Returns the size that counts towards a scan's page limit: the key, the value, and
+     * {@value #OVERHEAD} bytes for the metadata.
      */
     public long bytes() {
         return (long) key.length + value.length + OVERHEAD;

@@ -27,37 +27,37 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys and what they hold, with the revision that every effective write raises by one, and the
- * restore that may be under way. Cells count revisions from the last restore, so that they need not
- * be touched, nor hashed anew, when it is committed; what is shown is greater by the revision
- * before it.
+ * Holds the store's keys and values and executes commands and queries on them. Every write that
+ * changes a key increments the store's revision.
+ *
+ * <p>A restore stages a new set of items and then replaces all current items at once. Stored
+ * revisions are relative to the last restore, so committing a restore does not have to update or
+ * rehash any item. Clients see the stored revision plus {@link #base}.
  */
 final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler<CommandResult> {
+    /** The hash seed of an item: "item" in ASCII. */
     private static final long ITEM_TAG = 0x6974656dL;
 
     private OrderedMap<Cell> cells;
-    /** Since the last restore. */
+    /** The store's revision, relative to the last restore. */
     private long revision;
 
     private long digest;
-    /** Of all items, see {@link #bytes}. */
     private long bytes;
 
     private @Nullable Restored restored;
     private @Nullable StagedRestore staging;
-    /** The cluster time of the entry at hand. */
+    /** The cluster time of the entry being applied. */
     private long nowMs;
 
     Items() {
         this(new OrderedMap<>(), 0, new Sums(0, 0), null, null);
     }
 
-    /**
-     * What is known of all items together: the sum of their hashes, and of their {@link #bytes}.
-     */
+    /** The sum of the hashes and the sum of the estimated heap sizes of all items. */
     record Sums(long digest, long bytes) {}
 
-    /** These items, and what they sum up to. */
+    /** Wraps existing cells. {@code sums} must be the totals of those cells. */
     Items(
             OrderedMap<Cell> cells,
             long revision,
@@ -72,7 +72,7 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
         this.staging = staging;
     }
 
-    /** The same items, in O(1); from now on either changes without the other. */
+    /** Returns an independent copy in O(1). */
     Items fork() {
         return new Items(
                 cells.fork(),
@@ -86,23 +86,23 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
         return base() + revision;
     }
 
-    /** As the cells count it. */
     long revisionSinceRestore() {
         return revision;
     }
 
-    /** The last restore that was committed, null without one. */
+    /** Returns the last committed restore, or null if there was none. */
     @Nullable
     Restored restored() {
         return restored;
     }
 
-    /** The restore that is under way, if one is. */
+    /** Returns the restore in progress, or null. */
     @Nullable
     StagedRestore staging() {
         return staging;
     }
 
+    /** Returns the store's revision just before the last restore, or 0 if there was none. */
     private long base() {
         return restored == null ? 0 : restored.before;
     }
@@ -111,19 +111,19 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
         return cells;
     }
 
-    /** The sum of the hashes of all items, and of what there is of restores. */
+    /** Returns the sum of the hashes of all items, the last restore and the staged restore. */
     long digest() {
         return digest
                 + (restored == null ? 0 : restored.hash())
                 + (staging == null ? 0 : staging.hash());
     }
 
-    /** What the items take of the heap, each as {@link Pair#bytes(byte[], byte[])} counts. */
+    /** Returns the estimated heap size of the items. See {@link Pair#bytes()}. */
     long bytes() {
         return bytes;
     }
 
-    /** An entry of that cluster time is at hand: a restore that has waited too long is given up. */
+    /** Advances the cluster time, and drops the staged restore if it has expired. */
     void advance(long toMs) {
         nowMs = toMs;
         if (staging != null && staging.mark().expiresMs() <= toMs) {
@@ -132,11 +132,12 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
     }
 
     /**
-     * A restore that was committed.
+     * A committed restore.
      *
-     * @param before the revision of the store before it
+     * @param before the store's revision just before the commit
      */
     record Restored(UUID id, long before) {
+        /** The hash seed: "restored" in ASCII. */
         private static final long RESTORED_TAG = 0x726573746f726564L;
 
         long hash() {
@@ -148,7 +149,10 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
         }
     }
 
-    /** What a key holds; the hash covers the key too. Revisions count from the last restore. */
+    /**
+     * The value and metadata of one key. The revisions are relative to the last restore. The hash
+     * also covers the key.
+     */
     record Cell(byte[] value, long createRevision, long modRevision, long version, long hash) {
         static Cell of(
                 byte[] key, byte[] value, long createRevision, long modRevision, long version) {
@@ -162,7 +166,7 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
             return new Cell(value, createRevision, modRevision, version, hash);
         }
 
-        /** As a restore makes it, which is the first write after itself. */
+        /** Returns the cell of a restored key. The restore itself is relative revision 1. */
         static Cell restored(byte[] key, byte[] value) {
             return of(key, value, 1, 1, 1);
         }
@@ -216,7 +220,7 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
         return write(c.key(), Long.toString(after).getBytes(StandardCharsets.US_ASCII), after);
     }
 
-    /** There was a value before if this is not the key's first version. */
+    /** Stores a value. {@code number} is the result of an increment, or 0 for other writes. */
     private CommandResult write(byte[] key, byte[] value, long number) {
         revision++;
         Cell cell = cells.update(key, old -> next(key, old, value));
@@ -261,18 +265,18 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
 
     @Override
     public CommandResult batch(Batch batch) {
-        StagedRestore under = staging(batch.id());
-        if (under == null) {
+        StagedRestore staged = staging(batch.id());
+        if (staged == null) {
             return NotRestored.NO_STAGING;
         }
-        if (under.has(batch)) {
+        if (staged.has(batch)) {
             return new Written(revision(), true, 0);
         }
-        NotRestored flaw = under.flaw(batch);
-        if (flaw != null) {
-            return flaw;
+        NotRestored rejection = staged.rejection(batch);
+        if (rejection != null) {
+            return rejection;
         }
-        under.add(batch, nowMs);
+        staged.add(batch, nowMs);
         return new Written(revision(), false, 0);
     }
 
@@ -281,17 +285,17 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
         if (restored != null && restored.id.equals(commit.id())) {
             return new Written(restored.before + 1, true, 0);
         }
-        StagedRestore under = staging(commit.id());
-        if (under == null) {
+        StagedRestore staged = staging(commit.id());
+        if (staged == null) {
             return NotRestored.NO_STAGING;
         }
-        if (!under.isComplete()) {
+        if (!staged.isComplete()) {
             return NotRestored.INCOMPLETE;
         }
         restored = new Restored(commit.id(), revision());
-        cells = under.cells();
-        digest = under.mark().digest();
-        bytes = under.mark().bytes();
+        cells = staged.cells();
+        digest = staged.mark().digest();
+        bytes = staged.mark().bytes();
         revision = 1;
         staging = null;
         return new Written(revision(), false, 0);
@@ -299,11 +303,11 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
 
     @Override
     public CommandResult abort(Abort abort) {
-        boolean there = staging(abort.id()) != null;
-        if (there) {
+        boolean existed = staging(abort.id()) != null;
+        if (existed) {
             staging = null;
         }
-        return new Written(revision(), there, 0);
+        return new Written(revision(), existed, 0);
     }
 
     private @Nullable StagedRestore staging(UUID id) {
@@ -311,8 +315,8 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
     }
 
     /**
-     * The number that is written in the value, if it is written as {@link Long#toString(long)}
-     * would.
+     * Parses the value, or returns empty unless it has exactly the format of
+     * {@link Long#toString(long)}.
      */
     private static OptionalLong number(byte[] value) {
         String text = new String(value, StandardCharsets.ISO_8859_1);
@@ -337,6 +341,7 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
         return new Page(page.items, page.more, revision(), cells.size());
     }
 
+    /** Collects the items of one scan page. */
     private static final class PageBuilder implements OrderedMap.Visitor<Cell, RuntimeException> {
         private final Scan scan;
         private final long base;
@@ -350,8 +355,8 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
         }
 
         /**
-         * The least key with the prefix, or the least one after {@code after}: that with a 0 behind
-         * it.
+         * Returns the smallest key that the page can contain. The smallest key greater than
+         * {@code after} is {@code after} with a zero byte appended.
          */
         byte[] from() {
             byte[] after = scan.after();

@@ -10,10 +10,11 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * The state that the log drives: an ordered map of keys to versioned values, the sessions that
- * write to it, and the restore that may be about to replace it.
+ * The replicated state machine: an ordered map from keys to versioned values. Its state also
+ * includes the client sessions that deduplicate writes, and any restore in progress.
  */
 public final class KeyValueStore implements StateMachine {
+    /** The hash seed of the store's counters: "store" in ASCII. */
     private static final long STORE_TAG = 0x73746f7265L;
 
     private final Items items;
@@ -21,13 +22,13 @@ public final class KeyValueStore implements StateMachine {
     private long appliedIndex;
     private long clusterTimeMs;
 
-    /** The state before the first entry. */
+    /** Creates an empty store. */
     public KeyValueStore() {
         items = new Items();
         sessions = new Sessions();
     }
 
-    /** The state after entry {@code appliedIndex}. */
+    /** Creates a store that has applied the log up to {@code appliedIndex}. */
     KeyValueStore(Items items, Sessions sessions, long appliedIndex, long clusterTimeMs) {
         this.items = items;
         this.sessions = sessions;
@@ -35,10 +36,7 @@ public final class KeyValueStore implements StateMachine {
         this.clusterTimeMs = clusterTimeMs;
     }
 
-    /**
-     * A store in the same state, in O(1); from now on either goes on without the other, if need be
-     * on a thread of its own.
-     */
+    /** Returns an independent copy in O(1). The copy may be handed to another thread. */
     public KeyValueStore fork() {
         return new KeyValueStore(items.fork(), sessions.fork(), appliedIndex, clusterTimeMs);
     }
@@ -51,19 +49,21 @@ public final class KeyValueStore implements StateMachine {
         return sessions;
     }
 
-    /** The index of the entry that was applied last, 0 before the first. */
+    /** Returns the index of the last applied entry, or 0 if there is none. */
     long appliedIndex() {
         return appliedIndex;
     }
 
-    /** The cluster time of that entry. */
+    /** Returns the cluster time of the last applied entry. */
     long clusterTimeMs() {
         return clusterTimeMs;
     }
 
     /**
-     * Throws IllegalStateException, which is final, when the entry does not follow the last one or
-     * holds no command.
+     * Applies the next log entry.
+     *
+     * @throws IllegalStateException if the entry is out of order or its command is malformed. The
+     *     store must not be used afterwards.
      */
     @Override
     public io.raftd.kv.CommandResult apply(Entry entry) {
@@ -97,7 +97,11 @@ public final class KeyValueStore implements StateMachine {
         }
     }
 
-    /** Answers a {@link io.raftd.kv.Query}; anything else: IllegalArgumentException. */
+    /**
+     * Answers a query.
+     *
+     * @throws IllegalArgumentException if it is not an {@link io.raftd.kv.Query}
+     */
     @Override
     public io.raftd.kv.QueryResult query(Query query) {
         if (query instanceof Get get) {
@@ -122,7 +126,7 @@ public final class KeyValueStore implements StateMachine {
                 : proposal.command().accept(new StateGrowth(items));
     }
 
-    /** The bytes are those of {@link StateCodec}; they can be written more than once. */
+    /** Returns a frozen view that can be written repeatedly in the {@link StateCodec} format. */
     @Override
     public View view() {
         KeyValueStore frozen = fork();
@@ -139,7 +143,7 @@ public final class KeyValueStore implements StateMachine {
         return items.digest() + sessions.digest() + hash(items.revision(), clusterTimeMs);
     }
 
-    /** What the counters add to the digest. */
+    /** Returns the contribution of the revision and the cluster time to the digest. */
     static long hash(long revision, long clusterTimeMs) {
         return new StateHash(STORE_TAG).add(revision).add(clusterTimeMs).end();
     }

@@ -7,18 +7,21 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sorted map from byte arrays, in unsigned lexicographic order, that can be forked in O(1): a
- * B+tree whose nodes are shared between forks and copied by whoever changes one first. A node knows
- * the map that made it, its owner, and the owner alone changes it in place; so while no fork is
- * taken a write copies nothing. Not thread-safe, but forks may go to different threads.
+ * A sorted map that can be forked (copied) in O(1). Keys are byte arrays in unsigned lexicographic
+ * order.
  *
- * <p>Keys and values are never copied: nobody may change a key once it is in a map.
+ * <p>The map is a copy-on-write B+tree. Each node carries the owner token of the map that created
+ * it. A map modifies the nodes that it owns in place, and copies any other node before changing it.
+ * Forking gives both maps new tokens, so shared nodes never change.
+ *
+ * <p>A map is not thread-safe, but different threads may use different forks. Keys and values are
+ * never copied, so callers must not modify a key after inserting it.
  */
 final class OrderedMap<V> {
-    /** Is shown the mappings in order; what it throws comes out of the visit. */
+    /** Receives mappings in key order. Its exceptions propagate to the caller. */
     @FunctionalInterface
     interface Visitor<V, X extends Exception> {
-        /** False: no more. */
+        /** Returns true to continue, or false to stop the iteration. */
         boolean visit(byte[] key, V value) throws X;
     }
 
@@ -37,13 +40,12 @@ final class OrderedMap<V> {
         this.size = size;
     }
 
-    /** A map of the same mappings, in O(1); from now on either changes without the other. */
+    /** Returns an independent copy in O(1). */
     OrderedMap<V> fork() {
         owner = new Object();
         return new OrderedMap<>(root, size);
     }
 
-    /** How many mappings there are. */
     long size() {
         return size;
     }
@@ -58,7 +60,7 @@ final class OrderedMap<V> {
         return at < 0 ? null : node.value(at);
     }
 
-    /** Maps the key to the value and returns what it was mapped to before. */
+    /** Sets the key's value. Returns the previous value, or null if the key was absent. */
     @Nullable
     V put(byte[] key, V value) {
         Node<V> leaf = leafToChange(key);
@@ -68,7 +70,10 @@ final class OrderedMap<V> {
         return old;
     }
 
-    /** Maps the key to what is made of what it is mapped to, null without that; returns the new. */
+    /**
+     * Replaces the key's value with the result of {@code change}, and returns the new value. The
+     * function receives null if the key is absent.
+     */
     V update(byte[] key, Function<? super @Nullable V, V> change) {
         Node<V> leaf = leafToChange(key);
         int at = leaf.search(key);
@@ -77,7 +82,7 @@ final class OrderedMap<V> {
         return value;
     }
 
-    /** The owned leaf where the key is or belongs, with room for it. */
+    /** Returns the leaf for the key, after ensuring that it is owned and has a free slot. */
     private Node<V> leafToChange(byte[] key) {
         root = root.ownedBy(owner);
         if (root.isFull()) {
@@ -100,7 +105,7 @@ final class OrderedMap<V> {
         }
     }
 
-    /** Removes the key and returns what it was mapped to. */
+    /** Removes the key. Returns its value, or null if the key was absent. */
     @Nullable
     V remove(byte[] key) {
         root = root.ownedBy(owner);
@@ -130,7 +135,7 @@ final class OrderedMap<V> {
         return old;
     }
 
-    /** The least key, in a map that is not empty. */
+    /** Returns the smallest key, or null if the map is empty. */
     byte @Nullable [] firstKey() {
         Node<V> node = root;
         while (node.height > 0) {
@@ -139,15 +144,12 @@ final class OrderedMap<V> {
         return node.count == 0 ? null : node.keys[0];
     }
 
-    /**
-     * Shows the mappings whose keys are >= {@code from}, in order, until the visitor has seen
-     * enough.
-     */
+    /** Visits the mappings at or after {@code from} in order, until the visitor returns false. */
     <X extends Exception> void forEachFrom(byte[] from, Visitor<? super V, X> visitor) throws X {
         visit(root, from, visitor);
     }
 
-    /** Shows all mappings, in order, until the visitor has seen enough. */
+    /** Visits all mappings in order, until the visitor returns false. */
     <X extends Exception> void forEach(Visitor<? super V, X> visitor) throws X {
         visit(root, LEAST, visitor);
     }
@@ -173,18 +175,18 @@ final class OrderedMap<V> {
     }
 
     /**
-     * Makes a map of mappings that come in order, without a search or a split. It fills nodes to
-     * three quarters: the next key that comes between would split a full one.
+     * Builds a map from sorted input without searching or splitting. Nodes are filled to three
+     * quarters, so that the first later insertion does not split them.
      */
     static final class Builder<V> {
         private static final int FILL = Node.CAPACITY / 4 * 3;
 
         private final OrderedMap<V> map = new OrderedMap<>();
 
-        /** By height, the node that is being filled. */
+        /** The node being filled at each height. */
         private final List<Node<V>> open = new ArrayList<>();
 
-        /** Adds a mapping whose key is greater than all before. */
+        /** Adds a mapping. Its key must be greater than all keys added so far. */
         void add(byte[] key, V value) {
             add(0, key, value);
             map.size++;
@@ -205,7 +207,7 @@ final class OrderedMap<V> {
             add(node.height + 1, node.keys[0], node);
         }
 
-        /** The map of all that were added; nothing is added after it. */
+        /** Returns the map. The builder must not be used afterwards. */
         OrderedMap<V> build() {
             for (int height = 0; height < open.size() - 1; height++) {
                 close(open.get(height));
@@ -219,13 +221,12 @@ final class OrderedMap<V> {
     }
 
     /**
-     * A leaf, of height 0, holds keys and their values. Any other node holds children, all of
-     * height - 1: for i > 0, keys of child i - 1 < keys[i] <= keys of child i; keys[0] means
-     * nothing there.
+     * A tree node. A leaf has height 0 and holds values in its slots. An inner node holds children,
+     * separated by its keys: {@code keys in child i - 1 < keys[i] <= keys in child i}. An inner
+     * node does not use {@code keys[0]}.
      *
-     * <p>A search in a large map mostly waits for keys to come from memory. So a node holds what
-     * tells its keys apart: those that mean something agree in their first {@code skip} bytes, and
-     * the eight bytes behind are their heads.
+     * <p>Searching a large map is dominated by cache misses on the keys. To avoid most of them, a
+     * node stores eight bytes of each key in {@link #heads} and compares those first.
      */
     private static final class Node<V> {
         private static final int CAPACITY = 32;
@@ -233,9 +234,14 @@ final class OrderedMap<V> {
         private final Object owner;
         private final int height;
         private final byte[][] keys;
+
+        /** For each key, the eight bytes that follow the common prefix. */
         private final long[] heads;
+
         private final Object[] slots;
         private int count;
+
+        /** The length of a prefix that all keys in use have in common. */
         private int skip;
 
         Node(Object owner, int height) {
@@ -246,7 +252,7 @@ final class OrderedMap<V> {
             slots = new Object[CAPACITY];
         }
 
-        /** A new root above an old one. */
+        /** Creates a new root whose only child is the old root. */
         Node(Object owner, Node<V> child) {
             this(owner, child.height + 1);
             keys[0] = LEAST;
@@ -254,6 +260,7 @@ final class OrderedMap<V> {
             count = 1;
         }
 
+        /** Returns this node if {@code changer} owns it, otherwise a copy with that owner. */
         Node<V> ownedBy(Object changer) {
             if (owner == changer) {
                 return this;
@@ -269,12 +276,12 @@ final class OrderedMap<V> {
             return count == CAPACITY;
         }
 
-        @SuppressWarnings("unchecked") // the slots of a leaf hold nothing else
+        @SuppressWarnings("unchecked") // a leaf's slots hold only values
         V value(int i) {
             return (V) slots[i];
         }
 
-        @SuppressWarnings("unchecked") // the slots of all but leaves hold nothing else
+        @SuppressWarnings("unchecked") // an inner node's slots hold only nodes
         Node<V> child(int i) {
             return (Node<V>) slots[i];
         }
@@ -285,7 +292,7 @@ final class OrderedMap<V> {
             return child;
         }
 
-        /** The first of the keys that mean something. */
+        /** Returns the index of the first key in use. */
         private int first() {
             return height == 0 ? 0 : 1;
         }
@@ -295,7 +302,7 @@ final class OrderedMap<V> {
             return at < 0 ? ~at - 1 : at;
         }
 
-        /** The index of the key, or ~(where it would be inserted). */
+        /** Returns the index of the key, or {@code ~insertionPoint} if the key is absent. */
         int search(byte[] key) {
             long head = ByteWords.at(key, skip);
             int low = first();
@@ -320,8 +327,8 @@ final class OrderedMap<V> {
         }
 
         /**
-         * Whether the key is less or greater than all here because of its first {@code skip} bytes,
-         * or 0.
+         * Compares the key with the node's common prefix. Returns 0 if the key has the prefix.
+         * Otherwise the sign says whether it sorts before or after all keys in the node.
          */
         private int sideOf(byte[] key) {
             int first = first();
@@ -347,7 +354,7 @@ final class OrderedMap<V> {
             move(at + 1, at);
         }
 
-        /** Moves what begins at {@code from} to {@code to}. */
+        /** Shifts the slots from index {@code from} onwards so that they start at {@code to}. */
         private void move(int from, int to) {
             System.arraycopy(keys, from, keys, to, count - from);
             System.arraycopy(heads, from, heads, to, count - from);
@@ -364,8 +371,8 @@ final class OrderedMap<V> {
         }
 
         /**
-         * The owned child on the way to the key; a full one is split before, while its parent still
-         * has room.
+         * Returns the child for the key, after ensuring that it is owned and has a free slot. A
+         * full child is split now, while this node still has space for the new half.
          */
         Node<V> childWithRoom(byte[] key) {
             int i = indexOfChild(key);
@@ -377,7 +384,7 @@ final class OrderedMap<V> {
             return child(indexOfChild(key));
         }
 
-        /** Moves the upper half of a full, owned child into a new one behind it. */
+        /** Moves the upper half of a full, owned child into a new right sibling. */
         void splitChild(int i) {
             Node<V> left = child(i);
             Node<V> right = new Node<>(owner, left.height);
@@ -388,7 +395,7 @@ final class OrderedMap<V> {
             insert(i + 1, right.keys[0], right);
         }
 
-        /** Adds a last slot and leaves it to {@link #setHeads} to make it found. */
+        /** Appends a slot. The caller must call {@link #setHeads} before the next search. */
         void append(byte[] key, Object slot) {
             keys[count] = key;
             slots[count] = slot;
@@ -401,6 +408,7 @@ final class OrderedMap<V> {
             count += other.count - from;
         }
 
+        /** Recomputes the common prefix and the heads. */
         void setHeads() {
             int first = first();
             if (first < count) {
@@ -413,9 +421,9 @@ final class OrderedMap<V> {
         }
 
         /**
-         * After a removal from the owned child i: joins it with a neighbour when both are small,
-         * and drops it when it is empty. The key between two children bounds the second one's first
-         * slot.
+         * Rebalances after a removal from the owned child {@code i}. An empty child is dropped, and
+         * a small child is merged with a small sibling. When inner nodes merge, their separator key
+         * moves down into the merged node.
          */
         void shrinkChild(int i) {
             if (child(i).count == 0) {

@@ -1,7 +1,7 @@
 package io.raftd.kv;
 
 /**
- * A command and the session it belongs to: the payload of a COMMAND entry, see
- * {@link CommandCodec}.
+ * The payload of a COMMAND log entry: a command and the session stamp that deduplicates it.
+ * {@link CommandCodec} defines the encoding.
  */
 public record Proposal(SessionStamp stamp, Command command) {}

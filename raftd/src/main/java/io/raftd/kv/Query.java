@@ -2,22 +2,22 @@ package io.raftd.kv;
 
 import io.raftd.node.StateMachine;
 
-/** A question to the store. */
+/** A read-only request to the key-value store. */
 public sealed interface Query extends StateMachine.Query {
-    /** What a key holds; answered by {@link QueryResult.Got}. */
+    /** Reads one key. The result is a {@link QueryResult.Got}. */
     record Get(byte[] key) implements Query {}
 
     /**
-     * A page of the keys that begin with {@code prefix} and come after {@code after}, in unsigned
-     * lexicographic order; answered by {@link QueryResult.Page}. A page holds at least one item, if
-     * there is one, and more while neither bound is exceeded.
+     * Reads one page of the keys that start with {@code prefix}, in unsigned lexicographic order.
+     * The result is a {@link QueryResult.Page}.
      *
-     * @param after empty: from the first
-     * @param limit items at most; 0: as many as fit
-     * @param maxBytes of the items, see {@link Item#bytes}
+     * @param after the key after which the page starts, or empty to start at the first key
+     * @param limit the maximum number of items, or 0 for no limit
+     * @param maxBytes the maximum sum of {@link Item#bytes}. The first item is returned even if it
+     *     is larger.
      */
     record Scan(byte[] prefix, byte[] after, int limit, int maxBytes) implements Query {
-        /** How many bytes a page holds unless less is asked for. */
+        /** The default and maximum size of a page. */
         public static final int PAGE_BYTES = 256 << 10;
 
         public Scan {

@@ -5,25 +5,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to a {@link Query}. It shares its arrays with the store: read only, and valid for
- * ever.
+ * The result of a {@link Query} to the key-value store. Its arrays are shared with the store and
+ * must not be modified. They stay valid after later writes.
  */
 public sealed interface QueryResult extends StateMachine.Answer {
-    /** Of the whole store when it answered. */
+    /** Returns the store's revision at the time of the query. */
     long revision();
 
     /**
-     * Answers {@link Query.Get}.
+     * The result of a {@link Query.Get}.
      *
-     * @param item null when there is no such key
+     * @param item the item, or null if the key does not exist
      */
     record Got(@Nullable Item item, long revision) implements QueryResult {}
 
     /**
-     * Answers {@link Query.Scan}.
+     * The result of a {@link Query.Scan}.
      *
-     * @param more whether a scan after the last item's key would find another
-     * @param keys how many there are in the whole store
+     * @param more whether more matching keys follow this page
+     * @param keys the number of keys in the whole store
      */
     record Page(List<Item> items, boolean more, long revision, long keys) implements QueryResult {}
 }

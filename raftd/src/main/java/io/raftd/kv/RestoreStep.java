@@ -4,22 +4,24 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * A step of replacing all items by those of a snapshot: begin, batches, commit. What is staged is
- * seen by nobody before the commit, and a restore that is given up, or idle for
- * {@link StagedRestore#LIFETIME_MS} of cluster time, leaves everything as it was. Constructors
- * throw IllegalArgumentException for what is out of bounds.
+ * One command of a restore, which replaces all items in the store with those of a snapshot. A
+ * restore consists of a {@link Begin}, any number of {@link Batch}es and a {@link Commit}.
+ *
+ * <p>Staged items are invisible until the commit. A restore has no effect if it is aborted, or if
+ * it is idle for {@link StagedRestore#LIFETIME_MS} of cluster time. The constructors throw
+ * IllegalArgumentException for arguments that are out of bounds.
  */
 public sealed interface RestoreStep extends Command {
     /**
-     * How much may be staged, by {@link Pair#bytes}. Part of the format: all replicas must agree on
-     * it. Less may fit into the heap of a node.
+     * The maximum size of a restore, as a sum of {@link Pair#bytes}. It is part of the format,
+     * because all replicas must agree on it. A node's heap may hold less.
      */
     long MAX_BYTES = 16L << 30;
 
-    /** How much a batch of more than one pair holds at most, so that no apply takes long. */
+    /** The maximum size of a batch with more than one pair. It keeps each apply short. */
     int BATCH_BYTES = 256 << 10;
 
-    /** Drawn at random by whoever restores. */
+    /** Returns the id of the restore, which the client chooses at random. */
     UUID id();
 
     <R> R step(Handler<R> handler);
@@ -29,7 +31,7 @@ public sealed interface RestoreStep extends Command {
         return handler.restore(this);
     }
 
-    /** One method a step, so that none is forgotten. */
+    /** A visitor with one method per step type. */
     interface Handler<R> {
         R begin(Begin begin);
 
@@ -41,11 +43,11 @@ public sealed interface RestoreStep extends Command {
     }
 
     /**
-     * Begins, in place of a restore that is under way.
+     * Starts a restore and announces its contents. It replaces any restore in progress.
      *
-     * @param items how many will come
+     * @param items the number of items
      * @param bytes the sum of their {@link Pair#bytes}
-     * @param digest of them, see {@link RestoreTotals}
+     * @param digest the sum of their hashes, as computed by {@link RestoreTotals}
      */
     record Begin(UUID id, long items, long bytes, long digest) implements RestoreStep {
         public Begin {
@@ -61,9 +63,9 @@ public sealed interface RestoreStep extends Command {
     }
 
     /**
-     * Stages some items. Batches, and the items in them, come in the order of keys.
+     * Stages some items. Keys must ascend, both within a batch and across batches.
      *
-     * @param number from 0, one a batch; the last one may come again
+     * @param number the batch's sequence number, from 0. The latest batch may be repeated.
      */
     record Batch(UUID id, long number, List<Pair> pairs) implements RestoreStep {
         public Batch {
@@ -82,8 +84,8 @@ public sealed interface RestoreStep extends Command {
     }
 
     /**
-     * Puts what is staged in the place of all items, if it is what the beginning announced. To the
-     * revisions this is one write that makes every key.
+     * Replaces all items with the staged ones, if they match the totals in {@link Begin}. This
+     * counts as a single write that creates every key.
      */
     record Commit(UUID id) implements RestoreStep {
         @Override
@@ -92,7 +94,7 @@ public sealed interface RestoreStep extends Command {
         }
     }
 
-    /** Forgets what is staged. */
+    /** Discards the staged items. */
     record Abort(UUID id) implements RestoreStep {
         @Override
         public <R> R step(Handler<R> handler) {
@@ -100,9 +102,9 @@ public sealed interface RestoreStep extends Command {
         }
     }
 
-    /** A key and its value; the arrays are never changed. */
+    /** A key and its value. The arrays must not be modified. */
     record Pair(byte[] key, byte[] value) {
-        /** About what the store needs for an item besides key and value. */
+        /** The approximate heap size of an item without its key and value, in bytes. */
         public static final int OVERHEAD = 128;
 
         public Pair {
@@ -114,12 +116,12 @@ public sealed interface RestoreStep extends Command {
             }
         }
 
-        /** What the item counts for: key and value, and {@value #OVERHEAD} bytes for the rest. */
+        /** Returns the estimated heap size: the key, the value and {@value #OVERHEAD} bytes. */
         public long bytes() {
             return bytes(key, value);
         }
 
-        /** The same of an item that is no pair. */
+        /** Returns the estimated heap size of an item with this key and value. */
         static long bytes(byte[] key, byte[] value) {
             return (long) key.length + value.length + OVERHEAD;
         }

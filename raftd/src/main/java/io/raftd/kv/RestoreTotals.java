@@ -3,7 +3,10 @@ package io.raftd.kv;
 import io.raftd.kv.Items.Cell;
 import java.util.UUID;
 
-/** What a restore announces in the beginning, counted item by item, in any order. */
+/**
+ * Computes the item count, size and digest that a client announces when it starts a restore. Items
+ * may be added in any order.
+ */
 public final class RestoreTotals {
     private long items;
     private long bytes;
@@ -20,13 +23,14 @@ public final class RestoreTotals {
     }
 
     /**
-     * As {@link RestoreStep.Pair#bytes} counts; more than {@link RestoreStep#MAX_BYTES} is refused.
+     * Returns the estimated heap size of the items. The store rejects a restore larger than
+     * {@link RestoreStep#MAX_BYTES}.
      */
     public long bytes() {
         return bytes;
     }
 
-    /** The beginning of a restore of these items. */
+    /** Returns the command that starts a restore of the added items. */
     public RestoreStep.Begin begin(UUID id) {
         return new RestoreStep.Begin(id, items, bytes, digest);
     }

@@ -3,20 +3,21 @@ package io.raftd.kv;
 import java.util.UUID;
 
 /**
- * Which write of which session a command is: the same (session, sequence) never takes effect twice.
- * 1 <= firstIncomplete <= sequence < firstIncomplete + {@link #WINDOW}, and clusterTimeMs >= 0,
- * else the constructor throws IllegalArgumentException.
+ * Identifies a write within a client session, so that a retried write never takes effect twice.
  *
- * @param session drawn at random by the client
- * @param sequence from 1, one a write; writes in flight together have no mutual order
- * @param firstIncomplete the lowest sequence whose answer the client still waits for
- * @param clusterTimeMs the cluster time that the client had learnt when it made the session; the
- *     same with every write of the session
+ * <p>The constructor throws IllegalArgumentException unless {@code 1 <= firstIncomplete <= sequence
+ * < firstIncomplete + WINDOW} and {@code clusterTimeMs >= 0}.
+ *
+ * @param session the session id, which the client chooses at random
+ * @param sequence the number of the write, from 1. Concurrent writes may be applied in any order.
+ * @param firstIncomplete the lowest sequence whose result the client has not yet received
+ * @param clusterTimeMs the cluster time known to the client when it created the session. All writes
+ *     of the session carry the same value.
  */
 public record SessionStamp(UUID session, long sequence, long firstIncomplete, long clusterTimeMs) {
     /**
-     * How many sequences, from the first incomplete one on, a session may use; it bounds the
-     * answers kept.
+     * How many sequence numbers a session may use, starting at its first incomplete one. This
+     * limits the results that the store caches per session.
      */
     public static final int WINDOW = 1024;
 

@@ -5,27 +5,35 @@ import io.raftd.kv.CommandResult.Written;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the store remembers of a session: until when, and the answers from the first incomplete
- * sequence on. Like a node of {@link OrderedMap} it has an owner, who alone changes it in place.
+ * The store's record of one client session: its expiry time, and the cached answers to writes that
+ * the client may still retry.
+ *
+ * <p>Forks of the store share instances. Only the owner may modify an instance. Any other fork must
+ * first get a copy from {@link #ownedBy}.
  */
 final class SessionState {
+    /** The hash seed of a session: "session" in ASCII. */
     private static final long STATE_TAG = 0x73657373696f6eL;
+
+    /** The hash seed of an answer: "answer" in ASCII. */
     private static final long ANSWER_TAG = 0x616e73776572L;
 
-    /** About what a session takes of the heap without its answers, in both maps. */
+    /** The approximate heap bytes of a session and its index entries, without answers. */
     private static final int OVERHEAD = 200;
 
-    /** About what an answer takes. */
+    /** The approximate heap size of one cached answer. */
     private static final int ANSWER_BYTES = 40;
 
     private final Object owner;
     private final byte[] id;
     private long expiresMs;
+
+    /** The lowest sequence number whose answer the client may still be waiting for. */
     private long firstIncomplete = 1;
 
     /**
-     * The answer to a sequence lies at its low bits; the length is a power of two <=
-     * {@link SessionStamp#WINDOW}.
+     * A ring buffer indexed by the low bits of the sequence number. Its length is a power of two,
+     * at most {@link SessionStamp#WINDOW}.
      */
     private @Nullable CommandResult[] answers;
 
@@ -59,7 +67,7 @@ final class SessionState {
         return id;
     }
 
-    /** The cluster time at which the session ends. */
+    /** Returns the cluster time at which the session expires. */
     long expiresMs() {
         return expiresMs;
     }
@@ -72,7 +80,7 @@ final class SessionState {
         return firstIncomplete;
     }
 
-    /** Forgets the answers before {@code sequence}, which the client has. */
+    /** Drops the answers before {@code sequence}, because the client has received them. */
     void completeBefore(long sequence) {
         long completed = Math.min(sequence - firstIncomplete, answers.length);
         for (int i = 0; i < completed; i++) {
@@ -87,30 +95,36 @@ final class SessionState {
         firstIncomplete = Math.max(firstIncomplete, sequence);
     }
 
-    /** The answer to a sequence >= firstIncomplete, null unless it was executed. */
+    /**
+     * Returns the cached answer, or null if the write has not been executed. {@code sequence} must
+     * be at least {@link #firstIncomplete}.
+     */
     @Nullable
     CommandResult answer(long sequence) {
         return sequence - firstIncomplete < answers.length ? answers[slot(sequence)] : null;
     }
 
-    /** How many answers are kept. */
+    /** Returns the number of cached answers. */
     int kept() {
         return kept;
     }
 
-    /** What the session takes of the heap, about: a function of the answers that it keeps. */
+    /** Returns the estimated heap size, which depends only on the number of cached answers. */
     long bytes() {
         return OVERHEAD + (long) kept * ANSWER_BYTES;
     }
 
-    /** The answers kept are to sequences >= firstIncomplete and < firstIncomplete + span. */
+    /**
+     * Returns the buffer length. All cached sequences are in [firstIncomplete, firstIncomplete +
+     * span).
+     */
     int span() {
         return answers.length;
     }
 
     /**
-     * Keeps the answer to a sequence that has none, firstIncomplete <= sequence < firstIncomplete +
-     * WINDOW.
+     * Caches the answer to a newly executed write. {@code sequence} must be in [firstIncomplete,
+     * firstIncomplete + WINDOW).
      */
     void keep(long sequence, CommandResult answer) {
         long length = answers.length;

@@ -7,26 +7,33 @@ import java.nio.ByteBuffer;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-/** The sessions that may still be used; what they promise, and why, is in the package's essay. */
+/**
+ * The table of client sessions, which ensures that a retried write is executed at most once. A
+ * session opens with its first write, caches the results of its writes, and expires when idle. The
+ * package documentation explains why expiry is safe.
+ */
 final class Sessions {
     /**
-     * How long a session outlives its last use, in ms of cluster time. Part of the format: all
-     * replicas must agree on it.
+     * How long a session lives after its last use, in cluster time. It is part of the format,
+     * because all replicas must agree on it.
      */
     static final long LIFETIME_MS = 600_000;
 
     /**
-     * How many expired sessions an entry sweeps out at most: more than the one that it may bring,
-     * so that they never pile up, and few, so that no apply takes long. Part of the format as well.
+     * The maximum number of expired sessions removed per log entry, also part of the format. An
+     * entry opens at most one session, so expired sessions cannot pile up. The limit keeps each
+     * apply short.
      */
     static final int SWEPT_PER_ENTRY = 64;
 
     private final OrderedMap<SessionState> byId;
 
-    /** The ids, by the time of expiry and then by themselves. */
+    /** The session ids, ordered by expiry time and then by id. */
     private final OrderedMap<byte[]> byExpiry;
 
+    /** The copy-on-write token. Sessions with another owner may be shared with a fork. */
     private Object owner = new Object();
+
     private long digest;
     private long bytes;
 
@@ -39,7 +46,7 @@ final class Sessions {
         this.byExpiry = byExpiry;
     }
 
-    /** Sessions in the same state, in O(1); from now on either changes without the other. */
+    /** Returns an independent copy in O(1). */
     Sessions fork() {
         owner = new Object();
         Sessions fork = new Sessions(byId.fork(), byExpiry.fork());
@@ -52,12 +59,12 @@ final class Sessions {
         return byId;
     }
 
-    /** The sum of the hashes of all sessions. */
+    /** Returns the sum of the hashes of all sessions. */
     long digest() {
         return digest;
     }
 
-    /** What all sessions take of the heap, see {@link SessionState#bytes}. */
+    /** Returns the estimated heap size of all sessions. */
     long bytes() {
         return bytes;
     }
@@ -72,7 +79,7 @@ final class Sessions {
         bytes -= session.bytes();
     }
 
-    /** Drops sessions that have expired by now, oldest first. */
+    /** Removes up to {@link #SWEPT_PER_ENTRY} expired sessions, oldest first. */
     void sweep(long nowMs) {
         for (int i = 0; i < SWEPT_PER_ENTRY; i++) {
             byte[] first = byExpiry.firstKey();
@@ -85,8 +92,8 @@ final class Sessions {
     }
 
     /**
-     * The result of the stamped command: as it was if the session has executed it before, else by
-     * executing it now.
+     * Executes the command and returns its result, or returns the cached result if it was executed
+     * before. Rejects the command if its session has expired or its sequence is stale.
      */
     CommandResult once(SessionStamp stamp, long nowMs, Supplier<CommandResult> command) {
         byte[] id = idOf(stamp);
@@ -108,7 +115,7 @@ final class Sessions {
         return result;
     }
 
-    /** Whether the stamped command was executed already, and its answer kept. */
+    /** Returns whether a result is cached for this stamp. */
     boolean has(SessionStamp stamp) {
         SessionState known = byId.get(idOf(stamp));
         return known != null
@@ -136,7 +143,7 @@ final class Sessions {
         return session;
     }
 
-    /** Takes in a session that is not here yet. */
+    /** Adds a session that is not yet in the table. */
     void add(SessionState session) {
         byId.put(session.id(), session);
         byExpiry.put(expiryKey(session), session.id());

@@ -8,14 +8,18 @@ import io.raftd.kv.RestoreStep.Pair;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The items of a restore that is under way, as far as they have come. */
+/**
+ * Collects the items of a restore in progress, batch by batch. They stay invisible to clients until
+ * the restore is committed and they replace the store's items.
+ */
 final class StagedRestore {
     /**
-     * How long it waits for its next batch, in ms of cluster time. Part of the format: all replicas
-     * must agree on it.
+     * How long a restore may wait for its next batch, in cluster time. It is part of the format,
+     * because all replicas must agree on it.
      */
     static final long LIFETIME_MS = 600_000;
 
+    /** The hash seed: "staging" in ASCII. */
     private static final long STAGING_TAG = 0x73746167696e67L;
 
     private final Begin begin;
@@ -23,17 +27,17 @@ final class StagedRestore {
     private Mark mark;
 
     /**
-     * How far it has come.
+     * The progress of a restore.
      *
-     * @param next the number of the batch that is to come
-     * @param bytes of the items that are here, by {@link Pair#bytes}
+     * @param next the number of the next expected batch
+     * @param bytes the sum of {@link Pair#bytes} of the staged items
      * @param digest the sum of their hashes
-     * @param lastKey the greatest of their keys, empty before the first
-     * @param expiresMs the cluster time at which it is given up
+     * @param lastKey the greatest staged key, or empty if there is none
+     * @param expiresMs the cluster time at which the restore expires
      */
     record Mark(long next, long bytes, long digest, byte[] lastKey, long expiresMs) {}
 
-    /** Nothing has come yet. */
+    /** Starts a restore with no items staged. */
     StagedRestore(Begin begin, long nowMs) {
         this(begin, new OrderedMap<>(), new Mark(0, 0, 0, new byte[0], nowMs + LIFETIME_MS));
     }
@@ -44,7 +48,7 @@ final class StagedRestore {
         this.mark = mark;
     }
 
-    /** The same, in O(1); from now on either changes without the other. */
+    /** Returns an independent copy in O(1). */
     StagedRestore fork() {
         return new StagedRestore(begin, cells.fork(), mark);
     }
@@ -61,14 +65,14 @@ final class StagedRestore {
         return mark;
     }
 
-    /** Whether the batch has come already: it is the last one that did. */
+    /** Returns whether the batch is a repeat of the last one staged. */
     boolean has(Batch batch) {
         return batch.number() == mark.next - 1;
     }
 
-    /** Why the batch is not the next one, or null. */
+    /** Returns the reason to reject the batch, or null if it can be staged. */
     @Nullable
-    NotRestored flaw(Batch batch) {
+    NotRestored rejection(Batch batch) {
         if (batch.number() != mark.next) {
             return NotRestored.OUT_OF_SEQUENCE;
         }
@@ -86,7 +90,7 @@ final class StagedRestore {
                 : null;
     }
 
-    /** Takes in the next batch. */
+    /** Stages a batch that has passed {@link #rejection}, and extends the expiry time. */
     void add(Batch batch, long nowMs) {
         byte[] last = mark.lastKey;
         long bytes = mark.bytes;
@@ -101,7 +105,7 @@ final class StagedRestore {
         mark = new Mark(mark.next + 1, bytes, digest, last, nowMs + LIFETIME_MS);
     }
 
-    /** Whether all has come that was announced, and nothing else. */
+    /** Returns whether the staged items match the announced count, size and digest. */
     boolean isComplete() {
         return cells.size() == begin.items()
                 && mark.bytes == begin.bytes()
@@ -112,7 +116,7 @@ final class StagedRestore {
         return hash(begin, mark);
     }
 
-    /** Of all that decides what becomes of it. */
+    /** Returns a hash of all state that can affect the outcome of the restore. */
     static long hash(Begin begin, Mark mark) {
         return new StateHash(STAGING_TAG)
                 .add(begin.id().getMostSignificantBits())

@@ -19,9 +19,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The binary form of a whole {@link KeyValueStore}, the content of snapshots. Equal states have
- * equal bytes, on every machine. It is on disks and wires: a byte's meaning never changes, and what
- * is new gets a new version. Numbers are big-endian, sizes in bytes.
+ * Serializes a whole {@link KeyValueStore} as the content of a snapshot. Equal states produce equal
+ * bytes on every machine. Old snapshots must stay readable, so a format change needs a new version.
+ * Numbers are big-endian. Sizes in parentheses are in bytes.
  *
  * <pre>
  *   state    = version(1) applied index(8) cluster time in ms(8)
@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  *              count(8) item*                       in order of keys, unsigned
  *              count(8) session*                    in order of ids, unsigned
  *              staging                              in version 2 only
- *              digest(8)                            KeyValueStore.digest: of all but the applied
- *              applied index(8)                     index, which therefore ends the state, too
+ *              digest(8)                            KeyValueStore.digest
+ *              applied index(8)                     repeated, because the digest omits it
  *   item     = length(2) key length(4) value
  *              create revision(8) mod revision(8) version(8)
  *   session  = id(16) expiry in ms(8) first incomplete(8)
@@ -43,16 +43,15 @@ import org.jspecify.annotations.Nullable;
  *            | 4                                                      not a number
  *            | 5 | 6 | 7 | 8 | 9                                      step of a restore refused
  *   restored = 0 | 1 id(16) revision before it(8)
- *   staging  = 0 | 1 id(16) items(8) bytes(8) digest(8)               as was announced
+ *   staging  = 0 | 1 id(16) items(8) bytes(8) digest(8)               the announced totals
  *                    next batch(8) expiry in ms(8)
  *                    count(8) (length(2) key length(4) value)*        in order of keys, unsigned
  * </pre>
  *
- * A store in which nothing was restored, and nothing is being restored, is written in version 1,
- * any other in version 2.
+ * Version 2 is written if the store has a committed or staged restore, and version 1 otherwise.
  *
- * <p>* It is written and read as a stream, in memory that does not depend on the state's size.
- * Whoever reads it takes nothing on trust: see {@link StateReader}.
+ * <p>Writing and parsing are streamed, so their memory use does not depend on the size of the
+ * state. {@link StateReader} validates all input.
  */
 public final class StateCodec {
     static final byte PLAIN = 1;
@@ -71,7 +70,9 @@ public final class StateCodec {
 
     private StateCodec() {}
 
-    /** Writes the state of a store that nobody changes meanwhile; flushes and does not close. */
+    /**
+     * Writes the store, which must not change meanwhile. Flushes the stream but does not close it.
+     */
     static void write(KeyValueStore store, OutputStream to) throws IOException {
         DataOutputStream out = new DataOutputStream(new BufferedOutputStream(to, BUFFER_BYTES));
         Items items = store.items();
@@ -180,7 +181,7 @@ public final class StateCodec {
         }
     }
 
-    /** Of an answer that says no more than what it is. */
+    /** Returns the code of a result that has no fields. */
     static byte code(CommandResult answer) {
         if (answer instanceof NotRestored refused) {
             return switch (refused) {
@@ -195,8 +196,10 @@ public final class StateCodec {
     }
 
     /**
-     * A store in the state that was written. Throws IOException, saying where and what is wrong,
-     * unless the bytes are exactly one state.
+     * Reads a store.
+     *
+     * @throws IOException unless the stream holds exactly one valid state. The message gives the
+     *     offset and the problem.
      */
     static KeyValueStore read(InputStream in) throws IOException {
         Loader loader = new Loader();
@@ -214,27 +217,28 @@ public final class StateCodec {
                 read.clusterTimeMs());
     }
 
-    /** Reads and checks a state like {@link KeyValueStore#read}, and keeps nothing of it. */
+    /** Validates a state and returns its summary, without loading it into memory. */
     public static StateSummary summarize(InputStream in) throws IOException {
         return summarize(in, (key, value) -> {});
     }
 
     /**
-     * Is shown the items of a state, in the order of keys. They are good only once all was read.
+     * Receives the items of a state in key order. They can be trusted only after the whole state
+     * has been validated.
      */
     @FunctionalInterface
     public interface ItemVisitor {
-        /** The arrays may be kept, and must not be changed. */
+        /** Receives one item. The visitor may keep the arrays but must not modify them. */
         void item(byte[] key, byte[] value) throws IOException;
     }
 
-    /** As {@link #summarize(InputStream)}, and shows each item. */
+    /** Works like {@link #summarize(InputStream)}, and also passes each item to the visitor. */
     public static StateSummary summarize(InputStream in, ItemVisitor visitor) throws IOException {
-        return new StateReader(in, new Unkept(visitor)).read();
+        return new StateReader(in, new VisitorSink(visitor)).read();
     }
 
-    /** Lets everything go. */
-    private record Unkept(ItemVisitor visitor) implements StateReader.Sink {
+    /** Passes items to a visitor and discards everything else. */
+    private record VisitorSink(ItemVisitor visitor) implements StateReader.Sink {
         @Override
         public void restored(Restored restored) {}
 
@@ -253,7 +257,7 @@ public final class StateCodec {
         public void staging(Begin begin, Mark mark) {}
     }
 
-    /** Makes a store's parts. */
+    /** Collects the parts from which a store is built. */
     private static final class Loader implements StateReader.Sink {
         private final OrderedMap.Builder<Cell> cells = new OrderedMap.Builder<>();
         private final Sessions sessions = new Sessions();

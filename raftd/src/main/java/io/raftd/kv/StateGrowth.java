@@ -8,8 +8,8 @@ import io.raftd.kv.Items.Cell;
 import io.raftd.kv.RestoreStep.Pair;
 
 /**
- * By how many bytes a command makes the items larger if it finds what it expects. Negative:
- * smaller.
+ * Estimates how many bytes a command would add to the heap size of the store's items, assuming that
+ * it succeeds. The result is negative if the command frees memory.
  */
 record StateGrowth(Items items) implements Command.Handler<Long> {
     @Override
@@ -27,13 +27,13 @@ record StateGrowth(Items items) implements Command.Handler<Long> {
         return Pair.bytes(c.key(), c.value()) - bytes(c.key());
     }
 
-    /** A key that is there may get some more digits, which do not count. */
+    /** Counts only a new key. Extra digits in an existing value are ignored. */
     @Override
     public Long increment(Increment c) {
         return bytes(c.key()) > 0 ? 0 : Pair.bytes(c.key(), new byte[1]);
     }
 
-    /** What is staged is no item yet, and has room of its own. */
+    /** Returns 0, because staged items have a separate memory limit. */
     @Override
     public Long restore(RestoreStep step) {
         return 0L;

@@ -1,8 +1,8 @@
 package io.raftd.kv;
 
 /**
- * A 64-bit hash of numbers and byte strings, the same on every machine, for digests of state:
- * against accidents, not against enemies.
+ * Computes the 64-bit hashes from which the store's digest is summed. The result is the same on
+ * every machine. The hash detects accidental differences and is not cryptographic.
  */
 final class StateHash {
     /** 2^64 divided by the golden ratio. */
@@ -10,7 +10,7 @@ final class StateHash {
 
     private long state;
 
-    /** Begins a hash; the tag tells apart what is alike but of another kind. */
+    /** Starts a hash. Each kind of object uses its own tag, so equal fields hash differently. */
     StateHash(long tag) {
         state = tag;
     }
@@ -30,7 +30,8 @@ final class StateHash {
     }
 
     /**
-     * The hash; every bit depends on all that was added, so that sums of hashes tell sets apart.
+     * Returns the hash. Two final mixing steps spread the input over all bits, so that different
+     * sets are unlikely to have the same sum of hashes.
      */
     long end() {
         return add(0).add(0).state;

@@ -5,8 +5,8 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 
 /**
- * Takes fields off a stream and knows where they begin. A field that the stream ends in is refused
- * with an IOException, like anything that the reader refuses.
+ * Reads the big-endian fields of a serialized store from a stream, and tracks their offsets for
+ * error messages. Every read throws IOException if the stream ends within the field.
  */
 final class StateInput {
     private static final int BUFFER_BYTES = 64 << 10;
@@ -14,10 +14,10 @@ final class StateInput {
     private final InputStream in;
     private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES).flip();
 
-    /** How many bytes were taken off. */
+    /** The number of bytes consumed. */
     private long offset;
 
-    /** The offset of the last field. */
+    /** The offset of the field that was read last. */
     private long field;
 
     StateInput(InputStream in) {
@@ -44,7 +44,7 @@ final class StateInput {
         return next(Long.BYTES).getLong();
     }
 
-    /** So many bytes; the caller has checked that it is a number to allocate. */
+    /** Reads {@code length} bytes. The caller must have checked that this is safe to allocate. */
     byte[] bytes(int length) throws IOException {
         byte[] bytes = new byte[length];
         int buffered = Math.min(length, buffer.remaining());
@@ -56,7 +56,7 @@ final class StateInput {
         return bytes;
     }
 
-    /** Refuses anything that is left. */
+    /** Checks that the stream has no more bytes. */
     void end() throws IOException {
         begin(0);
         if (buffer.hasRemaining() || in.read() >= 0) {
@@ -64,7 +64,7 @@ final class StateInput {
         }
     }
 
-    /** The buffer, with that many bytes in it to be taken. */
+    /** Starts a field and returns the buffer, filled with at least {@code length} bytes. */
     private ByteBuffer next(int length) throws IOException {
         if (buffer.remaining() < length) {
             fill(length);
@@ -95,7 +95,7 @@ final class StateInput {
         return refusal("it is cut off in a field of " + (offset - field) + " bytes");
     }
 
-    /** To be thrown: what is wrong with the last field, and where that is. */
+    /** Returns an exception that reports a problem at the offset of the last field. */
     IOException refusal(String what) {
         return new IOException("state, byte " + field + ": " + what);
     }

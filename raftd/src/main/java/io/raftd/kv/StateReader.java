@@ -16,27 +16,29 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one state in the form of {@link StateCodec}, shows its parts and keeps none. It throws
- * IOException, with the byte's offset, for whatever no store could have written: an unknown
- * version, an order that is violated, a length, revision, sequence or time out of bounds, a digest
- * that is not that of what was read, an end that comes too early or too late. The digest comes
- * last, so what was shown is good only once {@link #read} has returned.
+ * Parses and validates a serialized store in the {@link StateCodec} format. It passes each part to
+ * a {@link Sink} and keeps none in memory.
+ *
+ * <p>Input that no store could have written causes an IOException with the byte offset. This covers
+ * unknown versions, unsorted keys, values out of bounds, a wrong digest, truncation and trailing
+ * bytes. The digest is checked at the end, so the sink can trust its data only after {@link #read}
+ * has returned.
  */
 final class StateReader {
-    /** Is shown the parts, items and sessions in their order. */
+    /** Receives the parts of the state in the order in which they are stored. */
     interface Sink {
-        /** The restore that was committed last. */
+        /** Receives the last committed restore. */
         void restored(Restored restored);
 
         void item(byte[] key, Cell cell) throws IOException;
 
-        /** The session may be kept: nobody changes it. */
+        /** Receives a session. The sink may keep it, because the reader no longer modifies it. */
         void session(SessionState session);
 
-        /** An item of the restore that is under way. */
+        /** Receives an item of the restore in progress. */
         void staged(byte[] key, Cell cell);
 
-        /** That restore, behind its items. */
+        /** Receives the metadata of the restore in progress, after all of its items. */
         void staging(Begin begin, Mark mark);
     }
 
@@ -46,18 +48,22 @@ final class StateReader {
     private final StateInput in;
     private final Sink sink;
 
-    /** The owner of the sessions; it never changes one that it has shown. */
+    /** The copy-on-write owner token of the sessions that this reader creates. */
     private final Object owner = new Object();
 
     private long clusterTimeMs;
     private @Nullable Restored restored;
-    /** Since the last restore, and in all. */
+    /** The store's revision, relative to the last restore. */
     private long revision;
 
+    /** The store's revision as clients see it. */
     private long fullRevision;
+
     private long digest;
 
-    /** The last key, the last session's id, the last key staged; empty before the first. */
+    /**
+     * The previous key or session id, for checking the order. Each section starts with it empty.
+     */
     private byte[] last = LEAST;
 
     StateReader(InputStream in, Sink sink) {
@@ -238,7 +244,7 @@ final class StateReader {
         return new CompareFailed(created, modified, version);
     }
 
-    /** Bytes that are greater than {@link #last}, and are the last from now on. */
+    /** Reads a key or id, checks that it is greater than {@link #last}, and remembers it. */
     private byte[] ascending(int length, String what) throws IOException {
         byte[] bytes = in.bytes(length);
         if (Arrays.compareUnsigned(last, bytes) >= 0) {

@@ -1,15 +1,15 @@
 package io.raftd.kv;
 
 /**
- * What a written state holds, as far as numbers tell.
+ * The counters and totals of a serialized key-value store.
  *
- * @param appliedIndex of the entry that was applied last, 0 before the first
+ * @param appliedIndex the index of the last applied entry, or 0 if there is none
  * @param clusterTimeMs the cluster time of that entry
- * @param revision the store's
- * @param items how many keys there are
- * @param sessions how many are kept; expired ones that wait to be swept out count
- * @param digest of the whole, see {@link KeyValueStore#digest}
- * @param bytes the length of the written state
+ * @param revision the store's revision
+ * @param items the number of keys
+ * @param sessions the number of sessions, including expired ones that are not yet removed
+ * @param digest the value of {@link KeyValueStore#digest}
+ * @param bytes the serialized size
  */
 public record StateSummary(
         long appliedIndex,

@@ -1,109 +1,109 @@
 /**
- * The replicated key-value store: the commands in the log, the state that they drive, and the
- * sessions by which a write takes effect once.
+ * The replicated key-value store: its commands, its state, and the client sessions that keep a
+ * retried write from taking effect twice.
  *
  * <pre>
- *   Entry --CommandCodec--> Proposal = Stamp + Command
- *                              |         |
- *   KeyValueStore.apply --> Sessions --> Items --> Result     query: Get, Scan --> Items --> Answer
- *                              |         |
- *                             OrderedMap, forked in O(1)          Restore: Staging --> Items
- *                                |
- *   KeyValueStore.view --> StateCodec --> bytes --> StateReader --> KeyValueStore or StateSummary
+ *   apply   Entry --CommandCodec--> Proposal --> Sessions --> Items --> CommandResult
+ *   query   Get or Scan --> Items --> QueryResult
+ *   view    KeyValueStore --StateCodec--> bytes --StateReader--> KeyValueStore or StateSummary
  * </pre>
+ *
+ * Sessions, Items and StagedRestore keep their data in OrderedMaps, which can be forked in O(1).
  *
  * <h2>Determinism</h2>
  *
- * The state is a function of the log's prefix and of nothing else: no clock but the cluster time
- * that entries carry, no random number, no iteration in an order that hashing decides, no
- * arithmetic that a platform could do in another way, no limit that is a node's setting. Every
- * limit that decides an outcome (lifetime, window, sweep, longest key) is a constant of the format.
- * An entry that holds no command would be met by every replica alike: apply throws, and the node
- * stops rather than skip what another may carry out. So a server proposes only what
- * {@link io.raftd.kv.CommandCodec} encoded, and what would be out of bounds cannot even be made:
- * the constructors of {@link io.raftd.kv.Command} and {@link io.raftd.kv.SessionStamp} refuse it.
+ * The state depends only on the applied entries. The store's only clock is the cluster time in
+ * those entries. It uses no random numbers, hash iteration order, platform-dependent arithmetic or
+ * node settings. Every limit that affects a result is a constant of the format, such as the session
+ * lifetime and the maximum key length.
  *
- * <p>The digest is a sum, modulo 2^64, of one hash for each item, each session and the store's
- * counters. A sum forgets the order in which it was made, so it is a function of the state alone,
- * and a write moves it by the difference that it makes.
+ * <p>A malformed command stops the node, because skipping an entry that another replica might
+ * execute would make their states diverge. Such a command would stop every replica, so a server
+ * proposes only bytes encoded by {@link io.raftd.kv.CommandCodec}. The constructors of
+ * {@link io.raftd.kv.Command} and {@link io.raftd.kv.SessionStamp} reject values out of bounds.
+ *
+ * <p>The digest is the sum, modulo 2^64, of the hashes of the items, the sessions and the store's
+ * counters. A sum does not depend on order, so equal states have equal digests. A write updates the
+ * digest by subtracting the old hash and adding the new one.
  *
  * <h2>Sessions</h2>
  *
- * A client that has no answer to a write does not know whether it took effect, and the copy that it
- * sends again may come to lie beside the first one in the log. So each write names its session,
- * drawn at random by the client, and its sequence there (dissertation 6.3). Of all copies of a
- * (session, sequence) the first in the log is executed, and its result is kept and given to the
- * others. Results are kept until the client says, by the first incomplete sequence that each write
- * carries, that it has them; a sequence below that is answered STALE and not executed. Writes in
- * flight together have no mutual order, and there are at most
- * {@link io.raftd.kv.SessionStamp#WINDOW}: a stamp beyond that cannot be made, so the refusal is
- * definite and depends on no state.
+ * A client that gets no response retries its write, so the log may contain the write twice. Each
+ * write therefore carries a random session id and a sequence number (Raft dissertation 6.3). The
+ * store executes the first copy, caches the result, and returns that result for later copies.
  *
- * <p>A session is opened by its first write, so that a single write costs one entry, and it must
- * end some day. With T the cluster time of the entry at hand, L the lifetime, and C the cluster
- * time that the client had learnt before it drew the session's id, the same in all its stamps:
+ * <p>Each write also carries the lowest sequence whose result the client has not yet received. The
+ * store drops the results below that sequence, and answers STALE if such a write appears again. A
+ * session may have up to {@link io.raftd.kv.SessionStamp#WINDOW} writes in flight, which may be
+ * applied in any order. A stamp outside the window cannot be constructed, so that failure is
+ * definite and independent of the state.
+ *
+ * <p>The first write opens the session, so a single write costs only one entry. Expiry must not let
+ * a late copy reopen the session. Let T be the cluster time of the entry being applied, and L the
+ * session lifetime. Let C be the cluster time that the client knew when it created the session.
+ * Every write of the session carries C.
  *
  * <ul>
- *   <li>a session ends at the greatest T + L of the entries that used it, and not before C + L;
- *   <li>an unknown one is opened if |T - C| &lt; L, else the answer is SESSION_EXPIRED.
+ *   <li>A session expires at T + L of the last entry that used it, but never before C + L.
+ *   <li>An unknown session is opened only if |T - C| &lt; L. Otherwise the result is
+ *       SESSION_EXPIRED.
  * </ul>
  *
- * Hence nothing is executed twice: the session of an executed write is known, with its result,
- * until an entry of T &gt;= C + L, and from then on it is not opened again. C may be ahead of T,
- * for a leader tells its time before an entry carries it and may lose its office in between; that
- * is why C + L is a bound of its own. That T never decreases is the core's promise, checked here;
- * that it stands still while nobody leads is another, so a cluster without a leader forgets nobody.
+ * <p>A session is thus remembered at least until C + L, and cannot be opened from then on. No write
+ * is executed twice. The bound C + L is needed because C can be ahead of T: a leader may report its
+ * time to a client and lose leadership before any entry carries that time.
  *
- * <p>Expired sessions are swept out oldest first, a few an entry, so that an entry after a long
- * silence is no slower than others; one that waits to be swept is refused like one that is gone.
+ * <p>The consensus core guarantees that T never decreases, and the store checks this. T also stands
+ * still while there is no leader, so an outage does not expire sessions.
  *
- * <p>SESSION_EXPIRED says that this copy was not executed, and nothing of earlier ones: a client
- * that has sent any does not know the outcome. One that has not, because its session was idle too
- * long, draws a new session and sends the write again.
+ * <p>Each entry removes a limited number of expired sessions, oldest first. The first entry after a
+ * long idle period is therefore not slow. An expired session is rejected whether or not it has been
+ * removed yet.
+ *
+ * <p>SESSION_EXPIRED means only that this copy of the write was not executed. If the client sent an
+ * earlier copy, the outcome is unknown. Otherwise it can safely resend the write in a new session.
  *
  * <h2>Restores</h2>
  *
- * All items are replaced by those of a snapshot through the log, by one who draws an id at random:
- * a beginning that announces how many they are, how large, and their digest; batches in the order
- * of keys, each a {@link io.raftd.kv.RestoreStep.Batch}; a commit. What has come is staged in a map
- * of its own, which is a part of the state, of its digest and of its snapshots. Nobody reads it, so
- * until the commit nothing has changed; and what was announced is checked before that. Steps are
- * writes of a session, and may be repeated besides: the staging knows its id and the number of its
- * next batch, and the store the id of the restore that was committed last. A beginning replaces a
- * staging that is under way, whose owner is told by the refusal of the next batch. One that is idle
- * for {@link io.raftd.kv.StagedRestore#LIFETIME_MS} of cluster time is dropped with the next entry.
+ * A restore replaces all items with those of a snapshot, through the log. The client picks a random
+ * id and announces the count, size and digest of the items. It then sends the items in key order,
+ * in {@link io.raftd.kv.RestoreStep.Batch}es, and commits. The commit checks the announced totals.
+ * Until then the items are staged in a separate map that queries do not see. That map is part of
+ * the state, the digest and snapshots.
  *
- * <p>To the revisions a restore is one write that makes every key. With R the store's revision
- * before it, the store's is R + 1 then, and each key's createRevision and modRevision as well, its
- * version 1: greater than any that a client has seen, so no compare-and-set that expects one from
- * before succeeds. Sessions, with the answers that they keep, cluster time and the log stay.
+ * <p>Restore steps are ordinary session writes, and they are also idempotent. The store remembers
+ * the staged restore's id, its next batch number, and the id of the last committed restore. A new
+ * restore replaces one in progress, whose next batch is then rejected. A restore expires after it
+ * has been idle for {@link io.raftd.kv.StagedRestore#LIFETIME_MS} of cluster time.
  *
- * <p>No step is long. A batch is bounded; the commit swaps one map for another. For it must touch
- * no item then, cells count revisions from the last restore: a staged item is made at 1, whatever R
- * will be, and its hash is known when it comes. What is shown is R greater.
+ * <p>A restore counts as one write that creates every key. If the store's revision was R, it
+ * becomes R + 1. Every key gets createRevision and modRevision R + 1, and version 1. A
+ * compare-and-set that expects a revision from before the restore therefore fails. Sessions, cached
+ * results, cluster time and the log are kept.
  *
- * <p>The limit on what is staged, {@link io.raftd.kv.RestoreStep#MAX_BYTES}, is a constant of the
- * format as well: it decides an outcome. All replicas hold the old and the new items at once, until
- * the last view of the old ones is written.
+ * <p>Every step is short: batches are bounded, and the commit only swaps two maps. To make that
+ * possible, items store their revisions relative to the last restore. A staged item has revision 1
+ * whatever R turns out to be, so it can be hashed on arrival. Queries add R.
+ *
+ * <p>{@link io.raftd.kv.RestoreStep#MAX_BYTES} limits the staged data. Every replica holds both the
+ * old and the new items in memory until the last snapshot of the old items has been written.
  *
  * <h2>Snapshots</h2>
  *
- * A store that reads what another has written stands in for it: it gives the same answers, the same
- * result to every later entry, and the same digest. So the written state holds all that can decide
- * any of these: items, revision, cluster time, the sessions with the answers that they keep, the
- * expired ones that wait to be swept out included, the last restore and the one under way. It holds
- * nothing else, neither the shape of a tree nor what a key was before, so that equal states are
- * equal bytes ({@link io.raftd.kv.StateCodec}).
+ * A store loaded from a snapshot must behave exactly like the original and have the same digest.
+ * The snapshot therefore holds the items, the revision, the cluster time, the last restore and the
+ * restore in progress. It also holds all sessions with their cached results, including expired
+ * sessions that are not yet removed. It holds no tree structure or history, so equal states produce
+ * equal bytes (see {@link io.raftd.kv.StateCodec}).
  *
- * <p>A view is a fork, and another thread may write it for as long as it takes. What a fork shares
- * with its store is never changed again: an item and a result cannot be, and a tree's node and a
- * session are changed only by the map or the sessions that made them, under an owner that forking
- * replaces on both sides. So whoever comes first to change one copies it, once between two forks;
- * the threads need nothing but the hand-over of the view. Writing copies nothing at all.
+ * <p>A snapshot is written from a fork of the store, which another thread may use for as long as it
+ * needs. Shared data never changes. Items and results are immutable, and tree nodes and sessions
+ * are copied on their first write after a fork. The threads need no synchronization beyond handing
+ * over the fork. Writing the snapshot copies no state.
  *
- * <p>A reader trusts no byte. It refuses what no store could have written where it stands, before
- * it allocates by it, and in the end a state whose digest is not that of what it read. It keeps
- * nothing itself, so that a state can be checked and counted in little memory, without a store.
+ * <p>The reader validates every field, checks lengths before it allocates, and verifies the digest
+ * at the end. It streams its input, so a snapshot can be checked in little memory without building
+ * a store.
  */
 @NullMarked
 package io.raftd.kv;

@@ -126,7 +126,7 @@ final class MembershipChanges {
                 new Refusal(Reason.BUSY, "the leader has not committed an entry of its term yet");
             case IN_PROGRESS ->
                 new Refusal(Reason.BUSY, "another change of members is in progress");
-            case LISTED_IN_VAIN ->
+            case LEARNER_LACKS_CONFIGURATION ->
                 new Refusal(Reason.BUSY, "the learner does not know yet that it is a member");
             case STARTED -> throw new IllegalArgumentException("started, and yet refused");
         };

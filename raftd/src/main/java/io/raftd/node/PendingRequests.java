@@ -148,7 +148,7 @@ final class PendingRequests {
         } else {
             switch (raft.sendSnapshot(peer)) {
                 case UNCHANGED -> request.reply().done(new SnapshotSendResult(true, newest));
-                case UNDER_WAY -> request.reply().done(new SnapshotSendResult(false, newest));
+                case IN_PROGRESS -> request.reply().done(new SnapshotSendResult(false, newest));
                 case SILENT -> refuse(request, Reason.FAILED, peer.node() + " does not answer");
                 case NOT_LEADER, NO_PEER, NO_SNAPSHOT ->
                     throw new IllegalStateException("no snapshot to send to " + peer);

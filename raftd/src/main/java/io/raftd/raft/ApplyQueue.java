@@ -4,23 +4,28 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How far the log is committed, and how far it has been handed out to be applied: each entry once,
- * in order, from memory or, when it is no longer there, from the disk.
+ * Tracks the commit index and hands out committed entries for the state machine to apply. Each
+ * entry is handed out once, in order. Entries that are no longer in memory are fetched from disk.
  *
- * <pre>
- *   handedOut <= commit <= lastIndex      both never decrease
- * </pre>
+ * <p>Invariant: {@code handedOut <= commit <= lastIndex}. Neither {@code handedOut} nor
+ * {@code commit} ever decreases.
  */
 final class ApplyQueue {
     private final ReplicaId self;
     private final RaftLog log;
     private final int maxBytes;
     private long commit;
+
+    /** The index of the last entry that was handed out. */
     private long handedOut;
+
     private List<Entry> fetched = List.of();
     private boolean fetching;
 
-    /** {@code commit} and {@code handedOut} as they are when the node starts. */
+    /**
+     * Creates a queue that hands out batches of about {@code maxBytes}, starting after index
+     * {@code handedOut}.
+     */
     ApplyQueue(ReplicaId self, RaftLog log, int maxBytes, long commit, long handedOut) {
         this.self = self;
         this.log = log;
@@ -45,25 +50,28 @@ final class ApplyQueue {
         commit = Math.max(commit, index);
     }
 
-    /** A snapshot has taken the place of all entries up to {@code index}. */
+    /** Skips all entries up to {@code index}, because a snapshot has replaced them. */
     void skipTo(long index) {
         commitTo(index);
         handedOut = Math.max(handedOut, index);
         fetched = List.of();
     }
 
-    /** True when {@link #next} would hand out more at once. */
+    /** Returns whether committed entries are waiting and no fetch is pending. */
     boolean hasMore() {
         return handedOut < commit && !fetching;
     }
 
-    /** The entries that a fetch for this node itself has brought. */
+    /** Accepts the entries that this queue requested from disk. */
     void fetched(List<Entry> entries) {
         fetched = entries;
         fetching = false;
     }
 
-    /** The next committed entries; none when there are none, or when they must be fetched first. */
+    /**
+     * Returns the next committed entries. The list is empty if there are none, or if they must be
+     * fetched first.
+     */
     List<Entry> next(Outbox outbox) {
         if (handedOut == commit) {
             return List.of();
@@ -81,8 +89,8 @@ final class ApplyQueue {
     }
 
     /**
-     * What was read may have been truncated since, and its index committed with another entry: only
-     * what the log still holds is taken.
+     * Returns the fetched entries that are committed and still in the log. While the fetch was
+     * pending, the log may have been truncated and other entries committed at the same indexes.
      */
     private List<Entry> takeFetched() {
         List<Entry> next = new ArrayList<>();

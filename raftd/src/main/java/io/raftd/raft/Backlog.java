@@ -1,14 +1,17 @@
 package io.raftd.raft;
 
 /**
- * What the core keeps in memory; all of it is bounded, whatever disk and peers do.
+ * The sizes of the consensus core's in-memory queues. All of them stay bounded, however slow the
+ * disk and the peers are.
  *
- * @param undurableBytes of the entries that the disk still has to take. A follower takes none in
- *     with a window of them or more; who proposes bounds those of a leader
- * @param tailBytes of the newest entries: within {@link Settings#tailBytes}, or none of them is
- *     both durable and applied
- * @param held messages that wait for the hard state, at most one of a kind to each peer
- * @param fetches stored entries on their way, at most one lot for each replica
+ * @param undurableBytes the size of the entries that are not yet durable. A follower stops
+ *     accepting entries at {@link Settings#windowBytes}. On a leader, the caller of
+ *     {@link Raft#propose} must enforce a limit.
+ * @param tailBytes the size of the entries in memory. It exceeds {@link Settings#tailBytes} only if
+ *     none of those entries is both durable and applied.
+ * @param held the number of messages that wait for the term and vote to become durable, at most one
+ *     per message type and peer
+ * @param fetches the number of pending log reads, at most one per replica
  */
 public record Backlog(long undurableBytes, long tailBytes, int held, int fetches) {
     public static final Backlog NONE = new Backlog(0, 0, 0, 0);

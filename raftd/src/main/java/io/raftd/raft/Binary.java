@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The fixed binary forms of this package: big-endian numbers in arrays, for the core has no
- * java.nio, and what payloads are made of.
+ * Reads and writes the big-endian fields of log records and their payloads. It works on plain
+ * arrays, because the consensus core must not depend on {@code java.nio}.
  */
 final class Binary {
     private Binary() {}
@@ -32,12 +32,14 @@ final class Binary {
         putInt(b, at + 4, (int) value);
     }
 
-    /** Writes a payload; {@link Reader} reads it. */
+    /** Builds a payload field by field. */
     static final class Writer {
         private byte[] buffer = new byte[256];
         private int length;
 
-        /** Where the next so many bytes begin, in {@link #buffer} as it is afterwards. */
+        /**
+         * Reserves {@code bytes} more bytes and returns their offset. May replace {@link #buffer}.
+         */
         private int grow(int bytes) {
             int from = length;
             length += bytes;
@@ -47,7 +49,12 @@ final class Binary {
             return from;
         }
 
-        /** One byte; throws IllegalArgumentException, naming {@code what}, when it takes more. */
+        /**
+         * Writes one byte.
+         *
+         * @param what the field's name, for the error message
+         * @throws IllegalArgumentException if {@code n} exceeds 255
+         */
         Writer unsignedByte(int n, String what) {
             if (n > 255) {
                 throw new IllegalArgumentException(n + " > 255: " + what);
@@ -67,7 +74,11 @@ final class Binary {
             return this;
         }
 
-        /** A length in one byte, then ASCII; throws IllegalArgumentException for other text. */
+        /**
+         * Writes a one-byte length followed by the text.
+         *
+         * @throws IllegalArgumentException if the text is not ASCII or exceeds 255 characters
+         */
         Writer text(String text) {
             unsignedByte(text.length(), text);
             int at = grow(text.length());
@@ -99,15 +110,15 @@ final class Binary {
     }
 
     /**
-     * Reads what {@link Writer} wrote. All methods throw IllegalArgumentException, saying where,
-     * when the bytes are nothing of that kind.
+     * Reads a payload built by {@link Writer}. On malformed input, every method throws an
+     * IllegalArgumentException that gives the byte offset.
      */
     static final class Reader {
         private final byte[] b;
         private final String what;
         private int at;
 
-        /** {@code what} the bytes should be, for messages. */
+        /** Creates a reader whose error messages call the payload {@code what}. */
         Reader(byte[] b, String what) {
             this.b = b;
             this.what = what;
@@ -159,7 +170,7 @@ final class Binary {
             return replicas;
         }
 
-        /** All bytes have been read. */
+        /** Checks that all bytes have been read. */
         void end() {
             if (at != b.length) {
                 throw new IllegalArgumentException(
@@ -167,7 +178,7 @@ final class Binary {
             }
         }
 
-        /** Moves past {@code n} bytes and returns where they began. */
+        /** Skips {@code n} bytes and returns the offset of the first one. */
         private int skip(int n) {
             if (n > b.length - at) {
                 throw new IllegalArgumentException(what + " is cut off at byte " + b.length);

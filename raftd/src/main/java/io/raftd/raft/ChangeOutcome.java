@@ -1,21 +1,27 @@
 package io.raftd.raft;
 
-/** What became of the wish to change the members. */
+/** The immediate result of a request to change the cluster's membership. */
 public enum ChangeOutcome {
-    /** In the log, and in force; done once it is committed, and no longer joint. */
+    /**
+     * The new configuration is in the log and in effect. The change is complete once a
+     * configuration that is not joint has been committed.
+     */
     STARTED,
+    /** This node is not the leader. */
     NOT_LEADER,
+    /** A leadership transfer is in progress. */
     HANDING_OVER,
     /**
-     * No entry of this leader's term is committed yet: the configuration of an earlier term might
-     * be, unknown to it (Ongaro's correction of 4.1, of July 2015).
+     * The leader has not yet committed an entry of its own term. Until it does, a configuration
+     * from an earlier term that it has never seen could still be committed (Ongaro's July 2015
+     * correction to dissertation 4.1).
      */
     NO_OWN_COMMIT,
-    /** Another change is not committed yet, or has not left its joint configuration. */
+    /** Another change is uncommitted or still in its joint phase. */
     IN_PROGRESS,
     /**
-     * Who is to become a voter does not have the configuration in force on its disk, which lists
-     * it: it would not vote, and a leader that comes later might need its vote.
+     * A node that would become a voter has not yet stored the current configuration. A node votes
+     * only after its own log lists it as a member, and a later election might need its vote.
      */
-    LISTED_IN_VAIN
+    LEARNER_LACKS_CONFIGURATION
 }

@@ -1,21 +1,26 @@
 package io.raftd.raft;
 
 /**
- * What a replica knows of the time that the log carries, in ms; it never steps back. Without a
- * leader it stands still, so that what it ends, such as a client's session, does not end before it
- * could be used; an election timeout is how long a leader may be there unheard.
+ * A replica's estimate of cluster time, the clock with which leaders stamp log entries. Cluster
+ * time never goes backwards.
  *
- * @param ms known at {@code toldAt} ns
- * @param electionTimeout in ns
+ * <p>The estimate advances for at most one election timeout after the last contact with a leader.
+ * It then stands still, so that client sessions do not expire while the cluster is unavailable.
+ *
+ * @param ms the cluster time at {@code updatedAt}
+ * @param updatedAt the local monotonic time of the last update, in ns
+ * @param electionTimeout the election timeout, in ns
  */
-record ClusterTime(long ms, long toldAt, long electionTimeout) {
-    /** In ms, at {@code now} ns. */
+record ClusterTime(long ms, long updatedAt, long electionTimeout) {
+    /** Returns the cluster time in ms at the local time {@code now}, which is in ns. */
     long at(long now) {
-        return ms + Math.min(now - toldAt, electionTimeout) / 1_000_000;
+        return ms + Math.min(now - updatedAt, electionTimeout) / 1_000_000;
     }
 
-    /** After a leader that is there at {@code now} ns has told its time in ms. */
-    ClusterTime told(long leaderMs, long now) {
+    /**
+     * Returns the estimate after a leader has reported its cluster time at local time {@code now}.
+     */
+    ClusterTime updated(long leaderMs, long now) {
         return new ClusterTime(Math.max(at(now), leaderMs), now, electionTimeout);
     }
 }

@@ -7,15 +7,17 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who takes part. While the voters change it is joint (dissertation 4.3): {@code old} is then the
- * half that is being left, and every decision needs a majority of both; otherwise {@code old} is
- * null.
+ * The members of a cluster, and the settings that are replicated with them.
  *
- * @param removed the replicas that earlier changes have removed, the latest last; none of them ever
- *     becomes a member again
- * @param lease on which the leader answers reads; null: it asks a quorum each time
- * @param featureLevel of the cluster. The log holds no entry that needs a higher one, and members
- *     that support less than this can't read it. It never falls
+ * <p>While the set of voters changes, the configuration is joint (Raft dissertation 4.3). It then
+ * has an old and a new half, and every decision needs a majority in each.
+ *
+ * @param current the members, or the new members if the configuration is joint
+ * @param old the previous members if the configuration is joint, otherwise null
+ * @param removed the replicas that were removed, oldest first. They can never rejoin.
+ * @param lease the leader's read lease, or null if a quorum must confirm every read
+ * @param featureLevel the cluster's feature level, which never decreases. No log entry needs a
+ *     higher level. A node must support this level to read the log.
  */
 public record Configuration(
         Half current,
@@ -23,13 +25,15 @@ public record Configuration(
         List<ReplicaId> removed,
         @Nullable ReadLease lease,
         int featureLevel) {
-    /** Where every cluster begins. The first release supports this level and no other. */
+    /**
+     * The initial feature level of every cluster, and the only one that the first release supports.
+     */
     public static final int FIRST_LEVEL = 1;
 
-    /** The highest that this release supports. */
+    /** The highest feature level that this release supports. */
     public static final int NEWEST_LEVEL = 2;
 
-    /** So many removed replicas are remembered. */
+    /** The maximum length of {@link #removed}, whose count is encoded in one byte. */
     public static final int MAX_REMOVED = 255;
 
     public Configuration {
@@ -39,18 +43,18 @@ public record Configuration(
         }
     }
 
-    /** Of the first feature level. */
+    /** Creates a configuration at the first feature level. */
     public Configuration(
             Half current, @Nullable Half old, List<ReplicaId> removed, @Nullable ReadLease lease) {
         this(current, old, removed, lease, FIRST_LEVEL);
     }
 
-    /** With nobody removed, and no lease. */
+    /** Creates a configuration with no removed replicas and no read lease. */
     public Configuration(Half current, @Nullable Half old) {
         this(current, old, List.of(), null);
     }
 
-    /** The voters and the learners of one half, each in the order in which they were named. */
+    /** One set of voters and learners, each in the order in which they were listed. */
     public record Half(List<Member> voters, List<Member> learners) {
         public Half {
             voters = List.copyOf(voters);
@@ -58,14 +62,15 @@ public record Configuration(
         }
     }
 
-    /** A configuration that is not joint and has no learners. */
+    /** Returns a configuration of only these voters. */
     public static Configuration of(List<Member> voters) {
         return new Configuration(new Half(voters, List.of()), null);
     }
 
     /**
-     * The step to {@code next}: joint while the voters differ, else {@code next} itself; whoever is
-     * not in it any more counts as removed from when it is in force alone.
+     * Returns the first configuration of a change to the members {@code next}. The result is joint
+     * if the set of voters changes. Otherwise it completes the change, and departing members are
+     * recorded as removed.
      */
     Configuration towards(Half next, @Nullable ReadLease nextLease) {
         return replicas(next.voters).equals(replicas(current.voters))
@@ -73,14 +78,16 @@ public record Configuration(
                 : new Configuration(next, current, removed, nextLease, featureLevel);
     }
 
-    /** The step out of a joint configuration. */
+    /**
+     * Returns the configuration that ends the joint phase and records departing members as removed.
+     */
     Configuration left() {
         return old == null
                 ? this
                 : new Configuration(current, null, removedBy(old, current), lease, featureLevel);
     }
 
-    /** The same members, at another feature level. */
+    /** Returns a copy with the given feature level. */
     public Configuration atLevel(int level) {
         return new Configuration(current, old, removed, lease, level);
     }
@@ -108,7 +115,7 @@ public record Configuration(
         return old != null;
     }
 
-    /** Every member of either half once, voters first. */
+    /** Returns the members of both halves without duplicates, voters first. */
     public List<Member> members() {
         List<Member> all = new ArrayList<>();
         addAbsent(all, current.voters);
@@ -137,7 +144,7 @@ public record Configuration(
                 || (old != null && find(old.voters, replica) != null);
     }
 
-    /** A voter that remains one when a joint configuration is left. */
+    /** Returns whether the replica is a voter and remains one after the joint phase, if any. */
     public boolean isLastingVoter(ReplicaId replica) {
         return find(current.voters, replica) != null;
     }

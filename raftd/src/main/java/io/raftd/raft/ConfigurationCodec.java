@@ -6,26 +6,30 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fixed binary form of a configuration, payload of {@link EntryType#CONFIGURATION} entries.
+ * Encodes and decodes a {@link Configuration} as the payload of an {@link EntryType#CONFIGURATION}
+ * log entry.
  *
  * <pre>
- *   configuration = version(1 byte) joint(1 byte, 0 or 1) half [half] replicas [lease]
- *                                                                   the second half: old
- *                 | 4(1 byte) level(1 byte) leased(1 byte, 0 or 1) joint(1 byte, 0 or 1)
- *                   half [half] replicas [lease]                    above feature level 1
- *   half          = members members                                               voters, learners
+ *   configuration = version(1 byte) body                               versions 1 to 3
+ *                 | 4(1 byte) level(1 byte) leased(1 byte, 0 or 1) body
+ *   body          = joint(1 byte, 0 or 1) half [half] replicas [lease] current half, then old
+ *   half          = members members                                    voters, then learners
  *   members       = count(1 byte) member*
  *   member        = replica text(address)
- *   replicas      = count(1 byte) replica*                                        removed
+ *   replicas      = count(1 byte) replica*                             the removed replicas
  *   replica       = text(node id) disk id(16 bytes)
- *   lease         = duration in ms(8 bytes) drift in millionths(8 bytes)
+ *   lease         = duration in ms(8 bytes) drift in ppm(8 bytes)
  *   text          = length(1 byte) ASCII
  * </pre>
  *
- * Version 1 ends before the removed replicas; it is read, and no longer written. Version 2 ends
- * before the lease: it is written while there is none, so that a cluster without one has the bytes
- * that it always had. For the same reason version 4 is written only above the first feature level:
- * members of the first release can't read it.
+ * <p>A newer version is written only when it is needed, so that older nodes can read the log:
+ *
+ * <ul>
+ *   <li>Version 1 ends before the removed replicas. It is read but never written.
+ *   <li>Version 2 ends before the lease. It is written if there is no read lease.
+ *   <li>Version 3 includes the lease.
+ *   <li>Version 4 is written above feature level 1. The first release cannot read it.
+ * </ul>
  */
 public final class ConfigurationCodec {
     private static final int WITHOUT_LEASE = 2;
@@ -69,8 +73,9 @@ public final class ConfigurationCodec {
     }
 
     /**
-     * The configuration in {@code b}. Throws IllegalArgumentException, saying where, unless the
-     * bytes are exactly one.
+     * Decodes a configuration.
+     *
+     * @throws IllegalArgumentException unless {@code b} holds exactly one valid configuration
      */
     public static Configuration decode(byte[] b) {
         Binary.Reader r = new Binary.Reader(b, "configuration");
@@ -90,7 +95,10 @@ public final class ConfigurationCodec {
         return new Configuration(current, old, removed, lease, level);
     }
 
-    /** Above the first, whose configurations have versions of their own. */
+    /**
+     * Reads the feature level of version 4. Level 1 is invalid here, because it uses older
+     * versions.
+     */
     private static int level(Binary.Reader r) {
         int level = r.unsignedByte();
         if (level <= Configuration.FIRST_LEVEL || level > Configuration.NEWEST_LEVEL) {

@@ -5,16 +5,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configurations that the log holds, by index, behind that of the snapshot. The newest is in
- * fsync from the moment that it is appended (4.1), and the one before it again when it is
- * truncated.
+ * The cluster configurations in the snapshot and the log, ordered by index.
+ *
+ * <p>A configuration takes effect as soon as it is appended, even before it is committed (Raft
+ * dissertation 4.1). If its entry is truncated, the previous configuration applies again.
  */
 final class ConfigurationHistory {
-    private static final At NOBODY = new At(0, Configuration.of(List.of()));
+    private static final At EMPTY = new At(0, Configuration.of(List.of()));
 
     private final List<At> history = new ArrayList<>();
 
-    /** The configuration that is in force from {@code index} on; of index 0 when there is none. */
+    /** A configuration and the index of its log entry. Index 0 means that none is known. */
     record At(long index, Configuration configuration) {}
 
     ConfigurationHistory(@Nullable SnapshotPoint snapshot, List<Entry> entries) {
@@ -29,23 +30,20 @@ final class ConfigurationHistory {
         history.add(new At(e.index(), ConfigurationCodec.decode(e.payload())));
     }
 
-    /** The log begins anew behind a snapshot. */
+    /** Replaces the whole history with the snapshot's configuration. */
     void reset(SnapshotPoint snapshot) {
         history.clear();
         history.add(new At(snapshot.configurationIndex(), snapshot.configuration()));
     }
 
-    /** Forgets what no index from {@code first} on needs. */
+    /** Drops the configurations that were superseded at or before index {@code first}. */
     void compact(long first) {
         while (history.size() > 1 && history.get(1).index <= first) {
             history.remove(0);
         }
     }
 
-    /**
-     * Forgets what stands behind {@code lastIndex}; true when another configuration is in force
-     * now.
-     */
+    /** Drops the configurations after {@code lastIndex} and returns whether there were any. */
     boolean truncate(long lastIndex) {
         return history.removeIf(at -> at.index > lastIndex);
     }
@@ -54,7 +52,7 @@ final class ConfigurationHistory {
         return newest().configuration;
     }
 
-    /** Index of the configuration in force, 0 when there is none. */
+    /** Returns the index of the current configuration, or 0 if there is none. */
     long index() {
         return newest().index;
     }
@@ -63,17 +61,17 @@ final class ConfigurationHistory {
         return at(Long.MAX_VALUE);
     }
 
-    /** What was in force at {@code index}. */
+    /** Returns the configuration that was in effect at {@code index}. */
     At at(long index) {
         for (int i = history.size() - 1; i >= 0; i--) {
             if (history.get(i).index <= index) {
                 return history.get(i);
             }
         }
-        return NOBODY;
+        return EMPTY;
     }
 
-    /** The state after an entry, and what was in force then. */
+    /** Returns the metadata for a snapshot taken just after the entry {@code applied}. */
     SnapshotPoint pointAt(Entry applied) {
         At then = at(applied.index());
         return new SnapshotPoint(
@@ -86,7 +84,9 @@ final class ConfigurationHistory {
                 then.configuration);
     }
 
-    /** True when this history lists the replica somewhere: only then may it vote. */
+    /**
+     * Returns whether any of the configurations lists the replica. Only then may the replica vote.
+     */
     boolean hasListed(ReplicaId replica) {
         for (At at : history) {
             if (at.configuration.member(replica) != null) {

@@ -6,32 +6,35 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which disks are full, that is, have no room for new entries. Every follower reports its own to
- * the leader. A leader whose disk is full hands over to a voter with room. A full follower gets no
- * entries while the others are a quorum, so that it does not fail but waits for room.
+ * Tracks which replicas have no disk space for new entries. Every follower reports the state of its
+ * disk to the leader.
+ *
+ * <p>A leader with a full disk transfers leadership to a voter that has space. A follower with a
+ * full disk gets no entries while the others form a quorum, so it can wait for space instead of
+ * failing on a write.
  */
 public final class DiskSpace {
     private final Raft raft;
-    /** Nothing is known of nodes whose version does not report it. */
+    /** The last report of each replica. Nodes of older versions do not report and are absent. */
     private final Map<ReplicaId, Boolean> full = new TreeMap<>();
 
     DiskSpace(Raft raft) {
         this.raft = raft;
     }
 
-    /** Reports the disk here. */
+    /** Records whether the local disk is full. */
     public void report(boolean isFull) {
         full.put(raft.self(), isFull);
     }
 
-    /** Another replica reports its disk; null: it does not say. */
+    /** Records whether a peer's disk is full. Null means that the peer did not say. */
     void report(ReplicaId peer, @Nullable Boolean isFull) {
         if (isFull != null) {
             full.put(peer, isFull);
         }
     }
 
-    /** What the others reported to an earlier leader here no longer counts. */
+    /** Discards the peers' reports, which are stale when this replica becomes leader again. */
     void forgetOthers() {
         full.keySet().retainAll(List.of(raft.self()));
     }
@@ -40,25 +43,32 @@ public final class DiskSpace {
         return full.getOrDefault(replica, false);
     }
 
+    /** Returns whether the replica has reported free space. False if it has not reported. */
     boolean hasRoom(ReplicaId replica) {
         return !full.getOrDefault(replica, true);
     }
 
-    /** The peer gets no entries for now: its disk is full, and the others are a quorum. */
+    /**
+     * Returns whether to withhold entries from the peer, because its disk is full and the other
+     * voters form a quorum.
+     */
     boolean isSpared(ReplicaId peer) {
         return isFull(peer) && isQuorumWithRoom();
     }
 
     /**
-     * The full disks for which this leader cannot take new entries: its own is among them, or the
-     * voters that have room and answer are no quorum.
+     * Returns the replicas with full disks if they prevent new writes, otherwise an empty list.
+     * They prevent writes if the leader is among them, or if the other responsive voters do not
+     * form a quorum.
      */
     public List<ReplicaId> blocking() {
         boolean blocked = full.containsValue(true) && (isFull(raft.self()) || !isQuorumWithRoom());
         return blocked ? full.keySet().stream().filter(this::isFull).toList() : List.of();
     }
 
-    /** The voters that have room, and answer this leader, are a quorum. */
+    /**
+     * Returns whether this replica leads a quorum of responsive voters whose disks are not full.
+     */
     boolean isQuorumWithRoom() {
         return raft.role() instanceof Leader l
                 && Majority.reached(raft.configuration(), r -> !isFull(r) && l.isPresent(r));

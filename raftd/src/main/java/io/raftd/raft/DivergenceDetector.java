@@ -6,44 +6,50 @@ import io.raftd.raft.Message.InstallSnapshot;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices that this replica and another hold two histories that exclude each other: two leaders in
- * one term, two entries of one index and term, or a committed entry that the leader lacks. Raft
- * rules all of that out as long as no replica forgets what it promised. One does when its directory
- * is put back from an older copy: it may vote twice in a term.
+ * Detects that this replica and another one have incompatible histories. The symptoms are two
+ * leaders in one term, two different entries with the same index and term, or a committed entry
+ * that the leader lacks.
  *
- * <p>Which history is the right one cannot be known here. So this replica keeps its own, and
- * ignores that leader for the rest of the term: no entry is replaced, and the leader cannot count
- * this replica for anything.
+ * <p>Raft rules these out unless a replica loses durable state. That happens when a data directory
+ * is restored from an older copy: the replica may then vote twice in one term.
+ *
+ * <p>This replica cannot know which history is right. It keeps its own and ignores the other
+ * replica for the rest of the term. No entry is overwritten, and a diverged leader cannot count
+ * this replica towards a quorum.
  */
 final class DivergenceDetector {
-    /** It is reported for so many election timeouts after the last message of that replica. */
-    private static final int TIMEOUTS = 10;
+    /**
+     * How long a divergence is reported after the other replica's last message, in election
+     * timeouts.
+     */
+    private static final int REPORT_TIMEOUTS = 10;
 
     private final Raft raft;
 
-    /** The replica that was last found to hold another history, and its term. */
+    /** The replica that most recently showed a different history, or null. */
     private @Nullable ReplicaId other;
 
+    /** The term in which {@link #other} is ignored. */
     private long term;
-    /** When it was last heard, in ns. */
+    /** When the last message from {@link #other} arrived, in ns. */
     private long heardAt;
 
     DivergenceDetector(Raft raft) {
         this.raft = raft;
     }
 
-    /** A replica that holds another history was heard a short time ago. */
+    /** Returns whether a diverged replica has sent a message recently. */
     boolean isPresent() {
         return other != null
-                && raft.now() - heardAt < TIMEOUTS * raft.settings().electionTimeout();
+                && raft.now() - heardAt < REPORT_TIMEOUTS * raft.settings().electionTimeout();
     }
 
-    /** True when the message must be ignored; {@code m} is of this replica's term. */
+    /** Returns whether to ignore a message of the current term because its sender has diverged. */
     boolean excludes(AppendEntries m) {
         return isKnown(m) || isSecondLeader(m) || report(m, firstDifference(m));
     }
 
-    /** The same for a snapshot, which ends with an entry. */
+    /** Returns whether to ignore a snapshot because its sender has diverged. */
     boolean excludes(InstallSnapshot m) {
         SnapshotPoint end = m.snapshot().point();
         boolean differs = differs(end.index(), end.term(), end.chain());
@@ -51,8 +57,9 @@ final class DivergenceDetector {
     }
 
     /**
-     * The same for an answer to this leader. It says that the logs agree up to an index that this
-     * log does not have if this replica led the same term before, and was put back since.
+     * Returns whether to ignore a follower's reply because the logs have diverged. A follower can
+     * acknowledge an index beyond the leader's log if the leader already led this term once and was
+     * then restored from an older copy.
      */
     boolean excludes(AppendReply m) {
         return isKnown(m) || m.match() > raft.log().lastIndex() && report(m, m.match());
@@ -69,7 +76,7 @@ final class DivergenceDetector {
         return first != null && !first.equals(m.from()) && report(m, 0L);
     }
 
-    /** Where the message and this log exclude each other; null when nowhere. */
+    /** Returns the first index at which the message is incompatible with the local log, or null. */
     private @Nullable Long firstDifference(AppendEntries m) {
         if (differs(m.prevIndex(), m.prevTerm(), m.previousCrc())) {
             return m.prevIndex();
@@ -90,8 +97,9 @@ final class DivergenceDetector {
     }
 
     /**
-     * A committed entry is of the same term everywhere, and an entry of the same index and term is
-     * the same entry, with all before it: each checksum covers the one before.
+     * Returns whether the given entry is incompatible with the local entry at its index. Different
+     * terms are incompatible only if the local entry is committed. With equal terms, the checksums
+     * must match. Checksums are chained, so this also compares all earlier entries.
      */
     private boolean differs(long index, long entryTerm, @Nullable Integer crc) {
         RaftLog log = raft.log();
@@ -105,6 +113,7 @@ final class DivergenceDetector {
         return own != null && crc != null && !own.equals(crc);
     }
 
+    /** Records a divergence at {@code index} and returns true, unless the index is null. */
     private boolean report(Message m, @Nullable Long index) {
         if (index == null) {
             return false;

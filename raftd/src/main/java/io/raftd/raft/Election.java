@@ -1,6 +1,6 @@
 package io.raftd.raft;
 
-import io.raftd.raft.Event.Hearing;
+import io.raftd.raft.Event.LeaderContact;
 import io.raftd.raft.Event.VoteCast;
 import io.raftd.raft.Event.VoteReceived;
 import io.raftd.raft.Message.PreVote;
@@ -15,8 +15,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Both sides of an election (dissertation chapter 3.4, 3.6.1, 9.6): to campaign, and to judge the
- * campaigns of others.
+ * Runs this replica's election campaigns and answers the vote requests of other replicas.
+ *
+ * <p>A campaign starts with a pre-vote, which changes no term. The replica starts a real election
+ * only if a quorum would vote for it. Section numbers refer to the Raft dissertation, mainly 3.4,
+ * 3.6.1 and 9.6.
  */
 final class Election {
     private final Raft raft;
@@ -26,21 +29,20 @@ final class Election {
     }
 
     /**
-     * The election timeout ran out: ask whether a campaign could be won. A node that may not lead
-     * waits on. One that an uncommitted configuration leaves out may: perhaps it alone has that
-     * entry, and must lead to commit it (4.2.2).
+     * Handles an election timeout by starting a pre-vote. A replica that must not campaign restarts
+     * its timer instead.
      */
     void timeout() {
         long deadline = deadline();
         @Nullable String hindrance = hindrance();
         raft.outbox()
                 .event(new Event.ElectionTimeout(
-                        raft.term(), raft.chronicle().hearing(), hindrance));
+                        raft.term(), raft.recorder().hearing(), hindrance));
         if (hindrance != null) {
             raft.follow(null, hindrance);
             return;
         }
-        Tally tally = new Tally(raft.now(), deadline, raft.chronicle().hearing(), false);
+        Tally tally = new Tally(raft.now(), deadline, raft.recorder().hearing(), false);
         raft.become(new PreCandidate(tally), "no leader was heard for an election timeout");
         tally.granted.add(raft.self());
         RaftLog log = raft.log();
@@ -52,25 +54,29 @@ final class Election {
     }
 
     /**
-     * Nobody need wait for an election timeout to learn that a process is no more, nor refuse
-     * others for its sake: the one case in which 4.2.3 is waived. A short random wait lets the
-     * other followers see the same, and one of them be first.
+     * Schedules an early campaign, because the leader's process is known to have exited. In this
+     * case followers neither wait for the election timeout nor refuse votes to protect the leader
+     * (4.2.3). A short random delay lets the other followers notice the exit too, and makes a split
+     * vote unlikely.
      */
     void leaderGone(ReplicaId leader) {
-        raft.chronicle().gone();
+        raft.recorder().gone();
         raft.become(new Follower(null, soon()), leader + " is gone");
     }
 
-    /** When a wait for a leader that begins now is over (3.4). */
+    /** Returns a randomized deadline for an election timer that starts now, in ns (3.4). */
     long deadline() {
         Settings settings = raft.settings();
         return raft.now()
-                + raft.patience()
+                + raft.leaderTimeout()
                 + raft.randomness().applyAsLong(settings.electionTimeout());
     }
 
-    /** A configuration is new here, by which nobody may be elected before {@code end}. */
-    void bindBy(long end) {
+    /**
+     * Postpones any campaign until {@code end}, in ns. A new configuration requires this if it
+     * brings a longer read lease.
+     */
+    void postponeUntil(long end) {
         if (raft.role() instanceof PreCandidate && raft.now() - end < 0) {
             raft.follow(null, "a lease binds it to the last leader");
         }
@@ -79,13 +85,13 @@ final class Election {
         }
     }
 
-    /** A moment from now, drawn at random as {@link #deadline} is. */
+    /** Returns a random deadline between 0.25 and 1.25 heartbeat intervals from now. */
     private long soon() {
         long heartbeat = raft.settings().heartbeat();
         return raft.now() + heartbeat / 4 + raft.randomness().applyAsLong(heartbeat);
     }
 
-    /** Gives another candidate time to be elected. */
+    /** Restarts the election timer after a vote, to give the candidate time to win. */
     private void await(ReplicaId candidate) {
         if (raft.role() instanceof Follower f) {
             f.deadline = deadline();
@@ -94,7 +100,7 @@ final class Election {
         }
     }
 
-    /** Why it must not campaign, null when it may. */
+    /** Returns the reason why this replica must not campaign, or null if it may. */
     private @Nullable String hindrance() {
         if (isDiskStalled()) {
             return "the disk has not answered for an election timeout";
@@ -106,8 +112,12 @@ final class Election {
     }
 
     /**
-     * A voter of the configuration in force, or, while that is not known to be committed, of the
-     * one before it, which is: for a leader makes another only then.
+     * Returns whether this replica is a voter in the current or the last committed configuration. A
+     * voter whose removal is uncommitted may be the only one with that entry, and must then lead to
+     * commit it (4.2.2).
+     *
+     * <p>The previous configuration is always committed, because a leader waits for that before it
+     * appends a new one.
      */
     private boolean mayLead() {
         long committed = Math.max(raft.commit(), raft.configurationIndex() - 1);
@@ -133,20 +143,20 @@ final class Election {
         }
     }
 
-    /** The leader asks this replica to campaign at once (3.10). */
+    /** Starts an election without a pre-vote, as the target of a leadership transfer (3.10). */
     void takeOver() {
-        campaign(new Tally(raft.now(), raft.now(), raft.chronicle().hearing(), true));
+        campaign(new Tally(raft.now(), raft.now(), raft.recorder().hearing(), true));
     }
 
-    /** Begins a term of its own and asks for votes in it; these were the opinions before. */
-    private void campaign(Tally opinions) {
-        if (!opinions.transfer && raft.hearsLeader()) {
+    /** Increments the term, votes for this replica, and requests the other votes. */
+    private void campaign(Tally preVotes) {
+        if (!preVotes.transfer && raft.hearsLeader()) {
             throw new IllegalStateException("campaigns while a leader is heard");
         }
         raft.setTerm(raft.term() + 1, raft.self());
-        Tally tally = new Tally(
-                opinions.since, deadline(), raft.chronicle().hearing(), opinions.transfer);
-        tally.refused.putAll(opinions.refused);
+        Tally tally =
+                new Tally(preVotes.since, deadline(), raft.recorder().hearing(), preVotes.transfer);
+        tally.refused.putAll(preVotes.refused);
         raft.become(
                 new Candidate(tally),
                 tally.transfer ? "the leader hands over" : "a quorum would vote for it");
@@ -174,7 +184,7 @@ final class Election {
                         tally.hearing));
     }
 
-    /** The candidate's vote for itself counts from when it is durable, like any other. */
+    /** Counts the candidate's own vote. Like any vote, it counts only once it is durable. */
     void countOwnVote(Candidate candidate) {
         candidate.tally().granted.add(raft.self());
         countVotes(candidate.tally());
@@ -186,6 +196,7 @@ final class Election {
         }
     }
 
+    /** Counts a pre-vote reply. Returns false if it belongs to another campaign. */
     boolean count(Tally tally, PreVoteReply m) {
         if (m.campaign() != raft.term() + 1) {
             return false;
@@ -200,6 +211,7 @@ final class Election {
         return true;
     }
 
+    /** Counts a vote reply. Returns false if it belongs to another term. */
     boolean count(Tally tally, VoteReply m) {
         if (m.term() != raft.term()) {
             return false;
@@ -214,10 +226,10 @@ final class Election {
         return true;
     }
 
-    /** A pre-vote is only an opinion: it binds nobody. */
-    void judge(PreVote m) {
-        VoteReason reason = opinion(m);
-        Hearing hearing = raft.chronicle().hearing();
+    /** Answers a pre-vote request. The answer is not binding and changes neither term nor vote. */
+    void answer(PreVote m) {
+        VoteReason reason = preVote(m);
+        LeaderContact hearing = raft.recorder().hearing();
         raft.outbox().event(new VoteCast(m.term(), m.from(), true, false, reason, hearing));
         raft.outbox().send(new PreVoteReply(raft.self(), m.from(), raft.term(), m.term(), reason));
         if (reason.granted() && raft.role() instanceof PreCandidate && goesFirst(m)) {
@@ -226,9 +238,11 @@ final class Election {
     }
 
     /**
-     * Of two that ask at once, each would vote for itself. So the one with the older log gives way,
-     * or with equal logs the one with the lower id; for a moment only, as the other may be unable
-     * to win. {@code m} is worth a vote.
+     * Breaks the tie between two simultaneous pre-candidates, which would otherwise split the vote.
+     * Returns whether the sender has priority: it has the newer log, or an equal log and the higher
+     * id. This replica yields only briefly, because the sender may be unable to win.
+     *
+     * @param m a pre-vote request that this replica has granted
      */
     private boolean goesFirst(PreVote m) {
         RaftLog log = raft.log();
@@ -236,7 +250,7 @@ final class Election {
         return newer || m.from().compareTo(raft.self()) > 0;
     }
 
-    private VoteReason opinion(PreVote m) {
+    private VoteReason preVote(PreVote m) {
         if (m.term() <= raft.term()) {
             return VoteReason.STALE_TERM;
         }
@@ -257,8 +271,8 @@ final class Election {
                 : VoteReason.LOG_BEHIND;
     }
 
-    void judge(RequestVote m) {
-        Hearing hearing = raft.chronicle().hearing();
+    void answer(RequestVote m) {
+        LeaderContact hearing = raft.recorder().hearing();
         VoteReason reason = vote(m);
         if (reason.granted() && raft.vote() == null) {
             raft.setTerm(m.term(), m.from());
@@ -269,10 +283,15 @@ final class Election {
     }
 
     /**
-     * First come, first served, one vote a term, for a log at least as new (3.6.1); while a leader
-     * is heard, for nobody (4.2.3), unless the leader wants it. Only a member's request, or one
-     * that is worth a vote, moves this node's term. Who has lost its log votes for nobody, not even
-     * once more for whom it voted before.
+     * Decides on a vote request by these rules:
+     *
+     * <ul>
+     *   <li>The term's one vote goes to the first candidate with an up-to-date log (3.6.1).
+     *   <li>A replica that has recently heard from a leader refuses (4.2.3), except in a leadership
+     *       transfer.
+     *   <li>A replica that has lost its log refuses, even to repeat an earlier vote.
+     *   <li>A higher term is adopted only from a member or a candidate with an up-to-date log.
+     * </ul>
      */
     private VoteReason vote(RequestVote m) {
         if (m.term() < raft.term()) {

@@ -1,14 +1,15 @@
 package io.raftd.raft;
 
-import io.raftd.raft.Event.Hearing;
+import io.raftd.raft.Event.LeaderContact;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a leader came to lead, as it knew when it won. It is the payload of the
- * {@link EntryType#NOOP} entry with which a leader opens its term: so whoever has the log, even if
- * it was halted or cut off meanwhile, can tell why there was an election. Nothing is decided by it.
+ * Describes how a leader won its election. It is used only for diagnostics.
+ *
+ * <p>The leader stores it in the {@link EntryType#NOOP} entry that opens its term. Every node can
+ * therefore explain the election from its log, even if it was down or partitioned at the time.
  *
  * <pre>
  *   result  = version(1 byte) transfer(1 byte, 0 or 1) election ms(8 bytes) replica replicas(votes)
@@ -17,24 +18,25 @@ import org.jspecify.annotations.Nullable;
  *   refusal = replica reason(1 byte, see {@link VoteReason})
  * </pre>
  *
- * Replicas are as in {@link ConfigurationCodec}.
+ * Replicas are encoded as in {@link ConfigurationCodec}.
  *
- * @param votes that it had counted, its own among them
- * @param refusals known to it by then, of votes, and of opinions where no vote came
- * @param hearing when it stood
- * @param transfer the leader before had asked it to stand
- * @param electionMs from when it first asked anybody to when it won
+ * @param votes the votes that the winner had counted, including its own
+ * @param refusals the refusals received by then. A refused pre-vote is included if that voter had
+ *     not answered the real vote request.
+ * @param hearing the winner's last contact with a leader before it campaigned
+ * @param transfer whether the election was part of a leadership transfer
+ * @param electionMs the time from the campaign's first request to the win
  */
 public record ElectionResult(
         ReplicaId leader,
         List<ReplicaId> votes,
         List<Refusal> refusals,
-        Hearing hearing,
+        LeaderContact hearing,
         boolean transfer,
         long electionMs) {
     private static final int VERSION = 1;
 
-    /** A vote that the leader did not get. */
+    /** A voter that refused its vote, and the reason. */
     public record Refusal(ReplicaId voter, VoteReason reason) {}
 
     byte[] encode() {
@@ -53,8 +55,8 @@ public record ElectionResult(
     }
 
     /**
-     * What a {@link EntryType#NOOP} entry tells; null when that is nothing, or in a form that this
-     * version does not know: an entry that only tells something is no reason to fail.
+     * Returns the result stored in a {@link EntryType#NOOP} entry, or null if the payload is empty
+     * or has an unknown format. Unreadable diagnostics must not stop a node.
      */
     public static @Nullable ElectionResult of(Entry noop) {
         try {
@@ -79,7 +81,7 @@ public record ElectionResult(
             refusals.add(new Refusal(r.replica(), VoteReason.of(r.unsignedByte())));
         }
         @Nullable ReplicaId heard = r.flag() ? r.replica() : null;
-        Hearing hearing = new Hearing(heard, r.number(), r.flag());
+        LeaderContact hearing = new LeaderContact(heard, r.number(), r.flag());
         r.end();
         return new ElectionResult(leader, votes, refusals, hearing, transfer, electionMs);
     }

@@ -6,34 +6,33 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One log entry: a view of its record, the very bytes that are stored, sent and verified. It is
- * encoded and checksummed once, by the leader that creates it; every copy, on disk or on the wire,
- * on any node, is equal to the byte.
+ * A log entry, backed by its encoded record. The leader encodes and checksums the record once. All
+ * nodes then store, send and verify exactly those bytes.
  *
  * <pre>
  *   offset  bytes  field (big-endian)
  *        0      4  length of the record, {@value #HEADER} to {@value #MAX_BYTES}
  *        4      4  CRC32C of all bytes of the record but these four
- *        8      4  the previous record's CRC; of the first, the seed that the cluster id gives
+ *        8      4  the previous record's CRC; for index 1, a seed derived from the cluster id
  *       12      1  version, {@value #VERSION}
  *       13      1  type, see {@link EntryType}
- *       14      1  codec of the payload: 0, as it is
+ *       14      1  codec of the payload: 0 (uncompressed)
  *       15      1  flags: 0
  *       16      8  index, from 1
- *       24      8  term; 0 only for the entry with which a cluster is born
+ *       24      8  term; 0 only for the cluster's bootstrap entry
  *       32      8  cluster time in ms: the leader's monotonic clock; never decreases
  *       40      8  wall time of its creation in ms since 1970, for display only
  *       48         payload
  * </pre>
  *
- * The CRC covers the previous record's, so the records form a chain: one that is intact but in a
- * wrong place is found out.
+ * Each CRC covers the previous record's CRC, so the records form a chain. The chain detects a
+ * record that is intact but in the wrong place.
  */
 public final class Entry {
-    /** Bytes before the payload. */
+    /** The size of the record header, in bytes. */
     public static final int HEADER = 48;
 
-    /** The longest record of the format, in bytes. */
+    /** The maximum size of a record, in bytes. */
     public static final int MAX_BYTES = 16 << 20;
 
     private static final int VERSION = 1;
@@ -52,7 +51,7 @@ public final class Entry {
         this.term = Binary.getLong(buffer, offset + 24);
     }
 
-    /** What the leader fills in when it appends: the place in the log, and the two clocks in ms. */
+    /** The header fields that the leader assigns: the position in the log and the timestamps. */
     record Place(long index, long term, int previousCrc, long clusterTimeMs, long wallTimeMs) {}
 
     static Entry encode(EntryType type, Place place, byte[] payload) {
@@ -75,17 +74,15 @@ public final class Entry {
     }
 
     /**
-     * The first entry of a new cluster's log: index 1, term 0, known to every member by its birth
-     * and so committed.
+     * Returns the first entry of a new cluster's log, at index 1 and term 0. It counts as
+     * committed, because every initial member stores it during bootstrap.
      */
     public static Entry genesis(UUID clusterId, Configuration configuration, long wallTimeMs) {
         Place place = new Place(1, 0, chainSeed(clusterId), 0, wallTimeMs);
         return encode(EntryType.CONFIGURATION, place, ConfigurationCodec.encode(configuration));
     }
 
-    /**
-     * The value that stands for the previous record's CRC in the first record of a cluster's log.
-     */
+    /** Returns the value that a cluster's first record uses as the previous record's CRC. */
     public static int chainSeed(UUID clusterId) {
         byte[] id = new byte[16];
         Binary.putLong(id, 0, clusterId.getMostSignificantBits());
@@ -96,9 +93,11 @@ public final class Entry {
     }
 
     /**
-     * Why no sound record begins at {@code offset}, or null when one does: its length lies within
-     * {@code available} bytes, its checksum holds and its version, type, codec and flags are known.
-     * Allocates nothing by what the bytes say.
+     * Validates the record at {@code offset}. It must fit in {@code available} bytes, match its
+     * checksum, and have a known version, type, codec and flags. No allocation depends on the
+     * untrusted length.
+     *
+     * @return a description of the defect, or null if the record is valid
      */
     public static @Nullable String defect(byte[] b, int offset, int available) {
         if (available < HEADER) {
@@ -127,8 +126,8 @@ public final class Entry {
     }
 
     /**
-     * The record at {@code offset} of {@code b}, which the entry goes on using and nobody may
-     * change; {@link #defect} is null.
+     * Wraps the record at {@code offset} without copying it. The caller must have validated it with
+     * {@link #defect} and must not modify the bytes afterwards.
      */
     public static Entry view(byte[] b, int offset) {
         return new Entry(b, offset, Binary.getInt(b, offset));
@@ -161,18 +160,20 @@ public final class Entry {
         return Binary.getInt(buffer, offset + 8);
     }
 
-    /** Cluster time in ms; the only clock that the state machine may look at. */
+    /** Returns the entry's cluster time, the only clock that the state machine may use. */
     public long clusterTimeMs() {
         return Binary.getLong(buffer, offset + 32);
     }
 
-    /** Creation in ms since 1970 by the leader's clock; for display only. */
+    /**
+     * Returns the leader's wall time at creation, in ms since the epoch. It is for display only.
+     */
     public long wallTimeMs() {
         return Binary.getLong(buffer, offset + 40);
     }
 
     /**
-     * The array that holds the record from {@link #offset}, {@link #length} bytes long. Read only.
+     * Returns the backing array, which must not be modified. The record starts at {@link #offset}.
      */
     public byte[] buffer() {
         return buffer;
@@ -182,7 +183,7 @@ public final class Entry {
         return offset;
     }
 
-    /** Bytes of the whole record. */
+    /** Returns the size of the record in bytes, including the header. */
     public int length() {
         return length;
     }
@@ -195,7 +196,7 @@ public final class Entry {
         return length - HEADER;
     }
 
-    /** A copy of the payload. */
+    /** Returns a copy of the payload. */
     public byte[] payload() {
         return Arrays.copyOfRange(buffer, payloadOffset(), offset + length);
     }

@@ -1,15 +1,15 @@
 package io.raftd.raft;
 
-/** What an entry's payload is. The code is part of the disk format and never reused. */
+/** The kind of payload in a log entry. The codes are stored on disk and must never be reused. */
 public enum EntryType {
     /**
-     * A new leader's first entry, by which it commits what earlier terms left (dissertation 6.4);
-     * no command. It tells how the leader was elected, see {@link ElectionResult}.
+     * A new leader's first entry. Committing it also commits the entries left by earlier terms
+     * (Raft dissertation 6.4). Its payload is an {@link ElectionResult}.
      */
     NOOP(1),
-    /** A {@link Configuration} in its binary codec. */
+    /** A cluster configuration, encoded by {@link ConfigurationCodec}. */
     CONFIGURATION(2),
-    /** A command of the state machine, opaque here. */
+    /** A state machine command. The consensus core does not interpret it. */
     COMMAND(3);
 
     private static final EntryType[] BY_CODE = {null, NOOP, CONFIGURATION, COMMAND};

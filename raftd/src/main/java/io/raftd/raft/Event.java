@@ -4,12 +4,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that the core decided, and why. Values for journals and logs; nothing depends on them.
+ * A decision or state change of the consensus core, reported for the event journal and the server
+ * log. Events never affect the algorithm.
  */
 public sealed interface Event {
     long term();
 
-    /** What a node is in a term. */
+    /** The Raft role of a node. */
     enum RoleName {
         FOLLOWER,
         PRECANDIDATE,
@@ -17,25 +18,31 @@ public sealed interface Event {
         LEADER
     }
 
-    /** The role changed; the term is that of the new one. */
+    /** This node changed its role. {@code term} is the term after the change. */
     record RoleChanged(long term, RoleName from, RoleName to, String reason) implements Event {}
 
     /**
-     * Whom this node heard last as its leader, null when nobody since it started or led itself.
+     * This node's last contact with a leader.
      *
-     * @param gone its connection was reset, and a new one refused
+     * @param leader that leader, or null if there was none since this node started or stepped down
+     * @param silentMs the time since the contact, or else since the start or step-down
+     * @param gone whether the connection to the leader was reset and a reconnect was refused
      */
-    record Hearing(@Nullable ReplicaId leader, long silentMs, boolean gone) {}
-
-    /** No leader was heard for an election timeout; with a hindrance it does not campaign. */
-    record ElectionTimeout(
-            long term, Hearing hearing, @Nullable String hindrance) implements Event {}
+    record LeaderContact(@Nullable ReplicaId leader, long silentMs, boolean gone) {}
 
     /**
-     * This node asks all voters for votes, or whether they would vote for it, in {@code term}.
+     * The election timer expired.
      *
-     * @param transfer the leader asked it to
-     * @param hearing of this node when it asks
+     * @param hindrance the reason why this node does not campaign, or null if it does
+     */
+    record ElectionTimeout(
+            long term, LeaderContact hearing, @Nullable String hindrance) implements Event {}
+
+    /**
+     * This node asked all voters for their votes or pre-votes in {@code term}.
+     *
+     * @param transfer whether the campaign is part of a leadership transfer
+     * @param hearing this node's last contact with a leader
      */
     record VotesRequested(
             long term,
@@ -43,15 +50,15 @@ public sealed interface Event {
             long lastIndex,
             long lastTerm,
             boolean transfer,
-            Hearing hearing)
+            LeaderContact hearing)
             implements Event {}
 
     /**
-     * A vote or pre-vote was given or refused to {@code candidate}.
+     * This node granted or refused a vote or pre-vote.
      *
-     * @param term of the candidate's campaign
-     * @param transfer the leader asked for that campaign
-     * @param hearing of this node when it was asked
+     * @param term the term of the candidate's campaign
+     * @param transfer whether the campaign is part of a leadership transfer
+     * @param hearing this node's last contact with a leader
      */
     record VoteCast(
             long term,
@@ -59,10 +66,10 @@ public sealed interface Event {
             boolean preVote,
             boolean transfer,
             VoteReason reason,
-            Hearing hearing)
+            LeaderContact hearing)
             implements Event {}
 
-    /** An answer to the own campaign of that term came in. */
+    /** A voter answered this node's campaign for {@code term}. */
     record VoteReceived(long term, ReplicaId voter, boolean preVote, VoteReason reason)
             implements Event {}
 
@@ -70,83 +77,91 @@ public sealed interface Event {
     record LeaderElected(long term, ElectionResult result) implements Event {}
 
     /**
-     * The log tells how the leader of {@code term} was elected, at {@code wallTimeMs} since 1970 by
-     * that leader's clock; perhaps long ago.
+     * This node received the log entry that describes the election of {@code term}. The election
+     * may have happened long ago.
+     *
+     * @param wallTimeMs the time of the election by the winner's clock, in ms since the epoch
      */
     record ElectionLearned(long term, long wallTimeMs, ElectionResult result) implements Event {}
 
-    /** Whom the node follows changed; null: nobody. */
+    /** The leader known to this node changed. {@code leader} is null if none is known. */
     record LeaderChanged(long term, @Nullable ReplicaId leader) implements Event {}
 
-    /** Why a leader ceased to lead. */
-    enum Resignation {
-        /** No quorum has answered it for an election timeout. */
+    /** The reason why a leader stepped down. */
+    enum StepDownReason {
+        /** No quorum responded for an election timeout. */
         QUORUM_LOST,
-        /** Somebody was in a newer term. */
+        /** Another node had a higher term. */
         NEWER_TERM,
-        /** The newer term was that of the node to which it was handing over. */
+        /** A higher term appeared after the leader had asked its transfer target to campaign. */
         HANDED_OVER,
-        /** It is no voter any more. */
+        /** The leader is no longer a voter. */
         REMOVED
     }
 
     /**
-     * This node led {@code term}, and does so no more.
+     * This node stopped being the leader of {@code term}.
      *
-     * @param to who was in the newer term, or was asked to campaign; null for nobody
+     * @param to the node that had the higher term or was asked to campaign, or null if none
      */
     record SteppedDown(
-            long term, Resignation reason, @Nullable ReplicaId to) implements Event {}
+            long term, StepDownReason reason, @Nullable ReplicaId to) implements Event {}
 
-    /** No quorum answers this leader; those voters are silent. */
+    /** This leader lost its quorum. {@code silent} lists the voters that did not respond. */
     record QuorumLost(long term, List<ReplicaId> silent) implements Event {}
 
-    /** There is a leader again, so long after this node had missed a quorum as one. */
+    /** A leader is known again, {@code lostMs} after this node lost its quorum as leader. */
     record QuorumRegained(long term, long lostMs) implements Event {}
 
     /**
-     * This leader begins to hand over to {@code target}.
+     * This leader started a leadership transfer to {@code target}.
      *
-     * @param diskStalled its disk does not answer
-     * @param diskFull its disk has no room for new entries
+     * @param diskStalled whether the leader's disk has stalled
+     * @param diskFull whether the leader's disk has no space for new entries
      */
     record HandoverBegun(long term, ReplicaId target, boolean diskStalled, boolean diskFull)
             implements Event {}
 
-    /** This leader goes on leading: the target did not take over in time, or may not. */
+    /**
+     * A leadership transfer was aborted, because it timed out or the target is no longer a voter.
+     */
     record HandoverFailed(long term, ReplicaId target) implements Event {}
 
-    /** Entries {@code from} to {@code to}, never committed, were replaced by the leader's. */
+    /** The uncommitted entries {@code from} through {@code to} were replaced by the leader's. */
     record LogTruncated(long term, long from, long to) implements Event {}
 
-    /** The log begins anew behind a snapshot that the leader sent. */
+    /** This node installed a snapshot from the leader. */
     record SnapshotInstalled(long term, long index, long snapshotTerm) implements Event {}
 
-    /** The state up to an entry is in a snapshot of this node's own now. */
+    /** This node took a snapshot of its state at {@code index}. */
     record SnapshotTaken(long term, long index, long snapshotTerm) implements Event {}
 
-    /** A peer has all that is in a snapshot that this leader sent it. */
+    /** A peer acknowledged all entries covered by a snapshot that this leader sent it. */
     record SnapshotSent(long term, ReplicaId peer, long index, long snapshotTerm)
             implements Event {}
 
     /**
-     * This node acknowledged entries up to {@code acknowledged}, and its log ends, or differs, at
-     * {@code lastIndex}: it does not vote until it has them again.
+     * This node lacks entries that it once acknowledged. It does not vote until it has them again.
+     *
+     * @param acknowledged the highest index that it acknowledged, according to the leader
+     * @param lastIndex the index at which its log now ends
      */
     record EntriesLost(long term, long acknowledged, long lastIndex) implements Event {}
 
     /**
-     * This node's history and that of {@code other} exclude each other from {@code index} on; 0:
-     * there are two leaders in this term. Some node has forgotten what it promised.
+     * The histories of this node and {@code other} are incompatible, so some node must have lost
+     * durable state.
+     *
+     * @param index the index at which the logs differ, or 0 if the term has two leaders
      */
     record Diverged(long term, ReplicaId other, long index) implements Event {}
 
-    /** A log that was lost is here again, up to {@code index}: the node votes from now on. */
+    /** This node has rebuilt its lost log up to {@code index} and may vote again. */
     record Rebuilt(long term, long index) implements Event {}
 
     /**
-     * A configuration took effect at {@code index}, or came back in force when a later one was
-     * truncated.
+     * The configuration at {@code index} took effect, either because it is new or because a later
+     * one was truncated.
      */
     record ConfigurationChanged(long term, long index, Configuration configuration)
             implements Event {}

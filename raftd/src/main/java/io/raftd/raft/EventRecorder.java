@@ -1,21 +1,22 @@
 package io.raftd.raft;
 
-import io.raftd.raft.Event.Hearing;
-import io.raftd.raft.Event.Resignation;
+import io.raftd.raft.Event.LeaderContact;
+import io.raftd.raft.Event.StepDownReason;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a replica remembers only to tell why things came about: whom it heard last as its leader,
- * and since when it has missed a quorum. Nothing is decided by it.
+ * Emits the {@link Event}s that explain leader changes. For that purpose it remembers the last
+ * contact with a leader and the time at which the quorum was lost. This state never affects the
+ * algorithm.
  */
 final class EventRecorder {
     private final Raft raft;
-    private @Nullable ReplicaId heard;
+    private @Nullable ReplicaId lastLeader;
     private boolean gone;
     private @Nullable Long quorumLostAt;
 
-    /** When the leader was heard, or else since when nobody has been, in ns. */
+    /** The time of the last contact with a leader, or else of the start or step-down, in ns. */
     private long since;
 
     EventRecorder(Raft raft, long now) {
@@ -24,22 +25,22 @@ final class EventRecorder {
     }
 
     void heard(ReplicaId leader) {
-        heard = leader;
+        lastLeader = leader;
         gone = false;
         since = raft.now();
     }
 
-    /** The process of the leader heard last is no more. */
+    /** Records that the last leader's process has exited. */
     void gone() {
         gone = true;
     }
 
-    /** Of a leader: itself, now. */
-    Hearing hearing() {
+    /** Returns the last contact with a leader. A leader reports itself, with no silence. */
+    LeaderContact hearing() {
         if (raft.self().equals(raft.leader())) {
-            return new Hearing(raft.self(), 0, false);
+            return new LeaderContact(raft.self(), 0, false);
         }
-        return new Hearing(heard, (raft.now() - since) / 1_000_000, gone);
+        return new LeaderContact(lastLeader, (raft.now() - since) / 1_000_000, gone);
     }
 
     void quorumLost(List<ReplicaId> silent) {
@@ -47,15 +48,15 @@ final class EventRecorder {
         raft.outbox().event(new Event.QuorumLost(raft.term(), silent));
     }
 
-    /** {@code to}: as in the event; null for nobody. */
-    void steppedDown(Resignation reason, @Nullable ReplicaId to) {
-        heard = null;
+    /** Reports that this leader stepped down. {@code to} is the likely successor, if any. */
+    void steppedDown(StepDownReason reason, @Nullable ReplicaId to) {
+        lastLeader = null;
         gone = false;
         since = raft.now();
         raft.outbox().event(new Event.SteppedDown(raft.term(), reason, to));
     }
 
-    /** An entry with which a leader opened its term was appended here. */
+    /** Reports the election described by a leader's first entry, which was just appended. */
     void learned(Entry noop) {
         ElectionResult result = ElectionResult.of(noop);
         if (result != null) {
@@ -63,7 +64,7 @@ final class EventRecorder {
         }
     }
 
-    /** Whom it follows has changed; itself when it leads, null for nobody. */
+    /** Reports a new leader, which may be this replica. Null means that no leader is known. */
     void leaderChanged(@Nullable ReplicaId leader) {
         raft.outbox().event(new Event.LeaderChanged(raft.term(), leader));
         if (leader != null && quorumLostAt != null) {

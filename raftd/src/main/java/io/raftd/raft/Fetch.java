@@ -1,8 +1,10 @@
 package io.raftd.raft;
 
 /**
- * The core wants stored entries from index {@code from} on, at least one, more while they fit in
- * {@code maxBytes}, to send them to {@code peer}, or to apply them when the peer is the node
- * itself.
+ * A request from the consensus core to read log entries from disk.
+ *
+ * @param peer the replica to send the entries to, or this replica if they are to be applied
+ * @param from the index of the first entry
+ * @param maxBytes the size limit. The first entry is returned even if it is larger.
  */
 public record Fetch(ReplicaId peer, long from, int maxBytes) {}

@@ -3,9 +3,11 @@ package io.raftd.raft;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node must remember across a crash beside its log (paper, Figure 2): the latest term that
- * it has seen and the replica that it voted for in that term, null for none. Durable before any
- * message that relies on it leaves.
+ * The state besides the log that must survive a crash (Raft paper, Figure 2). It must be durable
+ * before any message that depends on it is sent.
+ *
+ * @param term the highest term that the node has seen
+ * @param vote the replica that the node voted for in that term, or null if it has not voted
  */
 public record HardState(long term, @Nullable ReplicaId vote) {
     public static final HardState NONE = new HardState(0, null);

@@ -1,8 +1,8 @@
 package io.raftd.raft;
 
 import io.raftd.raft.Configuration.Half;
-import io.raftd.raft.Event.Resignation;
 import io.raftd.raft.Event.RoleName;
+import io.raftd.raft.Event.StepDownReason;
 import io.raftd.raft.LeaderReads.Reader;
 import io.raftd.raft.Message.AppendEntries;
 import io.raftd.raft.Progress.Installation;
@@ -16,34 +16,47 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leader's view of its term: how far each peer is, which reads wait for which round, to whom
- * leadership is being handed. Everything here dies with the leadership.
+ * The leader role. It replicates entries, advances the commit index, changes the membership and
+ * transfers leadership. An instance lives from the election until the leader steps down.
+ *
+ * <p>A round is a numbered heartbeat to all peers that confirms leadership for reads. Section
+ * numbers refer to the Raft dissertation.
  */
 final class Leader implements Role {
     private final Raft raft;
     private final Map<ReplicaId, Progress> peers = new TreeMap<>();
     private final LeaderReads reads;
     private final SnapshotTransfers transfers;
-    private final long since;
+    private final long electedAt;
     private final long clusterTimeAtStart;
+
+    /** The index of the no-op entry that opens this term. */
     private final long firstOwnIndex;
+
+    /** When the next heartbeat is due, in ns. */
     private long heartbeatAt;
-    private @Nullable Long noticeAt;
-    private @Nullable Handover handover;
-    private boolean urged;
-    private boolean everUrged;
 
     /**
-     * Leadership goes to {@code target} once it has the whole log, or stays here when that takes
-     * until {@code deadline}.
+     * When to announce a new commit index, in ns, or null if none is pending. The short delay lets
+     * the next entries carry the index, which saves a message.
      */
+    private @Nullable Long noticeAt;
+
+    private @Nullable Handover handover;
+
+    /** Whether the transfer target was sent a TimeoutNow since the last heartbeat. */
+    private boolean timeoutNowSent;
+
+    private boolean timeoutNowEverSent;
+
+    /** A leadership transfer in progress. It is aborted at {@code deadline}, in ns. */
     private record Handover(ReplicaId target, long deadline) {}
 
     Leader(Raft raft, long clusterTimeMs) {
         this.raft = raft;
         this.reads = new LeaderReads(raft, this);
         this.transfers = new SnapshotTransfers(raft, this, peers);
-        this.since = raft.now();
+        this.electedAt = raft.now();
         this.clusterTimeAtStart = clusterTimeMs;
         this.firstOwnIndex = raft.log().lastIndex() + 1;
         this.heartbeatAt = raft.now() + raft.settings().heartbeat();
@@ -68,8 +81,8 @@ final class Leader implements Role {
     }
 
     /**
-     * Takes up who has become a member, whose log will be short, so that it is looked at first; and
-     * drops who no longer is one.
+     * Updates the peers after a configuration change. A new member is probed first, because its log
+     * is probably short.
      */
     void membersChanged() {
         Set<ReplicaId> others = others();
@@ -84,7 +97,7 @@ final class Leader implements Role {
         peers.keySet().retainAll(others);
         reads.membersChanged();
         if (handover != null && !raft.configuration().isVoter(handover.target)) {
-            giveUp(handover);
+            abortHandover(handover);
         }
     }
 
@@ -98,34 +111,31 @@ final class Leader implements Role {
         return raft.self();
     }
 
-    /** Null for one that is no member. */
+    /** Returns the peer's replication state, or null if the peer is not a member. */
     @Nullable
     Progress progress(ReplicaId peer) {
         return peers.get(peer);
     }
 
-    /**
-     * Cluster time in ms: it goes on from what this node knew when it was elected, by its own
-     * monotonic clock.
-     */
+    /** Returns the cluster time: its value at the election plus the monotonic time since. */
     long clusterTimeMs() {
-        return clusterTimeAtStart + (raft.now() - since) / 1_000_000;
+        return clusterTimeAtStart + (raft.now() - electedAt) / 1_000_000;
     }
 
     /**
-     * False when no quorum has answered for an election timeout: then it must not go on as a leader
-     * (6.2).
+     * Returns whether a quorum has responded within an election timeout. If not, the leader must
+     * step down (6.2).
      */
     boolean hearsQuorum() {
         return Majority.reached(raft.configuration(), this::isPresent);
     }
 
-    /** It is this leader, or has answered it within an election timeout. */
+    /** Returns whether the replica is this leader or responded within an election timeout. */
     boolean isPresent(ReplicaId replica) {
         return replica.equals(raft.self()) || isActive(replica);
     }
 
-    /** The voters but itself that have not answered for an election timeout. */
+    /** Returns the other voters that have not responded for an election timeout. */
     List<ReplicaId> silentVoters() {
         return peers.keySet().stream()
                 .filter(peer -> raft.configuration().isVoter(peer) && !isActive(peer))
@@ -141,10 +151,11 @@ final class Leader implements Role {
         return raft.now() - p.contact() < raft.settings().electionTimeout();
     }
 
+    /** Fires the timers that are due: transfer timeout, heartbeat and commit announcement. */
     void tick() {
         long now = raft.now();
         if (handover != null && now - handover.deadline >= 0) {
-            giveUp(handover);
+            abortHandover(handover);
         }
         if (now - heartbeatAt >= 0) {
             heartbeatAt = now + raft.settings().heartbeat();
@@ -154,7 +165,7 @@ final class Leader implements Role {
                 peers.forEach(this::sendEmpty);
             }
             peers.forEach(transfers::tick);
-            urged = false;
+            timeoutNowSent = false;
             ReplicaId better = handover == null ? betterLeader() : null;
             if (better != null) {
                 handOverTo(better);
@@ -170,7 +181,7 @@ final class Leader implements Role {
         }
     }
 
-    /** Who should lead because the disk here cannot write; null when nobody is better. */
+    /** Returns a successor if the local disk is stalled or full and one exists, else null. */
     private @Nullable ReplicaId betterLeader() {
         if (isDiskStalled()) {
             return bestSuccessor();
@@ -181,7 +192,7 @@ final class Leader implements Role {
                 : null;
     }
 
-    /** The disk here has stalled, and the others are a quorum without it. */
+    /** Returns whether the local disk has stalled and the active peers alone form a quorum. */
     private boolean isDiskStalled() {
         return raft.outbox().diskLag(raft.now()) > raft.settings().electionTimeout()
                 && Majority.reached(raft.configuration(), this::isActive);
@@ -194,8 +205,8 @@ final class Leader implements Role {
     }
 
     /**
-     * The end of a turn: a round for the reads that wait, and entries to every peer whose window
-     * has room, once the term is durable here.
+     * Does the work that is batched until the end of a turn. It starts a round for waiting reads,
+     * sends entries, and advances any membership change or leadership transfer.
      */
     void flush() {
         if (raft.configuration().isJoint() && hasCommittedMembers() && handover == null) {
@@ -219,25 +230,26 @@ final class Leader implements Role {
         reads.settle();
     }
 
-    /** The configuration in force is committed, and so is an entry of this term. */
+    /** Returns whether the current configuration and an entry of this term are committed. */
     boolean hasCommittedMembers() {
         return hasCommittedOwn() && raft.configurationIndex() <= raft.commit();
     }
 
     /**
-     * This leader is no voter any more, by a configuration that is committed: it tells all of that,
-     * asks the best of them to campaign, and follows (4.2.2).
+     * Steps down once this leader's removal from the voters is committed (4.2.2). It first sends
+     * the commit index to all peers and asks the best successor to campaign.
      */
     private void leave() {
         peers.forEach(this::sendEmpty);
         ReplicaId successor = bestSuccessor();
         if (successor != null) {
-            urge(successor);
+            sendTimeoutNow(successor);
         }
-        raft.chronicle().steppedDown(Resignation.REMOVED, successor);
+        raft.recorder().steppedDown(StepDownReason.REMOVED, successor);
         raft.follow(null, "no voter any more");
     }
 
+    /** Sends entries until the peer's window is full, or starts a fetch or a snapshot. */
     private void stream(ReplicaId peer, Progress p) {
         RaftLog log = raft.log();
         if (p.next() < log.firstIndex()) {
@@ -271,13 +283,16 @@ final class Leader implements Role {
         p.sent(entries.get(entries.size() - 1).index(), bytes, raft.commit());
     }
 
-    /** A heartbeat, a probe and a round are one and the same message. */
+    /** Sends an empty AppendEntries, which serves as heartbeat, probe and round alike. */
     private void sendEmpty(ReplicaId peer, Progress p) {
         send(peer, p, List.of());
         p.sent(p.next() - 1, 0, raft.commit());
     }
 
-    /** What the log no longer reaches back to cannot be probed, but everybody agrees at 0. */
+    /**
+     * Sends an AppendEntries. If the peer's next entry has been compacted away, the message uses
+     * prevIndex 0, at which all logs match.
+     */
     private void send(ReplicaId peer, Progress p, List<Entry> entries) {
         boolean reached = p.next() >= raft.log().firstIndex();
         long prev = reached ? p.next() - 1 : 0;
@@ -298,8 +313,8 @@ final class Leader implements Role {
     }
 
     /**
-     * Stored entries came for a peer; they are of use if it still wants them, and they and the one
-     * before them are still the log's.
+     * Sends entries that were read from disk for a peer. They are dropped if the peer's position
+     * has changed, or if they have left the log in the meantime.
      */
     void fetched(ReplicaId peer, List<Entry> entries) {
         Progress p = peers.get(peer);
@@ -320,6 +335,7 @@ final class Leader implements Role {
         return transfers;
     }
 
+    /** Handles a successful AppendEntries reply. Returns false if it was ignored. */
     boolean matched(Message.AppendReply m) {
         Progress p = peers.get(m.from());
         if (p == null || raft.replication().divergence().excludes(m)) {
@@ -327,15 +343,16 @@ final class Leader implements Role {
         }
         p.heard(raft.now(), m.round());
         raft.diskSpace().report(m.from(), m.full());
-        Installation underWay = p.installation();
+        Installation pending = p.installation();
         p.matched(m.match());
         transfers.settle(p);
-        transfers.told(m.from(), p, underWay);
+        transfers.reportIfSent(m.from(), p, pending);
         advanceCommit();
         reads.settle();
         return true;
     }
 
+    /** Handles a rejection by probing an earlier index. Returns false for a non-member. */
     boolean rejected(Message.AppendRejected m) {
         Progress p = peers.get(m.from());
         if (p == null) {
@@ -345,7 +362,7 @@ final class Leader implements Role {
             p.lost(Math.min(m.hintIndex(), m.prevIndex() - 1));
         }
         p.heard(raft.now(), m.round());
-        if (p.isNews(m.prevIndex())) {
+        if (p.isFreshRejection(m.prevIndex())) {
             long hint = raft.log().newestOfTermAtMost(m.hintIndex(), m.hintTerm());
             p.probe(Math.min(hint, m.prevIndex() - 1));
             transfers.settle(p);
@@ -355,7 +372,10 @@ final class Leader implements Role {
         return true;
     }
 
-    /** A peer has lost its log. What is sampled here has all that it acknowledged in this term. */
+    /**
+     * Answers a peer that has lost its log with the last index of this log. That index covers every
+     * entry that the peer can have acknowledged in this term.
+     */
     boolean logLost(Message.LogLost m) {
         Progress p = peers.get(m.from());
         if (p == null) {
@@ -370,8 +390,8 @@ final class Leader implements Role {
     }
 
     /**
-     * Commits what a quorum has, if it is of this term: older entries are never counted, they
-     * follow (3.6.2, figure 3.7).
+     * Commits the highest index that is durable on a quorum, if its entry is from this term.
+     * Entries from earlier terms are committed only indirectly (3.6.2, figure 3.7).
      */
     void advanceCommit() {
         long agreed = Majority.agreed(raft.configuration(), this::durable);
@@ -383,10 +403,7 @@ final class Leader implements Role {
         }
     }
 
-    /**
-     * What the replica is known to have on its disk; the leader is a replica like any other
-     * (10.2.1).
-     */
+    /** Returns a replica's durable index. The leader counts like any replica (10.2.1). */
     private long durable(ReplicaId replica) {
         if (replica.equals(raft.self())) {
             return raft.log().durable();
@@ -399,20 +416,20 @@ final class Leader implements Role {
         reads.add(reader);
     }
 
-    /** An entry of its term is committed: it knows the newest commit index (6.4). */
+    /** Returns whether this term has a committed entry, so the commit index is current (6.4). */
     boolean hasCommittedOwn() {
         return raft.commit() >= firstOwnIndex;
     }
 
-    /** The peer has the configuration in force on its disk. */
+    /** Returns whether the current configuration is durable on the peer. */
     boolean hasMembers(ReplicaId peer) {
         Progress p = peers.get(peer);
         return p != null && p.match() >= raft.configurationIndex();
     }
 
     /**
-     * The peer goes by the configuration in force: it has that on its disk, and an entry of this
-     * term, so no later configuration of an earlier leader stands after it.
+     * Returns whether the peer is known to use the current configuration. The peer must also have
+     * an entry of this term, which rules out a later configuration left by an earlier leader.
      */
     boolean followsMembers(ReplicaId peer) {
         Progress p = peers.get(peer);
@@ -420,10 +437,11 @@ final class Leader implements Role {
     }
 
     /**
-     * Makes {@code next} the members: through a joint configuration when the voters change,
-     * otherwise at once (4.3). There is at least one voter. From now on reads are answered on
-     * {@code lease}; null: a quorum is asked. Every member, old or new, supports
-     * {@code featureLevel}, which is never less than the one in force.
+     * Starts a membership change. It uses a joint configuration if the voters change (4.3).
+     *
+     * @param next the new members, with at least one voter
+     * @param lease the new read lease, or null to confirm every read with a quorum
+     * @param featureLevel at least the current level, and supported by all old and new members
      */
     ChangeOutcome reconfigure(Half next, @Nullable ReadLease lease, int featureLevel) {
         Configuration present = raft.configuration();
@@ -441,7 +459,7 @@ final class Leader implements Role {
         }
         for (Member m : next.voters()) {
             if (!present.isVoter(m.replica()) && !hasMembers(m.replica())) {
-                return ChangeOutcome.LISTED_IN_VAIN;
+                return ChangeOutcome.LEARNER_LACKS_CONFIGURATION;
             }
         }
         reconfigure(present.towards(next, lease).atLevel(featureLevel));
@@ -452,12 +470,12 @@ final class Leader implements Role {
         raft.append(this, EntryType.CONFIGURATION, ConfigurationCodec.encode(next));
     }
 
-    /** No read is answered any more. */
+    /** Fails all pending reads. */
     void abandonReads() {
         reads.abandon();
     }
 
-    /** What each peer has acknowledged and a later leader can never replace. */
+    /** Returns the highest committed index that each peer has acknowledged. */
     Map<ReplicaId, Long> acknowledged() {
         Map<ReplicaId, Long> committed = new TreeMap<>();
         peers.forEach((peer, p) -> committed.put(peer, Math.min(p.acknowledged(), raft.commit())));
@@ -482,29 +500,29 @@ final class Leader implements Role {
                         isDiskStalled(),
                         raft.diskSpace().isFull(raft.self())));
         handover = new Handover(target, raft.now() + raft.settings().electionTimeout());
-        urged = false;
-        everUrged = false;
+        timeoutNowSent = false;
+        timeoutNowEverSent = false;
     }
 
-    private void giveUp(Handover failed) {
+    private void abortHandover(Handover failed) {
         handover = null;
         raft.outbox().event(new Event.HandoverFailed(raft.term(), failed.target));
     }
 
-    /** It is handing over, and has asked the target to campaign. */
-    boolean hasUrged() {
-        return handover != null && everUrged;
+    /** Returns whether a transfer is in progress and its target has been asked to campaign. */
+    boolean hasSentTimeoutNow() {
+        return handover != null && timeoutNowEverSent;
     }
 
     /**
-     * Sends TimeoutNow to a target that has the whole log (3.10); again with each heartbeat, for it
-     * may be lost.
+     * Sends TimeoutNow once the transfer target has the whole log (3.10). The message may be lost,
+     * so it is repeated with each heartbeat.
      */
     private void handOver() {
-        if (handover != null && !urged && hasWholeLog(handover.target)) {
-            urge(handover.target);
-            urged = true;
-            everUrged = true;
+        if (handover != null && !timeoutNowSent && hasWholeLog(handover.target)) {
+            sendTimeoutNow(handover.target);
+            timeoutNowSent = true;
+            timeoutNowEverSent = true;
         }
     }
 
@@ -513,14 +531,14 @@ final class Leader implements Role {
         return p != null && p.match() == raft.log().lastIndex();
     }
 
-    private void urge(ReplicaId successor) {
+    private void sendTimeoutNow(ReplicaId successor) {
         reads.forgoLease();
         raft.outbox().send(new Message.TimeoutNow(raft.self(), successor, raft.term()));
     }
 
     /**
-     * The voter that is furthest among those that answered within an election timeout and have
-     * their log; null when there is none.
+     * Returns the active voter with the highest match index, or null if there is none. Voters that
+     * are leaving or rebuilding their log do not qualify.
      */
     @Nullable
     ReplicaId bestSuccessor() {

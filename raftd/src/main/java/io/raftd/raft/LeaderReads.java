@@ -7,29 +7,37 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a leader answers reads. It still leads when a quorum has answered a round that began after
- * the read came (6.4); or when a quorum has answered one that began less than a {@link ReadLease}
- * ago, for these voters elect nobody else so soon (6.4.1).
+ * Confirms linearizable reads on the leader. Before it grants a read, the leader must know that it
+ * has not been replaced. It checks this with rounds: numbered heartbeats whose number the followers
+ * echo.
+ *
+ * <p>Normally a read waits until a quorum has answered a round that began after the read arrived
+ * (Raft dissertation 6.4). With a {@link ReadLease}, a recent round is enough, because its voters
+ * elect no other leader until the lease expires (6.4.1).
  */
 final class LeaderReads {
     private final Raft raft;
     private final Leader leader;
     private final Queue queue = new Queue();
     private long round;
-    /** When the latest round began that renewed the lease, in ns; null: none has yet. */
+    /** The start of the last round that renewed the lease, in ns, or null if there is none. */
     private @Nullable Long leasedAt;
 
     private boolean leaseForgone;
 
     /**
-     * Who asked: this node when peer is null. The token is the read's number here, or the
-     * follower's context.
+     * The origin of a read.
+     *
+     * @param peer the follower that forwarded the read, or null for a local read
+     * @param token the follower's request context, or the id of the local read
      */
     record Reader(@Nullable ReplicaId peer, long token) {}
 
     /**
-     * Readers, if any, that may read at {@code index} once a quorum has answered round
-     * {@code number}, which began at {@code at} ns.
+     * A round that awaits a quorum.
+     *
+     * @param at the start of the round, in ns
+     * @param index the commit index at the start, which becomes the read index of the readers
      */
     record Round(long number, long at, long index, List<Reader> readers) {}
 
@@ -38,7 +46,7 @@ final class LeaderReads {
         this.leader = leader;
     }
 
-    /** The round that is told with every AppendEntries. */
+    /** Returns the current round number, which every AppendEntries carries. */
     long round() {
         return round;
     }
@@ -60,25 +68,25 @@ final class LeaderReads {
     }
 
     /**
-     * Before an entry of its own term is committed, a leader may not know the newest commit index,
-     * and no round is of use to reads.
+     * Returns whether waiting reads need a new round. No round starts until the leader has
+     * committed an entry of its term, because its commit index may be stale before that.
      */
     boolean wantRound() {
         return queue.hasWaiting() && leader.hasCommittedOwn();
     }
 
-    /** A heartbeat is to be a round, which renews the lease. */
+    /** Returns whether every heartbeat should start a round to renew the lease. */
     boolean wantRoundEachHeartbeat() {
         return raft.configuration().lease() != null && leader.hasCommittedOwn();
     }
 
-    /** The round that begins now is for all that wait. */
+    /** Starts a round for all waiting reads. */
     void begin() {
         round++;
         queue.begin(round, raft.now(), raft.commit());
     }
 
-    /** Answers those whose round a quorum has answered. */
+    /** Grants the reads of every round that a quorum has answered, and renews the lease. */
     void settle() {
         Round next = queue.confirmed(this::isAnswered);
         while (next != null) {
@@ -96,9 +104,10 @@ final class LeaderReads {
     }
 
     /**
-     * The lease is committed, and a quorum has answered that has on its disks what binds it: others
-     * would be free to elect another leader, at the latest after a restart. The leader itself is
-     * bound by nothing, for without it there is nobody to rely on the lease.
+     * Returns whether the round renews the lease. The configuration with the lease must be
+     * committed, and durable on a quorum that answered the round. A follower without it on disk
+     * could restart and vote too early. The leader need not have it on disk, because it stops using
+     * the lease if it restarts.
      */
     private boolean isRenewal(long number) {
         return raft.configuration().lease() != null
@@ -114,31 +123,36 @@ final class LeaderReads {
         return replica.equals(raft.self()) || p != null && p.round() >= number;
     }
 
-    /** Who answered earlier rounds is not the quorum that counts now. */
+    /** Invalidates the lease, because the voters that renewed it may no longer be a quorum. */
     void membersChanged() {
         leasedAt = null;
     }
 
-    /** A peer was asked to campaign, and may do so whenever that reaches it (3.10). */
+    /**
+     * Gives up the lease for the rest of the term. This is required after a TimeoutNow, which can
+     * arrive at any later time and start an election (3.10).
+     */
     void forgoLease() {
         leaseForgone = true;
     }
 
-    /** Every read that has no answer yet fails with the leadership. */
+    /** Fails all pending reads when the leader steps down. */
     void abandon() {
         queue.abandon().forEach(reader -> raft.answer(reader, null));
     }
 
     /**
-     * Linearizable reads at the leader (6.4). A read is noted with the commit index once the leader
-     * has committed an entry of its own term, and confirmed when a quorum has answered a round that
-     * began after it was noted.
+     * The pending reads. Each waits first for a round to start, and then for a quorum to answer
+     * that round.
      */
     static final class Queue {
         private final List<Reader> waiting = new ArrayList<>();
         private final ArrayDeque<Round> rounds = new ArrayDeque<>();
 
-        /** The answer to what a follower asks now answers what it asked before. */
+        /**
+         * Adds a read. A follower's request replaces its waiting one, because one reply covers
+         * both.
+         */
         void add(Reader reader) {
             ReplicaId peer = reader.peer();
             if (peer != null) {
@@ -151,20 +165,20 @@ final class LeaderReads {
             return !waiting.isEmpty();
         }
 
-        /** All that wait take part in the round that begins now. */
+        /** Assigns all waiting reads to a new round. */
         void begin(long number, long at, long commit) {
             rounds.add(new Round(number, at, commit, List.copyOf(waiting)));
             waiting.clear();
         }
 
-        /** Takes out the next round when it is confirmed, else null. */
+        /** Removes and returns the oldest round if a quorum has answered it, else returns null. */
         @Nullable
         Round confirmed(LongPredicate answeredByQuorum) {
             Round next = rounds.peek();
             return next != null && answeredByQuorum.test(next.number) ? rounds.remove() : null;
         }
 
-        /** Everybody who has no answer yet. */
+        /** Removes and returns all pending reads. */
         List<Reader> abandon() {
             List<Reader> all = new ArrayList<>();
             rounds.forEach(round -> all.addAll(round.readers));

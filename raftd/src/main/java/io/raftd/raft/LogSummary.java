@@ -3,18 +3,18 @@ package io.raftd.raft;
 import java.util.List;
 
 /**
- * What the core keeps in memory of a stored log. Of an empty log lastIndex = firstIndex - 1 and
- * there are no terms.
+ * The metadata of a stored log, from which the consensus core starts without loading every entry.
+ * An empty log has {@code lastIndex == firstIndex - 1} and no terms.
  *
- * @param firstIndex of the oldest stored entry, 1 until the log is compacted
- * @param previousTerm the term of the entry before that one, 0 before the very first
- * @param lastIndex of the newest one
- * @param lastCrc the newest record's CRC; of an empty log what the first record is to chain to
- * @param lastClusterTimeMs cluster time of the newest record
- * @param terms where each term begins, ascending
- * @param configurations the stored entries of type CONFIGURATION, ascending
- * @param committed all up to here is known to be committed, with the rest perhaps not; at least 1
- *     once there is an entry, for every member was born with the genesis entry
+ * @param firstIndex the index of the oldest entry, which is 1 until the log is compacted
+ * @param previousTerm the term of the entry before {@code firstIndex}, or 0 if there was none
+ * @param lastIndex the index of the newest entry
+ * @param lastCrc the CRC to which the next appended record must chain
+ * @param lastClusterTimeMs the cluster time of the newest entry
+ * @param terms the first index of each term, in ascending order
+ * @param configurations the configuration entries, in ascending order
+ * @param committed a lower bound of the commit index. It is at least 1 once there is an entry,
+ *     because the bootstrap entry is always committed.
  */
 public record LogSummary(
         long firstIndex,
@@ -33,7 +33,7 @@ public record LogSummary(
         }
     }
 
-    /** Of a log of which nobody remembers how much is committed. */
+    /** Creates the summary of a log whose commit index is unknown. */
     public LogSummary(
             long firstIndex,
             long previousTerm,
@@ -53,14 +53,14 @@ public record LogSummary(
                 0);
     }
 
-    /** Entries from {@code index} on are of {@code term}, up to the next start. */
+    /** The first index of a run of entries that have the same term. */
     public record TermStart(long index, long term) {}
 
     public static LogSummary empty(int chainSeed) {
         return new LogSummary(1, 0, 0, chainSeed, 0, List.of(), List.of());
     }
 
-    /** Of a log that holds nothing but the entry with which its cluster was born. */
+    /** Returns the summary of a log that holds only the cluster's bootstrap entry. */
     public static LogSummary of(Entry genesis) {
         return new LogSummary(
                 1,

@@ -6,13 +6,13 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
- * What a majority of the voters says; of a joint configuration, a majority of each half (4.3).
- * Learners count nowhere.
+ * Quorum calculations. A quorum is a majority of the voters. A joint configuration needs a majority
+ * of both the old and the new voters (Raft dissertation 4.3). Learners never count.
  */
 final class Majority {
     private Majority() {}
 
-    /** True when a quorum satisfies {@code yes}. Without voters there is no quorum. */
+    /** Returns whether a quorum satisfies {@code yes}. Without voters there is no quorum. */
     static boolean reached(Configuration c, Predicate<ReplicaId> yes) {
         return majority(c.current().voters(), yes)
                 && (c.old() == null || majority(c.old().voters(), yes));
@@ -28,7 +28,7 @@ final class Majority {
         return count > voters.size() / 2;
     }
 
-    /** The highest value that a quorum has reached. */
+    /** Returns the highest value, such as a log index, that a quorum has reached or exceeded. */
     static long agreed(Configuration c, ToLongFunction<ReplicaId> value) {
         long current = agreed(c.current().voters(), value);
         return c.old() == null ? current : Math.min(current, agreed(c.old().voters(), value));

@@ -1,4 +1,4 @@
 package io.raftd.raft;
 
-/** A replica and the {@code host:port} at which the others reach it. */
+/** A cluster member: a replica and the {@code host:port} at which its peers reach it. */
 public record Member(ReplicaId replica, String address) {}

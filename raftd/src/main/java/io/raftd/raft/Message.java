@@ -4,22 +4,24 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What replicas say to each other. Every message names sender, receiver and the sender's term; a
- * message may be lost, repeated, delayed and overtaken without harm.
+ * A Raft protocol message between two replicas. The protocol stays safe if messages are lost,
+ * duplicated, delayed or reordered. Section numbers refer to the Raft dissertation.
  */
 public sealed interface Message {
     ReplicaId from();
 
     ReplicaId to();
 
-    /** The sender's term; of a {@link PreVote}, the term that it would campaign in. */
+    /**
+     * Returns the sender's term. For a {@link PreVote}, returns the term of the planned campaign.
+     */
     long term();
 
     <R> R accept(Handler<R> handler);
 
     /**
-     * Would you vote for me in {@code term}, my log ending at (lastIndex, lastTerm)? Changes
-     * nobody's term (9.6).
+     * Asks whether the receiver would vote for the sender in {@code term}. It changes no node's
+     * term (9.6).
      */
     record PreVote(ReplicaId from, ReplicaId to, long term, long lastIndex, long lastTerm)
             implements Message {
@@ -29,7 +31,12 @@ public sealed interface Message {
         }
     }
 
-    /** Answers the pre-vote for {@code campaign}; {@code term} is the voter's own. */
+    /**
+     * Answers a {@link PreVote}.
+     *
+     * @param term the voter's current term
+     * @param campaign the term that the request asked about
+     */
     record PreVoteReply(ReplicaId from, ReplicaId to, long term, long campaign, VoteReason reason)
             implements Message {
         @Override
@@ -39,8 +46,10 @@ public sealed interface Message {
     }
 
     /**
-     * RequestVote (3.4). {@code transfer}: the leader asked for this campaign, so that stickiness
-     * is waived (3.10).
+     * Asks for the receiver's vote (3.4).
+     *
+     * @param transfer whether the leader requested this campaign. If so, the receiver may vote
+     *     although it has recently heard from the leader (3.10).
      */
     record RequestVote(
             ReplicaId from,
@@ -57,8 +66,8 @@ public sealed interface Message {
     }
 
     /**
-     * The answer to a {@link RequestVote} of the same term, or of a lower one from a voter ahead of
-     * it.
+     * Answers a {@link RequestVote}. {@code term} is the voter's term, which may differ from the
+     * request's.
      */
     record VoteReply(ReplicaId from, ReplicaId to, long term, VoteReason reason)
             implements Message {
@@ -69,14 +78,16 @@ public sealed interface Message {
     }
 
     /**
-     * AppendEntries (3.5); with no entries a heartbeat. The entries follow (prevIndex, prevTerm)
-     * without a gap, in terms that never decrease nor exceed the leader's: whoever decodes them
-     * sees to that. {@code round} counts the leader's rounds in this term: an answer with it shows
-     * that the leader led when the round began (6.4). The cluster time in ms is the leader's now.
+     * Replicates log entries, or serves as a heartbeat if it has none (3.5).
      *
-     * @param acknowledged the index up to which the receiver has acknowledged the leader's log, as
-     *     far as the leader knows: a receiver that lacks any of it has lost it
-     * @param previousCrc of the entry at prevIndex; null when the leader would have to read it
+     * @param round the leader's heartbeat round, counted per term. Replies echo it to confirm that
+     *     the sender was still leader when the round began (6.4).
+     * @param clusterTimeMs the leader's current cluster time
+     * @param acknowledged the highest index that the receiver is known to have acknowledged. A
+     *     receiver that lacks entries up to this index has lost data.
+     * @param previousCrc the CRC of the entry at prevIndex, or null if it is not in memory
+     * @param entries consecutive entries after prevIndex, whose terms never decrease and never
+     *     exceed {@code term}. The decoder must check this.
      */
     record AppendEntries(
             ReplicaId from,
@@ -97,7 +108,7 @@ public sealed interface Message {
             }
         }
 
-        /** To a receiver of whose log the leader knows nothing. */
+        /** Creates a message for a receiver that is not known to have acknowledged anything. */
         public AppendEntries(
                 ReplicaId from,
                 ReplicaId to,
@@ -144,9 +155,11 @@ public sealed interface Message {
     }
 
     /**
-     * All up to {@code match} agrees with the leader's log and is durable here. {@code round}: the
-     * highest one heard. {@code full}: the disk here has no room for new entries; null from a
-     * version that does not say.
+     * Acknowledges entries, a heartbeat or an installed snapshot.
+     *
+     * @param match the index up to which the sender's log is durable and matches the leader's
+     * @param round the highest round that the sender has received
+     * @param full whether the sender's disk is full, or null if its version does not report that
      */
     record AppendReply(
             ReplicaId from,
@@ -155,7 +168,7 @@ public sealed interface Message {
             long match,
             long round,
             @Nullable Boolean full) implements Message {
-        /** Of a replica whose disk has room. */
+        /** Creates a reply from a replica whose disk is not full. */
         public AppendReply(ReplicaId from, ReplicaId to, long term, long match, long round) {
             this(from, to, term, match, round, false);
         }
@@ -167,11 +180,14 @@ public sealed interface Message {
     }
 
     /**
-     * The entries do not follow this log: it has no entry of prevTerm at prevIndex. Its newest
-     * entry at or before prevIndex of a term <= prevTerm is (hintIndex, hintTerm), so the logs
-     * agree there at most (3.5, faster backtracking). When {@code term} is above the leader's, only
-     * that matters. {@code rebuilding}: the log was lost, so what was acknowledged before may be
-     * refused now.
+     * Rejects an {@link AppendEntries} whose prevIndex and prevTerm do not match the follower's
+     * log. It also rejects a leader with a stale term, in which case only {@code term} matters.
+     *
+     * @param hintIndex the highest index at which the logs can still match: the follower's last
+     *     entry at or before prevIndex whose term is at most prevTerm (3.5, fast backtracking)
+     * @param hintTerm the term of the entry at {@code hintIndex}
+     * @param rebuilding whether the follower has lost its log, and so may reject entries that it
+     *     acknowledged earlier
      */
     record AppendRejected(
             ReplicaId from,
@@ -183,7 +199,7 @@ public sealed interface Message {
             long round,
             boolean rebuilding)
             implements Message {
-        /** Of a replica that has all that it ever acknowledged. */
+        /** Creates a rejection from a replica that has not lost its log. */
         public AppendRejected(
                 ReplicaId from,
                 ReplicaId to,
@@ -202,8 +218,9 @@ public sealed interface Message {
     }
 
     /**
-     * InstallSnapshot (5.3): bytes {@code offset} and following of a snapshot, in place of entries
-     * that the leader no longer has. Without bytes it only asks how much of it is there.
+     * Carries the chunk of a snapshot that starts at {@code offset} (5.3). The snapshot replaces
+     * entries that the leader has compacted away. An empty chunk asks how many bytes the receiver
+     * already has.
      */
     record InstallSnapshot(
             ReplicaId from, ReplicaId to, long term, Snapshot snapshot, long offset, byte[] bytes)
@@ -221,8 +238,8 @@ public sealed interface Message {
     }
 
     /**
-     * Of the snapshot at (index, snapshotTerm) the first {@code offset} bytes are here. That it is
-     * installed is told by an {@link AppendReply}.
+     * Reports that the sender has the first {@code offset} bytes of a snapshot. A completed
+     * installation is reported with an {@link AppendReply} instead.
      */
     record InstallReply(
             ReplicaId from, ReplicaId to, long term, long index, long snapshotTerm, long offset)
@@ -233,7 +250,7 @@ public sealed interface Message {
         }
     }
 
-    /** Campaign at once: the leader hands over (3.10). */
+    /** Asks the target of a leadership transfer to start an election immediately (3.10). */
     record TimeoutNow(ReplicaId from, ReplicaId to, long term) implements Message {
         @Override
         public <R> R accept(Handler<R> handler) {
@@ -242,8 +259,8 @@ public sealed interface Message {
     }
 
     /**
-     * A follower asks for a read index, to serve reads by itself (6.4). {@code context} comes back
-     * with the answer.
+     * Asks the leader for a read index, so that a follower can serve reads itself (6.4). The reply
+     * echoes {@code context}.
      */
     record ReadIndexRequest(ReplicaId from, ReplicaId to, long term, long context)
             implements Message {
@@ -254,8 +271,10 @@ public sealed interface Message {
     }
 
     /**
-     * Reads that were asked for before {@code context} may be served once {@code index} is applied;
-     * null: not by me.
+     * Answers the follower's read requests up to and including {@code context}.
+     *
+     * @param index the index that the follower must apply before it serves the reads, or null if
+     *     the sender cannot confirm that it is the leader
      */
     record ReadIndexReply(
             ReplicaId from,
@@ -270,8 +289,8 @@ public sealed interface Message {
     }
 
     /**
-     * A follower has lost its log, and asks where its leader's ends. {@code nonce} is of this
-     * incarnation, and comes back with the answer.
+     * Reports that a follower has lost its log, and asks for the leader's last index. The reply
+     * echoes the random {@code nonce}, so the follower can ignore replies about an earlier loss.
      */
     record LogLost(ReplicaId from, ReplicaId to, long term, long nonce) implements Message {
         @Override
@@ -280,7 +299,7 @@ public sealed interface Message {
         }
     }
 
-    /** The leader's log ended at {@code lastIndex} when it was asked with this nonce. */
+    /** Answers a {@link LogLost} with the leader's last index at the time the request arrived. */
     record LogEnd(ReplicaId from, ReplicaId to, long term, long nonce, long lastIndex)
             implements Message {
         @Override
@@ -289,7 +308,7 @@ public sealed interface Message {
         }
     }
 
-    /** One method a message. */
+    /** A visitor with one method per message type. */
     interface Handler<R> {
         R preVote(PreVote m);
 

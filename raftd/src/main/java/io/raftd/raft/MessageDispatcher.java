@@ -11,8 +11,11 @@ import io.raftd.raft.Role.Follower;
 import io.raftd.raft.Role.PreCandidate;
 
 /**
- * One method a message, whose term is the replica's own by now, or an older one; true when it is of
- * use.
+ * Routes each incoming Raft message to the code that handles it in the replica's current role. Each
+ * method returns false if the message was ignored or rejected.
+ *
+ * <p>{@link Raft#step} adopts a higher term before it dispatches. Only vote and pre-vote requests
+ * can therefore still have a higher term than the replica.
  */
 final class MessageDispatcher implements Message.Handler<Boolean> {
     private final Raft raft;
@@ -23,7 +26,7 @@ final class MessageDispatcher implements Message.Handler<Boolean> {
 
     @Override
     public Boolean preVote(PreVote m) {
-        raft.election().judge(m);
+        raft.election().answer(m);
         return true;
     }
 
@@ -34,7 +37,7 @@ final class MessageDispatcher implements Message.Handler<Boolean> {
 
     @Override
     public Boolean requestVote(RequestVote m) {
-        raft.election().judge(m);
+        raft.election().answer(m);
         return true;
     }
 
@@ -118,6 +121,6 @@ final class MessageDispatcher implements Message.Handler<Boolean> {
 
     @Override
     public Boolean logEnd(Message.LogEnd m) {
-        return raft.role() instanceof Follower f && raft.rebuilding().told(f, m);
+        return raft.role() instanceof Follower f && raft.rebuilding().receive(f, m);
     }
 }

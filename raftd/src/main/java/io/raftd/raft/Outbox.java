@@ -11,11 +11,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the inputs of a turn lead to, gathered until {@link Ready} takes it. It keeps the rule that
- * no message leaves before the term and the vote that it relies on are durable (3.8): such a
- * message is held until the write with the newest hard state is done, and then dropped if the term
- * has moved on, as a message lost. Of each kind only the newest to each peer is held, so that what
- * waits for a stalled disk does not grow.
+ * Collects the consensus core's output during one turn of the event loop, and returns it as a
+ * {@link Ready}.
+ *
+ * <p>No message may be sent before the term and vote that it depends on are durable (Raft
+ * dissertation 3.8). The outbox holds messages back until that write completes, and drops them if
+ * the term has advanced by then. It holds only the newest message per type and peer, so a stalled
+ * disk cannot make the queue grow. Dropping is safe because Raft tolerates message loss.
  */
 final class Outbox {
     private final ArrayDeque<Held> held = new ArrayDeque<>();
@@ -26,18 +28,37 @@ final class Outbox {
     private List<Event> events = new ArrayList<>();
     private @Nullable Chunk chunk;
     private @Nullable Snapshot reset;
+
+    /** The replicas for which a fetch is pending. */
     private final Set<ReplicaId> fetching = new HashSet<>();
+
+    /** The hard state for the next write, or null if it is unchanged. */
     private @Nullable HardState changed;
+
+    /** The rebuilding flag for the next write, or null if it is unchanged. */
     private @Nullable Boolean rebuilding;
+
     private long nextWrite = 1;
+
+    /** The id of the last completed write. */
     private long persisted;
+
+    /** The id of the last write that included a hard state. */
     private long hardStateWrite;
+
+    /** The id of the write that clears the rebuilding flag, or MAX_VALUE if there is none. */
     private long rebuiltWrite = Long.MAX_VALUE;
+
+    /** When the disk last completed a write, or was given one while idle, in ns. */
     private long oldestUndoneSince;
 
+    /** A message and the id of the write that it waits for. */
     private record Held(long write, Message message) {}
 
-    /** A pre-vote claims no term, so it never waits. */
+    /**
+     * Queues a message, or holds it until the hard state is durable. A pre-vote request is never
+     * held, because it does not depend on the hard state.
+     */
     void send(Message m) {
         if (isHardStateDurable() || m instanceof Message.PreVote) {
             messages.add(m);
@@ -63,7 +84,7 @@ final class Outbox {
         reads.add(grant);
     }
 
-    /** For each replica one at a time: another is asked for when that has come. */
+    /** Requests entries from disk, unless a fetch for the same replica is pending. */
     void fetch(Fetch fetch) {
         if (fetching.add(fetch.peer())) {
             fetches.add(fetch);
@@ -82,12 +103,12 @@ final class Outbox {
         chunk = next;
     }
 
-    /** The stored log begins anew behind a snapshot, with the next write. */
+    /** Makes the next write discard the stored log and restart it after the snapshot. */
     void reset(Snapshot snapshot) {
         reset = snapshot;
     }
 
-    /** With the next write, the stored replica lacks a part of its log, or has all of it again. */
+    /** Makes the next write record whether this replica lacks entries that it acknowledged. */
     void rebuilding(boolean lacks) {
         rebuilding = lacks;
         rebuiltWrite = Long.MAX_VALUE;
@@ -101,7 +122,10 @@ final class Outbox {
         events.add(event);
     }
 
-    /** All writes up to this one are done; what waited for them in {@code term} may leave. */
+    /**
+     * Records that all writes up to {@code write} are durable, and releases the messages that
+     * waited for them. Messages from before {@code term} are dropped.
+     */
     void persisted(long write, long term, long now) {
         if (write <= persisted || write >= nextWrite) {
             throw new IllegalStateException(
@@ -117,7 +141,7 @@ final class Outbox {
         }
     }
 
-    /** How long the disk has owed an answer, in ns; 0 when it owes none. */
+    /** Returns how long writes have been pending without progress, in ns, or 0 if none are. */
     long diskLag(long now) {
         return persisted == nextWrite - 1 ? 0 : now - oldestUndoneSince;
     }

@@ -1,19 +1,19 @@
 package io.raftd.raft;
 
 import io.raftd.raft.Progress.Installation;
-
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a leader knows of a peer: the index up to which it has the log, and how long ago it
- * answered, in ns.
+ * An immutable copy of the leader's replication state for one peer.
  *
- * @param active it answered within an election timeout
- * @param answered it has answered this leader at all
- * @param rebuilding it has lost its log, and does not vote until it has it again
- * @param installing the snapshot that is being sent to it, null for none
- * @param installedBytes of that, which it has
- * @param windowBytes of the entries sent to it and not acknowledged
+ * @param match the index up to which the peer's log is durable and matches the leader's
+ * @param silence the time since the peer last responded, in ns
+ * @param active whether the peer has responded within an election timeout
+ * @param answered whether the peer has ever responded to this leader
+ * @param rebuilding whether the peer has lost its log and cannot vote yet
+ * @param windowBytes the size of the entries sent to the peer and not yet acknowledged
+ * @param installing the snapshot being sent to the peer, or null
+ * @param installedBytes the number of bytes of that snapshot that the peer has received
  */
 public record PeerView(
         ReplicaId replica,

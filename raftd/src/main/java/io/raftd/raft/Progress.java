@@ -4,48 +4,76 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the leader knows of one peer.
+ * The leader's replication state for one peer. The leader uses it to decide what to send next. A
+ * peer is in one of three states:
  *
- * <pre>
- *   match < next, match: durable there and equal to the leader's log
- *   PROBE        where the logs agree is being found out: only empty AppendEntries at next - 1
- *   REPLICATE    entries stream from next on while the window has room; next runs ahead of match;
- *                those that are no longer in memory are fetched, and between two fetches is a rest
- *   INSTALL      next is before the log: a snapshot is under way, a chunk at a time
- * </pre>
+ * <ul>
+ *   <li><b>Probing.</b> The leader does not know where the logs match. It sends only empty
+ *       AppendEntries with prevIndex {@code next - 1}, and moves back after each rejection.
+ *   <li><b>Replicating.</b> The leader streams entries from {@code next} without waiting for
+ *       replies, until the window of unacknowledged bytes is full. Entries that are no longer in
+ *       memory are fetched from disk, with a rest between fetches.
+ *   <li><b>Installing.</b> The entry at {@code next} has been compacted away. The leader sends a
+ *       snapshot instead, one chunk at a time.
+ * </ul>
+ *
+ * <p>Invariant: {@code match < next}. All times are monotonic and in ns.
  */
 final class Progress {
-    private static final int REST = 9;
-    private static final int SHARE = 4;
+    /** The ratio of rest time to fetch time. Under load, fetches get a tenth of the time. */
+    private static final int REST_FACTOR = 9;
 
+    /** Resting never limits a peer to fewer than this many entries per newly appended one. */
+    private static final int CATCH_UP_FACTOR = 4;
+
+    /** The unacknowledged batches of entries, oldest first. */
     private final ArrayDeque<Sent> window = new ArrayDeque<>();
+
     private long windowBytes;
     private boolean probing;
+
+    /** The index up to which the peer's log is durable and matches the leader's. */
     private long match;
+
     private long acknowledged;
+
+    /** The index of the next entry to send. */
     private long next;
+
     private long contact;
     private long round;
-    private long sentCommit;
-    private boolean fetching;
-    /** When, in ns, and at which lastIndex the last fetch began, and the rest behind it ends. */
-    private long fetchedSince;
 
-    private long fetchedFrom;
+    /** The highest commit index sent to the peer. */
+    private long sentCommit;
+
+    /** Whether entries are being read from disk for this peer. */
+    private boolean fetching;
+    /** When the last fetch started. */
+    private long fetchStartedAt;
+
+    /** The leader's last index when the last fetch started. */
+    private long lastIndexAtFetch;
+
+    /** When the rest after the last fetch ends. */
     private long restUntil;
+
+    /** The rest ends early when the leader's log reaches this index. */
     private long restTo;
+
     private boolean answered;
-    /** The peer has lost its log, which is there again when match reaches this. */
+    /** The match index at which a peer that lost its log has rebuilt it. */
     private long rebuiltAt;
 
     private @Nullable Installation installation;
 
+    /** The last index and the size of one batch in flight. */
     private record Sent(long last, long bytes) {}
 
     /**
-     * Starts optimistically behind the leader's log; the first refusal tells better.
+     * Starts in the replicating state, assuming that the peer has all entries before {@code next}.
+     * If it does not, its first rejection starts a probe.
      *
-     * @param acknowledged see {@link #acknowledged()}
+     * @param acknowledged the initial value of {@link #acknowledged()}
      */
     Progress(long next, long acknowledged, long now) {
         this.acknowledged = acknowledged;
@@ -59,8 +87,9 @@ final class Progress {
     }
 
     /**
-     * The index up to which it has acknowledged the log to this leader, or to the same replica in
-     * an earlier term, as far as that is committed. Unlike {@link #match} it only grows.
+     * Returns the highest index that the peer has acknowledged. This includes committed entries
+     * that it acknowledged when this replica last led. Unlike {@link #match}, it never decreases,
+     * so the peer can use it to detect that it has lost entries.
      */
     long acknowledged() {
         return acknowledged;
@@ -74,12 +103,12 @@ final class Progress {
         return probing;
     }
 
-    /** When the peer last answered, in ns; the election counts as an answer. */
+    /** Returns when the peer last responded, or when tracking began if it has not yet. */
     long contact() {
         return contact;
     }
 
-    /** The latest round that the peer answered. */
+    /** Returns the highest heartbeat round that the peer has echoed. Rounds confirm reads. */
     long round() {
         return round;
     }
@@ -98,12 +127,12 @@ final class Progress {
         round = Math.max(round, answeredRound);
     }
 
-    /** It has answered this leader at all. */
+    /** Returns whether the peer has ever responded to this leader. */
     boolean hasAnswered() {
         return answered;
     }
 
-    /** What is being installed there; null when nothing is. */
+    /** Returns the snapshot transfer in progress, or null. */
     @Nullable
     Installation installation() {
         return installation;
@@ -113,16 +142,17 @@ final class Progress {
         installation = next;
     }
 
-    /** Bytes of entries sent and not acknowledged. */
+    /** Returns the size of the entries that were sent and not yet acknowledged. */
     long windowBytes() {
         return windowBytes;
     }
 
-    /** Entries may be sent: the window has room and none are being fetched. */
+    /** Returns whether the leader may send more entries now. */
     boolean canStream(int maxWindowBytes) {
         return !probing && !fetching && windowBytes < maxWindowBytes;
     }
 
+    /** Records an outgoing AppendEntries that ends at {@code lastIndex}. */
     void sent(long lastIndex, long bytes, long commit) {
         if (bytes > 0) {
             window.add(new Sent(lastIndex, bytes));
@@ -133,8 +163,8 @@ final class Progress {
     }
 
     /**
-     * The peer has all up to {@code index}; a probe is over, for entries from there on are known to
-     * fit.
+     * Records an acknowledgement up to {@code index} and frees that part of the window. This ends
+     * probing, because the leader now knows where the logs match.
      */
     void matched(long index) {
         match = Math.max(match, index);
@@ -150,19 +180,20 @@ final class Progress {
     }
 
     /**
-     * A refusal of prevIndex is news, not an echo of something settled since. What the peer has
-     * acknowledged it cannot refuse, unless it has {@link #lost} that.
+     * Returns whether the leader must act on a rejection of {@code prevIndex}. A rejection is stale
+     * if the peer has acknowledged that index, or if it answers a message from before the latest
+     * probe. For a peer that has lost its log, call {@link #lost} first.
      */
-    boolean isNews(long prevIndex) {
+    boolean isFreshRejection(long prevIndex) {
         return prevIndex > match && (probing ? prevIndex == next - 1 : prevIndex < next);
     }
 
-    /** The peer has lost its log, of which it had acknowledged more than {@code index}. */
+    /** Lowers the match index to at most {@code index}, because the peer has lost entries. */
     void lost(long index) {
         match = Math.min(match, index);
     }
 
-    /** The peer votes again when it has all up to {@code lastIndex}. */
+    /** Marks the peer as rebuilding its log until it has acknowledged {@code lastIndex}. */
     void rebuild(long lastIndex) {
         rebuiltAt = lastIndex;
     }
@@ -171,7 +202,7 @@ final class Progress {
         return match < rebuiltAt;
     }
 
-    /** The logs agree at {@code index} at most: look there. */
+    /** Starts probing at {@code index}, the highest index at which the logs can still match. */
     void probe(long index) {
         probing = true;
         window.clear();
@@ -179,21 +210,25 @@ final class Progress {
         next = Math.max(match, index) + 1;
     }
 
+    /** Records the start of a fetch. {@code lastIndex} is the end of the leader's log. */
     void fetch(long now, long lastIndex) {
         fetching = true;
-        fetchedSince = now;
-        fetchedFrom = lastIndex;
+        fetchStartedAt = now;
+        lastIndexAtFetch = lastIndex;
     }
 
     /**
-     * So many entries have come. If the log grew meanwhile, somebody writes, and the peer's turn
-     * comes again after {@value #REST} times as long as this took; or before, when the log has
-     * grown by a {@value #SHARE}th of what the peer got, so that it always comes nearer.
+     * Records a completed fetch and schedules the rest before the next one.
+     *
+     * <p>The rest keeps a lagging peer from slowing down client writes, so it applies only if the
+     * log grew during the fetch. It lasts {@value #REST_FACTOR} times as long as the fetch took. It
+     * ends early once the log has grown by 1/{@value #CATCH_UP_FACTOR} of the fetched entries, so
+     * that the peer still catches up.
      */
     void fetched(int entries, long now, long lastIndex) {
         fetching = false;
-        restUntil = now + (lastIndex > fetchedFrom ? REST * (now - fetchedSince) : 0);
-        restTo = fetchedFrom + entries / SHARE;
+        restUntil = now + (lastIndex > lastIndexAtFetch ? REST_FACTOR * (now - fetchStartedAt) : 0);
+        restTo = lastIndexAtFetch + entries / CATCH_UP_FACTOR;
     }
 
     boolean isResting(long now, long lastIndex) {
@@ -201,26 +236,36 @@ final class Progress {
     }
 
     /**
-     * A snapshot on its way to a peer (dissertation 5.3). The peer says how much of it it has, and
-     * is sent the chunk that follows; whichever of the two is lost, the question is put again with
-     * the next heartbeat. One that an operator asked for goes on beside the entries that the log
-     * still has for the peer, until all in it has been acknowledged, whichever way it came.
+     * A snapshot transfer to one peer (Raft dissertation 5.3). The peer reports how many bytes it
+     * has, and the leader sends the next chunk. If either message is lost, the leader asks for the
+     * offset again with a heartbeat.
+     *
+     * <p>An operator can also request a transfer. It then runs alongside normal replication until
+     * the peer has acknowledged the snapshot's index by either route.
      */
     static final class Installation {
         private final Snapshot snapshot;
+
+        /** Whether an operator requested the transfer. */
         private final boolean wanted;
+
         private long offset;
+
+        /** Whether a chunk is being read from disk. */
         private boolean reading;
+
+        /** Whether the peer has reported its offset since the last {@link #isStuck} call. */
         private boolean moved;
 
-        /** {@code wanted}: by an operator, though the log may have what the peer lacks. */
         Installation(Snapshot snapshot, boolean wanted) {
             this.snapshot = snapshot;
             this.wanted = wanted;
         }
 
         /**
-         * It is of no use any more: the peer has up to {@code match}, and can go on from the log.
+         * Returns whether the transfer is no longer needed.
+         *
+         * @param reached whether the leader's log contains the peer's next entry
          */
         boolean isOver(long match, boolean reached) {
             return wanted ? match >= snapshot.index() : reached;
@@ -230,12 +275,12 @@ final class Progress {
             return snapshot;
         }
 
-        /** The peer has all before. */
+        /** Returns the number of bytes that the peer has received. */
         long offset() {
             return offset;
         }
 
-        /** The peer has so many bytes; true when a chunk from there on is to be read. */
+        /** Records the peer's offset. Returns whether the caller should read the next chunk. */
         boolean reached(long bytes) {
             offset = bytes;
             moved = true;
@@ -244,12 +289,14 @@ final class Progress {
             return wanted;
         }
 
-        /** What was read for it has come, or cannot be had. */
+        /** Records that the pending chunk read has completed or failed. */
         void read() {
             reading = false;
         }
 
-        /** True when nothing has moved since the last call. */
+        /**
+         * Returns whether the peer has reported nothing since the last call, with no read pending.
+         */
         boolean isStuck() {
             boolean stuck = !moved && !reading;
             moved = false;

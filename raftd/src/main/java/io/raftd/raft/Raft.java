@@ -1,8 +1,8 @@
 package io.raftd.raft;
 
 import io.raftd.raft.Configuration.Half;
-import io.raftd.raft.Event.Resignation;
 import io.raftd.raft.Event.RoleName;
+import io.raftd.raft.Event.StepDownReason;
 import io.raftd.raft.LeaderReads.Reader;
 import io.raftd.raft.Message.AppendEntries;
 import io.raftd.raft.Message.InstallSnapshot;
@@ -18,15 +18,16 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One replica's consensus (Ongaro and Ousterhout, Figure 2; Ongaro's dissertation, to which the
- * section numbers in this package refer). A turn is: {@link #advance} to the present, any number of
- * inputs, then {@link #ready} once; everything in a turn happens at the same moment. Not
- * thread-safe.
+ * The Raft algorithm for one replica, without I/O, clocks or threads. It is not thread-safe.
+ *
+ * <p>The caller drives it in turns. A turn calls {@link #advance} to set the time, then any number
+ * of input methods, then {@link #ready} to collect the output. Times are monotonic and in ns unless
+ * named otherwise. Section numbers refer to Ongaro's Raft dissertation.
  */
 public final class Raft {
     private final ReplicaId self;
     private final Settings settings;
-    /** The only source of chance: a number from 0 to less than the bound that it is given. */
+    /** The only source of randomness. It maps a bound to a number in [0, bound). */
     private final LongUnaryOperator randomness;
 
     private final RaftLog log;
@@ -36,30 +37,30 @@ public final class Raft {
     private final Replication replication = new Replication(this);
     private final DiskSpace diskSpace = new DiskSpace(this);
     private final Rebuilding rebuilding;
-    private final MessageDispatcher dispatch = new MessageDispatcher(this);
-    private final EventRecorder chronicle;
-    private final ApplyQueue application;
+    private final MessageDispatcher dispatcher = new MessageDispatcher(this);
+    private final EventRecorder recorder;
+    private final ApplyQueue applyQueue;
     private long now;
     private long wallTimeMs;
     private long term;
     private @Nullable ReplicaId vote;
     private Role role;
     private @Nullable Snapshot snapshot;
-    /** From when this replica last led, see {@link Leader#acknowledged}. */
+    /** The committed index that each peer had acknowledged when this replica last led. */
     private Map<ReplicaId, Long> acknowledged = Map.of();
 
-    /** When a leader was last heard. A restarted node acts as if that had just been (4.2.3). */
+    /** The time of the last contact with a leader. A restart counts as contact (4.2.3). */
     private long leaderHeardAt;
 
     private ClusterTime clusterTime;
-    /** Drawn at random, so that an answer to an earlier incarnation settles nothing here. */
+    /** The first id for forwarded reads. It is random, so pre-restart replies do not match. */
     private final long firstContext;
 
     private long nextContext;
 
     /**
-     * The replica as its disk remembers it, at {@code now} ns. What the disk knows to be committed
-     * is applied at once, whoever leads.
+     * Starts a follower from its stored state. Entries known to be committed are applied without
+     * waiting for a leader.
      */
     public Raft(
             ReplicaId self,
@@ -84,19 +85,16 @@ public final class Raft {
             throw new IllegalStateException("lastTerm " + log.lastTerm() + " > term " + term);
         }
         this.rebuilding = new Rebuilding(this, stored.rebuilding(), randomness);
-        this.chronicle = new EventRecorder(this, now);
+        this.recorder = new EventRecorder(this, now);
         long applied = snapshot == null ? 0 : snapshot.index();
         long commit = Math.max(applied, stored.log().committed());
-        this.application = new ApplyQueue(self, log, settings.applyBytes(), commit, applied);
+        this.applyQueue = new ApplyQueue(self, log, settings.applyBytes(), commit, applied);
         this.role = new Follower(null, election.deadline());
         this.firstContext = randomness.applyAsLong(Integer.MAX_VALUE) << 32;
         this.nextContext = firstContext;
     }
 
-    /**
-     * Begins a turn at {@code nowNs}, monotonic, never less than before; the wall time in ms is
-     * only for display.
-     */
+    /** Begins a turn. {@code nowNs} must never decrease. The wall time is for display only. */
     public void advance(long nowNs, long wallTimeMs) {
         if (nowNs - now < 0) {
             throw new IllegalArgumentException("now " + nowNs + " < " + now);
@@ -104,13 +102,13 @@ public final class Raft {
         this.now = nowNs;
         this.wallTimeMs = wallTimeMs;
         if (role instanceof Leader l && !l.hearsQuorum()) {
-            chronicle.quorumLost(l.silentVoters());
-            chronicle.steppedDown(Resignation.QUORUM_LOST, null);
+            recorder.quorumLost(l.silentVoters());
+            recorder.steppedDown(StepDownReason.QUORUM_LOST, null);
             follow(null, "no quorum has answered for an election timeout");
         }
     }
 
-    /** Takes a message in; false when it is not for this replica, or stale, and changed nothing. */
+    /** Handles a message. Returns false if it was misaddressed, stale or rejected. */
     public boolean step(Message m) {
         if (!m.to().equals(self)) {
             return false;
@@ -122,18 +120,15 @@ public final class Raft {
             }
             adopt(m.term(), m.from(), " is in a newer term");
         }
-        return m.accept(dispatch);
+        return m.accept(dispatcher);
     }
 
-    /** True when this replica leads and is not handing over. */
+    /** Returns whether this replica is the leader and is not transferring leadership. */
     public boolean canPropose() {
         return role instanceof Leader l && !l.isHandingOver();
     }
 
-    /**
-     * Appends the commands to the leader's log and returns the first one's index;
-     * {@link #canPropose} must be true.
-     */
+    /** Appends commands and returns the index of the first. Requires {@link #canPropose}. */
     public long propose(List<byte[]> commands) {
         if (!canPropose() || !(role instanceof Leader l)) {
             throw new IllegalStateException(
@@ -146,7 +141,7 @@ public final class Raft {
         return first;
     }
 
-    /** Appends one entry of the leader's own term, to its own log. */
+    /** Appends an entry of the current term to the leader's log. */
     void append(Leader leader, EntryType type, byte[] payload) {
         long time = Math.max(leader.clusterTimeMs(), log.lastClusterTimeMs());
         Entry entry = Entry.encode(
@@ -161,14 +156,14 @@ public final class Raft {
         }
     }
 
-    /** Makes {@code next} the configuration, see {@link Leader#reconfigure}. */
+    /** Starts a membership change. See {@link Leader#reconfigure}. */
     public ChangeOutcome changeMembership(Half next, @Nullable ReadLease lease, int featureLevel) {
         return role instanceof Leader l
                 ? l.reconfigure(next, lease, featureLevel)
                 : ChangeOutcome.NOT_LEADER;
     }
 
-    /** Asks at which index the read of this number is linearizable; {@link Ready#reads} answers. */
+    /** Requests a linearizable read with the given id. {@link Ready#reads} has the result. */
     public void readIndex(long read) {
         if (role instanceof Leader l) {
             l.read(new Reader(null, read));
@@ -180,8 +175,8 @@ public final class Raft {
     }
 
     /**
-     * Hands leadership to {@code target}, null for the best follower (3.10). Until that is settled
-     * nothing can be proposed.
+     * Starts a leadership transfer to {@code target}, or to the best follower if it is null (3.10).
+     * Proposals are refused during the transfer.
      */
     public TransferOutcome transferLeadership(@Nullable ReplicaId target) {
         if (!(role instanceof Leader l)) {
@@ -204,7 +199,7 @@ public final class Raft {
         return TransferOutcome.STARTED;
     }
 
-    /** The disk has done all writes up to the one of this id. */
+    /** Reports that all writes up to the given {@link Write#id} are durable. */
     public void persisted(long write) {
         log.persisted(write);
         outbox.persisted(write, term, now);
@@ -218,20 +213,20 @@ public final class Raft {
         }
     }
 
-    /** The entries that a {@link Fetch} asked for, at least one. */
+    /** Delivers the entries that a {@link Fetch} requested. The list must not be empty. */
     public void fetched(Fetch fetch, List<Entry> entries) {
         outbox.fetched(fetch.peer());
         if (fetch.peer().equals(self)) {
-            application.fetched(entries);
+            applyQueue.fetched(entries);
         } else if (role instanceof Leader l) {
             l.fetched(fetch.peer(), entries);
         }
     }
 
-    /** The state up to there is in this snapshot now, durably: the log may begin later. */
+    /** Reports that a local snapshot is durable, which allows the log to be compacted. */
     public void snapshotTaken(Snapshot taken) {
         long before = snapshot == null ? 0 : snapshot.index();
-        if (taken.index() > before && taken.index() <= application.handedOut()) {
+        if (taken.index() > before && taken.index() <= applyQueue.handedOut()) {
             snapshot = taken;
             configurations.compact(taken.index());
             compact();
@@ -239,10 +234,7 @@ public final class Raft {
         }
     }
 
-    /**
-     * Forgets the entries that are in the snapshot, but for the latest of them, and for those that
-     * peers still need.
-     */
+    /** Drops entries covered by the snapshot, except recent ones and those that peers need. */
     private void compact() {
         long index = snapshot == null ? 0 : snapshot.index();
         long first = index + 1 - settings.keptEntries();
@@ -252,40 +244,38 @@ public final class Raft {
         log.compact(Math.min(first, log.durable() + 1));
     }
 
-    /** The bytes of a snapshot that a {@link Ready.ChunkRead} asked for; null: they are gone. */
+    /** Delivers a requested snapshot chunk, or null if the snapshot no longer exists. */
     public void chunkRead(Ready.ChunkRead wanted, byte @Nullable [] bytes) {
         if (role instanceof Leader l) {
             l.transfers().chunkRead(wanted, bytes);
         }
     }
 
-    /** Sends the newest snapshot to a peer that has not acknowledged all that is in it. */
+    /** Sends the newest snapshot to a peer, unless the peer has acknowledged its index. */
     public SnapshotSendOutcome sendSnapshot(ReplicaId peer) {
         return role instanceof Leader l
                 ? l.transfers().sendSnapshot(peer)
                 : SnapshotSendOutcome.NOT_LEADER;
     }
 
-    /**
-     * What became of a {@link Ready.Chunk}: so many bytes of the snapshot are here now, -1 when
-     * they could not be kept.
-     */
+    /** Reports how many bytes of an incoming snapshot are stored, or -1 if storing failed. */
     public void staged(Snapshot incoming, long bytes) {
         replication.staged(incoming, bytes);
     }
 
     /**
-     * An incoming snapshot is whole, durable, and read. True when it now takes the place of the log
-     * up to there: then its state must be applied instead of those entries. False when it is of no
-     * use any more.
+     * Installs a received snapshot that is complete, durable and loaded.
+     *
+     * @return true if the caller must switch to the snapshot's state, false if it is obsolete
      */
     public boolean install(Snapshot incoming) {
         return replication.install(incoming);
     }
 
     /**
-     * The connection to {@code peer} was reset, and a new one refused: no process is there. A lease
-     * must be waited out all the same, for it may be the network that refuses.
+     * Reports that the connection to {@code peer} was reset and a reconnect was refused. If the
+     * peer is the leader, an election starts early. A read lease disables this shortcut, because
+     * the refusal may come from the network while the leader still serves reads.
      */
     public void gone(ReplicaId peer) {
         boolean isLeader = role instanceof Follower f && peer.equals(f.leader());
@@ -296,24 +286,24 @@ public final class Raft {
     }
 
     /**
-     * Bytes of a message from {@code peer} have arrived, but not yet all of it. A large message on
-     * a slow link hides the heartbeats that follow it.
+     * Reports that part of a message from {@code peer} has arrived. This counts as contact, because
+     * a large message on a slow link delays the heartbeats after it.
      */
     public void receiving(ReplicaId peer) {
         replication.receiving(peer);
     }
 
-    /** When the next turn is due at the latest, in ns, whatever happens. */
+    /** Returns the time by which the next turn must run, even if there is no input. */
     public long nextTick() {
         return role.nextTick();
     }
 
-    /** Ends the turn: fires what is due by now and hands out all that is to be done. */
+    /** Ends the turn. Fires the timers that are due and returns the work for the caller. */
     public Ready ready() {
         if (role instanceof Leader l) {
             l.tick();
             l.flush();
-            clusterTime = clusterTime.told(l.clusterTimeMs(), now);
+            clusterTime = clusterTime.updated(l.clusterTimeMs(), now);
         } else if (now - role.nextTick() >= 0
                 && !(role instanceof Follower f && now - f.deadline < 0)) {
             election.timeout();
@@ -321,14 +311,14 @@ public final class Raft {
         if (role instanceof Follower f) {
             replication.flush(f);
         }
-        List<Entry> committed = application.next(outbox);
-        log.trim(application.handedOut());
+        List<Entry> committed = applyQueue.next(outbox);
+        log.trim(applyQueue.handedOut());
         return outbox.take(log, committed, now);
     }
 
-    /** True when {@link #ready} would hand out more to apply at once. */
+    /** Returns whether committed entries are waiting, so another turn should run at once. */
     public boolean hasMoreToApply() {
-        return application.hasMore();
+        return applyQueue.hasMore();
     }
 
     public ReplicaId self() {
@@ -371,21 +361,21 @@ public final class Raft {
         return role.name();
     }
 
-    /** Whom this replica follows, itself when it leads, null when it knows nobody. */
+    /** Returns the current leader, which may be this replica, or null if none is known. */
     public @Nullable ReplicaId leader() {
         return role.leader();
     }
 
     public long commit() {
-        return application.commit();
+        return applyQueue.commit();
     }
 
-    /** The newest that is stored here; null when there is none. */
+    /** Returns the newest local snapshot, or null if there is none. */
     public @Nullable Snapshot snapshot() {
         return snapshot;
     }
 
-    /** Those that are under way to peers, and so must stay. */
+    /** Returns the snapshots that are being sent to peers and must not be deleted. */
     public List<Snapshot> snapshotsInUse() {
         return role instanceof Leader l ? l.transfers().inUse() : List.of();
     }
@@ -402,22 +392,22 @@ public final class Raft {
         return log.lastTerm();
     }
 
-    /** All up to here is on this replica's disk. */
+    /** Returns the index up to which the local log is durable. */
     public long durableIndex() {
         return log.durable();
     }
 
-    /** Bytes of entries that wait for this replica's disk; who proposes should bound them. */
+    /** Returns the size of the entries not yet durable. The proposer must keep it bounded. */
     public long undurableBytes() {
         return log.undurableBytes();
     }
 
-    /** The term of the entry at {@code index}, firstIndex - 1 <= index <= lastIndex. */
+    /** Returns the term at {@code index}, which must be in [firstIndex - 1, lastIndex]. */
     public long termAt(long index) {
         return log.term(index);
     }
 
-    /** The configuration in force: the newest in the log, committed or not. */
+    /** Returns the newest configuration in the log. It applies even before it is committed. */
     public Configuration configuration() {
         return configurations.current();
     }
@@ -426,17 +416,17 @@ public final class Raft {
         return configurations.index();
     }
 
-    /** Where the state after {@code applied} stands; a newer configuration may be in force. */
+    /** Returns the metadata for a snapshot taken just after the entry {@code applied}. */
     public SnapshotPoint pointAt(Entry applied) {
         return configurations.pointAt(applied);
     }
 
-    /** Cluster time in ms: at the leader its own, elsewhere what is known of it. */
+    /** Returns the time with which the leader stamps entries. Other roles estimate it. */
     public long clusterTimeMs() {
         return role instanceof Leader l ? l.clusterTimeMs() : clusterTime.at(now);
     }
 
-    /** The peers as the leader sees them, by id; empty elsewhere. */
+    /** Returns the replication state of each peer in id order. Only a leader has any. */
     public List<PeerView> peers() {
         return role instanceof Leader l ? l.views() : List.of();
     }
@@ -445,12 +435,12 @@ public final class Raft {
         return new Backlog(log.undurableBytes(), log.tailBytes(), outbox.held(), outbox.fetching());
     }
 
-    /** It has lost its log, and neither votes nor campaigns until it has it again. */
+    /** Returns whether this replica is recovering a lost log and may not vote or campaign. */
     public boolean isRebuilding() {
-        return rebuilding.isUnderWay();
+        return rebuilding.isInProgress();
     }
 
-    /** See {@link DivergenceDetector}. */
+    /** Returns whether a replica with an incompatible history has sent a message recently. */
     public boolean hasDiverged() {
         return replication.divergence().isPresent();
     }
@@ -471,13 +461,13 @@ public final class Raft {
         return configuration().member(replica) != null;
     }
 
-    /** A leader was heard less than {@link #patience} ago (4.2.3), or this is one. */
+    /** Returns whether this replica leads or has recently heard from a leader (4.2.3). */
     boolean hearsLeader() {
-        return role instanceof Leader || now - leaderHeardAt < patience();
+        return role instanceof Leader || now - leaderHeardAt < leaderTimeout();
     }
 
-    /** A leader that was heard is not given up for so long, in ns. */
-    long patience() {
+    /** Returns how long this replica refuses to vote after it has heard from a leader. */
+    long leaderTimeout() {
         ReadLease lease = configuration().lease();
         long timeout = settings.electionTimeout();
         return lease == null ? timeout : Math.max(timeout, lease.promised());
@@ -487,7 +477,7 @@ public final class Raft {
         return randomness;
     }
 
-    /** Enters a term, or votes in it; either is made durable before any message tells of it. */
+    /** Sets the term and vote. The outbox holds messages back until they are durable. */
     void setTerm(long newTerm, @Nullable ReplicaId newVote) {
         if (newTerm < term || newTerm == term && vote != null && !vote.equals(newVote)) {
             throw new IllegalStateException("term " + newTerm + " vote " + newVote + " after term "
@@ -500,11 +490,12 @@ public final class Raft {
         }
     }
 
-    /** Follows into the newer term of another, without a leader yet and without a vote. */
+    /** Becomes a follower in a higher term, with no leader and no vote yet. */
     void adopt(long newTerm, ReplicaId of, String reason) {
         if (role instanceof Leader l) {
-            Resignation why = l.hasUrged() ? Resignation.HANDED_OVER : Resignation.NEWER_TERM;
-            chronicle.steppedDown(why, of);
+            StepDownReason why =
+                    l.hasSentTimeoutNow() ? StepDownReason.HANDED_OVER : StepDownReason.NEWER_TERM;
+            recorder.steppedDown(why, of);
         }
         setTerm(newTerm, null);
         if (role instanceof Follower f && f.leader() == null) {
@@ -514,7 +505,7 @@ public final class Raft {
         become(new Follower(null, deadline), of + reason);
     }
 
-    /** Becomes a follower of {@code leader} in the present term; the vote stays. */
+    /** Becomes a follower of {@code leader}, keeping the current term and vote. */
     Follower follow(@Nullable ReplicaId leader, String reason) {
         Follower next = new Follower(leader, election.deadline());
         become(next, reason);
@@ -535,11 +526,11 @@ public final class Raft {
         }
         ReplicaId leader = next.leader();
         if (leader == null ? before.leader() != null : !leader.equals(before.leader())) {
-            chronicle.leaderChanged(leader);
+            recorder.leaderChanged(leader);
         }
     }
 
-    /** A quorum voted for this replica: it leads, and says so with an entry of its term (6.4). */
+    /** Becomes the leader after winning an election, and appends a no-op entry (6.4). */
     void lead(Tally tally) {
         ElectionResult result = tally.won(self, now);
         outbox.event(new Event.LeaderElected(term, result));
@@ -548,29 +539,29 @@ public final class Raft {
         append(leader, EntryType.NOOP, result.encode());
     }
 
-    /** A leader was heard, and its cluster time in ms. */
+    /** Records contact with the leader and updates the estimate of cluster time. */
     void heardLeader(ReplicaId leader, long leaderClusterTimeMs) {
-        chronicle.heard(leader);
+        recorder.heard(leader);
         leaderHeardAt = now;
-        clusterTime = clusterTime.told(leaderClusterTimeMs, now);
+        clusterTime = clusterTime.updated(leaderClusterTimeMs, now);
     }
 
     void commitTo(long index) {
-        application.commitTo(index);
+        applyQueue.commitTo(index);
     }
 
-    /** A snapshot, durable here, takes the place of the log up to there. */
+    /** Treats all entries covered by a durable, installed snapshot as applied. */
     void skipTo(Snapshot installed) {
-        application.skipTo(installed.index());
+        applyQueue.skipTo(installed.index());
         snapshot = installed;
     }
 
     void configurationChanged() {
-        election.bindBy(leaderHeardAt + patience());
+        election.postponeUntil(leaderHeardAt + leaderTimeout());
         outbox.event(new Event.ConfigurationChanged(term, configurationIndex(), configuration()));
     }
 
-    /** This incarnation has asked a leader about it. */
+    /** Returns whether this id of a forwarded read was issued since the last restart. */
     boolean hasAsked(long context) {
         return context >= firstContext && context < nextContext;
     }
@@ -583,11 +574,11 @@ public final class Raft {
         return replication;
     }
 
-    EventRecorder chronicle() {
-        return chronicle;
+    EventRecorder recorder() {
+        return recorder;
     }
 
-    /** Answers a read, here or at a follower; null: not confirmed, ask again. */
+    /** Answers a local or forwarded read. A null index means that the read must be retried. */
     void answer(Reader reader, @Nullable Long index) {
         if (reader.peer() == null) {
             outbox.grant(new ReadGrant(reader.token(), index));

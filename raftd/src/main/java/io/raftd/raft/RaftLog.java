@@ -7,48 +7,63 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log as the core sees it: all of its terms, but of its entries only a tail, in memory; older
- * ones are fetched.
+ * The consensus core's in-memory view of the log. It knows the term of every entry, but holds only
+ * the newest entries, called the tail. Older entries must be fetched from disk.
+ *
+ * <p>An entry is first appended, then submitted to the disk, and finally reported durable. It stays
+ * in the tail at least until it is both durable and applied. The invariants are:
  *
  * <pre>
  *   firstIndex - 1 <= durable <= submitted <= lastIndex
- *   tailFirst <= min(durable, released) + 1      what is not on the disk, or not applied, stays
+ *   tailFirst <= durable + 1
  * </pre>
- *
- * submitted: the entries up to there have been handed to the disk. durable: the disk has them, in
- * this very form.
  */
 final class RaftLog {
+    /** The first index of each term in the log, in ascending order. */
     private final List<TermStart> terms;
+
     private final List<Entry> tail = new ArrayList<>();
     private final ArrayDeque<InFlight> inFlight = new ArrayDeque<>();
+
+    /** The size in bytes above which {@link #trim} shrinks the tail. */
     private final int tailCap;
+
     private long firstIndex;
-    /** Of the entry before the first one. */
+    /** The term of the entry at {@code firstIndex - 1}. */
     private long previousTerm;
 
-    /** How much had been appended when the log reached an index, now and then. */
-    private final List<Reached> reached = new ArrayList<>();
+    /**
+     * Samples of {@link #appendedBytes} for {@link #bytesFrom}, a quarter of the tail cap apart.
+     */
+    private final List<SizeSample> samples = new ArrayList<>();
 
+    /** The total size of all entries appended since the process started. */
     private long appendedBytes;
 
+    /** The index of the first entry in the tail. */
     private long tailFirst;
+
     private long tailBytes;
     private long lastIndex;
     private int lastCrc;
     private long lastClusterTimeMs;
+
+    /** The index of the last entry handed to the disk. */
     private long submitted;
+
+    /** The index up to which the disk is known to hold exactly this log's entries. */
     private long durable;
+
     private long unsubmittedBytes;
     private long inFlightBytes;
 
     /**
-     * A write on its way: once it is done, all up to {@code last} is durable. Truncation lowers
-     * {@code last}.
+     * A pending write that makes the log durable up to {@code last}. Truncation lowers
+     * {@code last}, so that the write does not count for the replacement entries.
      */
     private record InFlight(long write, long last, long bytes) {}
 
-    private record Reached(long index, long appendedBytes) {}
+    private record SizeSample(long index, long appendedBytes) {}
 
     RaftLog(LogSummary stored, int tailCap) {
         this.firstIndex = stored.firstIndex();
@@ -79,7 +94,7 @@ final class RaftLog {
         return lastCrc;
     }
 
-    /** The checksum of the entry at {@code index}; null when it would have to be read. */
+    /** Returns the checksum of the entry at {@code index}, or null if it is not in memory. */
     @Nullable
     Integer crc(long index) {
         if (index == lastIndex) {
@@ -101,7 +116,7 @@ final class RaftLog {
         return durable;
     }
 
-    /** The term of the entry at {@code index}, firstIndex - 1 <= index <= lastIndex. */
+    /** Returns the term at {@code index}, which must be in [firstIndex - 1, lastIndex]. */
     long term(long index) {
         if (index < firstIndex - 1 || index > lastIndex) {
             throw new IllegalStateException(
@@ -111,7 +126,7 @@ final class RaftLog {
         return run < 0 ? previousTerm : terms.get(run).term();
     }
 
-    /** The position in terms of the run that holds index, or -1 before the first. */
+    /** Returns the position in {@link #terms} that covers {@code index}, or -1 if none does. */
     private int run(long index) {
         int low = 0;
         int high = terms.size();
@@ -126,14 +141,14 @@ final class RaftLog {
         return low - 1;
     }
 
-    /** True when the log holds the entry (index, term). */
+    /** Returns whether the log has an entry with this index and term. */
     boolean holds(long index, long term) {
         return index >= firstIndex - 1 && index <= lastIndex && term(index) == term;
     }
 
     /**
-     * The newest index <= {@code index} and <= lastIndex whose term <= {@code term}: where two logs
-     * can agree at most.
+     * Returns the last index, up to {@code index}, whose term is at most {@code term}. A log with
+     * that term at {@code index} cannot match this log beyond the result.
      */
     long newestOfTermAtMost(long index, long term) {
         long i = Math.min(index, lastIndex);
@@ -144,7 +159,7 @@ final class RaftLog {
     }
 
     /**
-     * True when a log that ends at (lastIndex, lastTerm) is at least as new as this one (3.6.1).
+     * Returns whether another log is at least as up to date as this one (Raft dissertation 3.6.1).
      */
     boolean isUpToDate(long otherLastIndex, long otherLastTerm) {
         long mine = lastTerm();
@@ -170,9 +185,9 @@ final class RaftLog {
         tail.add(e);
         tailBytes += e.length();
         unsubmittedBytes += e.length();
-        if (reached.isEmpty()
-                || appendedBytes - reached.get(reached.size() - 1).appendedBytes >= tailCap / 4) {
-            reached.add(new Reached(e.index(), appendedBytes));
+        if (samples.isEmpty()
+                || appendedBytes - samples.get(samples.size() - 1).appendedBytes >= tailCap / 4) {
+            samples.add(new SizeSample(e.index(), appendedBytes));
         }
         appendedBytes += e.length();
         lastIndex = e.index();
@@ -180,16 +195,13 @@ final class RaftLog {
         lastClusterTimeMs = e.clusterTimeMs();
     }
 
-    /**
-     * Cuts the log before {@code next}, which replaces what stood at its index and is appended at
-     * once.
-     */
+    /** Removes all entries from the index of {@code next} onwards, then appends {@code next}. */
     void replaceFrom(Entry next) {
         long keep = next.index() - 1;
         while (!terms.isEmpty() && terms.get(terms.size() - 1).index() > keep) {
             terms.remove(terms.size() - 1);
         }
-        reached.removeIf(r -> r.index > keep);
+        samples.removeIf(r -> r.index > keep);
         if (tailFirst > keep + 1) {
             tailFirst = keep + 1;
         }
@@ -210,8 +222,8 @@ final class RaftLog {
     }
 
     /**
-     * Forgets the entries before {@code first}; they are durable and applied, and a snapshot has
-     * them.
+     * Drops the entries before {@code first}. They must be durable, applied and covered by a
+     * snapshot.
      */
     void compact(long first) {
         if (first <= firstIndex) {
@@ -221,8 +233,8 @@ final class RaftLog {
             throw new IllegalStateException("compacted to " + first + " > durable " + durable);
         }
         previousTerm = term(first - 1);
-        while (reached.size() > 1 && reached.get(1).index <= first) {
-            reached.remove(0);
+        while (samples.size() > 1 && samples.get(1).index <= first) {
+            samples.remove(0);
         }
         int run = run(first);
         if (run >= 0 && first <= lastIndex) {
@@ -241,12 +253,12 @@ final class RaftLog {
     }
 
     /**
-     * The log begins anew behind a snapshot, which is durable: so is all up to there. What is under
-     * way to the disk adds nothing to it any more.
+     * Discards all entries and restarts the log after a durable snapshot. Pending writes no longer
+     * advance the durable index.
      */
     void reset(SnapshotPoint snapshot) {
         terms.clear();
-        reached.clear();
+        samples.clear();
         tail.clear();
         tailBytes = 0;
         unsubmittedBytes = 0;
@@ -267,10 +279,7 @@ final class RaftLog {
         return submitted < lastIndex;
     }
 
-    /**
-     * The entries that the disk has not been given yet; it is given them now, by the write of this
-     * id.
-     */
+    /** Returns the unsubmitted entries and assigns them to the write with the given id. */
     List<Entry> submit(long write) {
         List<Entry> entries =
                 List.copyOf(tail.subList((int) (submitted + 1 - tailFirst), tail.size()));
@@ -281,29 +290,29 @@ final class RaftLog {
         return entries;
     }
 
-    /** Bytes of entries that the disk still has to take. */
+    /** Returns the size of the entries that are not yet durable. */
     long undurableBytes() {
         return unsubmittedBytes + inFlightBytes;
     }
 
     /**
-     * About how many bytes the entries from {@code index} on have, of those that were appended
-     * since the start; at most a quarter of the tail too many.
+     * Estimates the size of the entries from {@code index} onwards. Only entries appended since the
+     * process started count. The estimate may be too high by a quarter of the tail cap.
      */
     long bytesFrom(long index) {
-        long before = reached.isEmpty() ? appendedBytes : reached.get(0).appendedBytes;
-        for (Reached r : reached) {
+        long before = samples.isEmpty() ? appendedBytes : samples.get(0).appendedBytes;
+        for (SizeSample r : samples) {
             before = r.index <= index ? r.appendedBytes : before;
         }
         return index > lastIndex ? 0 : appendedBytes - before;
     }
 
-    /** Bytes of the entries in memory. */
+    /** Returns the size of the entries in memory. */
     long tailBytes() {
         return tailBytes;
     }
 
-    /** The disk has done all writes up to this one. */
+    /** Records that all writes up to the given id are durable. */
     void persisted(long write) {
         while (!inFlight.isEmpty() && inFlight.element().write <= write) {
             InFlight done = inFlight.remove();
@@ -313,8 +322,8 @@ final class RaftLog {
     }
 
     /**
-     * Entries from {@code from} on, at least one, more while they fit in maxBytes; empty when they
-     * must be fetched.
+     * Returns the entries in [from, to] that fit in {@code maxBytes}, but at least one. Returns an
+     * empty list if the first entry must be fetched from disk.
      */
     List<Entry> inMemory(long from, long to, int maxBytes) {
         if (from < tailFirst) {
@@ -331,7 +340,12 @@ final class RaftLog {
         return List.copyOf(tail.subList(start, end));
     }
 
-    /** Lets go of the oldest entries beyond the cap; those up to {@code released} are applied. */
+    /**
+     * Shrinks a tail that exceeds its cap to half the cap. Only durable, applied entries are
+     * evicted.
+     *
+     * @param released the index of the last entry handed out to be applied
+     */
     void trim(long released) {
         long limit = Math.min(durable, released);
         if (tailBytes <= tailCap || tailFirst > limit) {

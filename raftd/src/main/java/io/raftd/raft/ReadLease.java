@@ -1,15 +1,19 @@
 package io.raftd.raft;
 
 /**
- * The terms on which a leader answers reads without asking a quorum first (6.4.1). Voters that have
- * heard a leader elect no other for {@code durationMs}, each by its own clock and whatever becomes
- * of its connections; so for that long, less what clocks may differ, whoever heard a quorum answer
- * knows that there is no other leader. This trusts clocks, which nothing else here does: a machine
- * that sleeps, and whose monotonic clock sleeps with it, breaks it.
+ * The parameters of a read lease, which lets a leader serve reads without contacting a quorum each
+ * time (Raft dissertation 6.4.1).
  *
- * @param durationMs from {@link #MIN_MS} to {@link #MAX_MS}
- * @param maxDriftPpm by how much, in millionths, one node's monotonic clock may run faster than
- *     another's; from 1 to {@link #MAX_DRIFT_PPM}
+ * <p>After a voter hears from the leader, it elects no other leader for {@code durationMs}, even if
+ * the connection breaks. A heartbeat that a quorum answers therefore rules out another leader for
+ * that duration, less an allowance for clock drift.
+ *
+ * <p>This is the only feature whose safety depends on clocks. Reads can be stale if the leader's
+ * machine is suspended and its monotonic clock stops.
+ *
+ * @param durationMs the length of the lease, from {@link #MIN_MS} to {@link #MAX_MS}
+ * @param maxDriftPpm how much faster one node's monotonic clock may run than another's, in parts
+ *     per million, from 1 to {@link #MAX_DRIFT_PPM}
  */
 public record ReadLease(long durationMs, long maxDriftPpm) {
     public static final long MIN_MS = 10;
@@ -29,12 +33,12 @@ public record ReadLease(long durationMs, long maxDriftPpm) {
         }
     }
 
-    /** How long a voter elects nobody else, in ns of its clock. */
+    /** Returns how long a voter refuses to elect another leader, in ns. */
     long promised() {
         return durationMs * 1_000_000;
     }
 
-    /** How long the leader may count on it, in ns of its own, perhaps slower, clock. */
+    /** Returns how long the leader may rely on the lease, in ns. This allows for a slow clock. */
     long trusted() {
         return durationMs * 1_000_000 / (MILLION + maxDriftPpm) * MILLION;
     }

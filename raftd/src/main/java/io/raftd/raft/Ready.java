@@ -4,18 +4,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the core wants done after the inputs of a turn. All parts may proceed at once; what must
- * wait for a write, the core itself keeps back until {@link Raft#persisted} names that write.
+ * The work that the consensus core hands to its caller at the end of a turn of the event loop.
  *
- * @param messages to send now, in order
- * @param write to make durable, behind all earlier ones; null for nothing
- * @param committed to apply in order, each exactly once; the first follows the last one handed out
- *     before
- * @param reads now safe to serve, each once its index is applied
- * @param fetches stored entries wanted
- * @param chunkReads parts of stored snapshots wanted
- * @param chunk to be staged, or null; another comes when {@link Raft#staged} has answered it
- * @param events what was decided and why, in order, for journals and logs
+ * <p>The caller may carry out all parts concurrently. The core itself holds back anything that
+ * depends on a write until {@link Raft#persisted} reports that write.
+ *
+ * @param messages the messages to send now, in order
+ * @param write the data to make durable after all earlier writes, or null
+ * @param committed the entries to apply, in order and exactly once. They continue from the previous
+ *     batch.
+ * @param reads the results of read requests
+ * @param fetches the log entries to read from disk
+ * @param chunkReads the snapshot chunks to read from disk
+ * @param chunk a received snapshot chunk to store, or null. No further chunk follows until the
+ *     caller has called {@link Raft#staged}.
+ * @param events the events to record, in order
  */
 public record Ready(
         List<Message> messages,
@@ -27,14 +30,17 @@ public record Ready(
         @Nullable Chunk chunk,
         List<Event> events) {
     /**
-     * The fate of a read: safe once {@code index} is applied, or {@code index} null: the leader or
-     * its quorum was lost before it could be confirmed, ask again.
+     * The result of a read request.
+     *
+     * @param read the id passed to {@link Raft#readIndex}
+     * @param index the index to apply before serving the read. If it is null, no leader could
+     *     confirm the read and the caller must retry.
      */
     public record ReadGrant(long read, @Nullable Long index) {}
 
-    /** The core wants at most so many bytes of a snapshot, to send them to {@code peer}. */
+    /** A request to read up to {@code maxBytes} of a snapshot, for sending to {@code peer}. */
     public record ChunkRead(ReplicaId peer, Snapshot snapshot, long offset, int maxBytes) {}
 
-    /** Bytes of a snapshot that a leader sent; none: it asks how many are there. */
+    /** A snapshot chunk from the leader. An empty chunk asks how many bytes are stored. */
     public record Chunk(Snapshot snapshot, long offset, byte[] bytes) {}
 }

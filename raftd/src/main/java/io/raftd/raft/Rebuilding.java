@@ -3,78 +3,84 @@ package io.raftd.raft;
 import io.raftd.raft.Message.LogEnd;
 import io.raftd.raft.Message.LogLost;
 import io.raftd.raft.Role.Follower;
-
 import java.util.function.LongUnaryOperator;
 
 /**
- * The way back of a replica that has lost its log, or the end of it, and kept its hard state. It
- * follows, stores and acknowledges, which is all true; but it may have acknowledged before what it
- * does not know now, and so it neither votes nor campaigns until it has all of that again.
+ * Recovers a replica that has lost all or part of its log but kept its term and vote. The replica
+ * stores and acknowledges entries as usual. It neither votes nor campaigns until it again has every
+ * entry that it may have acknowledged before the loss.
  *
- * <p>An operator gives a damaged log up, and the disk says so at the start. Or the leader says up
- * to which index this replica has acknowledged its log, and some of that is not here: a disk has
- * not kept what it reported as durable, or the directory was put back from an older copy.
+ * <p>Rebuilding starts in two cases. An operator may have discarded a damaged log, which leaves a
+ * flag on disk. Or the leader reports an acknowledged index that the local log lacks, because the
+ * disk lost fsynced data or the directory was restored from an older copy.
  *
- * <p>It tells each leader that it follows of the loss, and is told where that leader's log ends
- * then. When its own log, on its disk, agrees with the leader's up to there, nothing is missing.
- * For by its hard state no leader that it follows is of an earlier term than anything that it ever
- * acknowledged. What is committed of an earlier term, the leader has: those who elected it include
- * one of those who made up the commit, and if that is this replica, it voted before the loss. What
- * it acknowledged in the leader's own term was in the leader's log before, and so before the leader
- * was told. A commit index in place of the log's end would not do, since an acknowledgement from
- * before the loss may still be on its way to the leader, and an answer to an earlier incarnation
- * would not, since that may have acknowledged more before it lost its log as well: hence the nonce
- * (Liskov and Cowling, Viewstamped Replication Revisited, 4.3).
+ * <p>The replica reports the loss to each leader that it follows, and the leader replies with its
+ * last index. Rebuilding is complete when the local log is durable and matches the leader's up to
+ * that index. This is safe for three reasons:
+ *
+ * <ul>
+ *   <li>The replica kept its term, so the leader's term is at least that of every entry that the
+ *       replica ever acknowledged.
+ *   <li>The leader has all entries committed in earlier terms, because at least one of its voters
+ *       had each of them. If that voter was this replica, it voted before the loss.
+ *   <li>Entries acknowledged in the leader's own term were in the leader's log before it learned of
+ *       the loss.
+ * </ul>
+ *
+ * <p>The leader's commit index would not be a safe target, because an acknowledgement from before
+ * the loss may still be in flight. A reply about an earlier loss is not safe either, because the
+ * replica may have acknowledged more since. A nonce identifies the right reply (Liskov and Cowling,
+ * Viewstamped Replication Revisited, 4.3).
  */
 final class Rebuilding {
     private final Raft raft;
     private final LongUnaryOperator randomness;
     private long nonce;
-    private boolean underWay;
+    private boolean inProgress;
 
-    /** All is here again, and the disk is being told so. */
+    /** Whether the log has caught up and only the write that clears the flag is pending. */
     private boolean complete;
 
-    Rebuilding(Raft raft, boolean underWay, LongUnaryOperator randomness) {
+    Rebuilding(Raft raft, boolean inProgress, LongUnaryOperator randomness) {
         this.raft = raft;
         this.randomness = randomness;
-        this.underWay = underWay;
-        this.nonce = underWay ? randomness.applyAsLong(Long.MAX_VALUE) : 0;
+        this.inProgress = inProgress;
+        this.nonce = inProgress ? randomness.applyAsLong(Long.MAX_VALUE) : 0;
     }
 
-    /** The leader has an acknowledgement of this replica up to there, and some of that is gone. */
+    /** Starts rebuilding, because some entries up to {@code acknowledged} are missing. */
     void begin(Follower f, long acknowledged) {
-        if (underWay && !complete) {
+        if (inProgress && !complete) {
             return;
         }
         nonce = randomness.applyAsLong(Long.MAX_VALUE);
-        underWay = true;
+        inProgress = true;
         complete = false;
         f.rebuiltAt = null;
-        f.tellAgainAt = null;
+        f.reportAgainAt = null;
         raft.outbox().rebuilding(true);
         raft.outbox()
                 .event(new Event.EntriesLost(
                         raft.term(), acknowledged, raft.log().lastIndex()));
     }
 
-    /** It must not vote: it lacks its log, or its disk does not know yet that it has it. */
-    boolean isUnderWay() {
-        return underWay;
+    /** Returns true until the log has caught up and that fact is durable. */
+    boolean isInProgress() {
+        return inProgress;
     }
 
     /**
-     * The end of a turn: tells the leader of the loss until it has answered, and looks whether all
-     * is here. What one leader said of its log says nothing of the next one's: it goes with the
-     * follower that was told.
+     * Reports the loss once per heartbeat interval until the leader replies, then checks whether
+     * the log has caught up. The target index is valid for only one leader. It is therefore kept in
+     * the {@link Follower}, which is replaced when the leader changes.
      */
     void flush(Follower f, ReplicaId leader) {
-        if (!underWay || complete) {
+        if (!inProgress || complete) {
             return;
         }
         if (f.rebuiltAt == null) {
-            if (f.tellAgainAt == null || raft.now() - f.tellAgainAt >= 0) {
-                f.tellAgainAt = raft.now() + raft.settings().heartbeat();
+            if (f.reportAgainAt == null || raft.now() - f.reportAgainAt >= 0) {
+                f.reportAgainAt = raft.now() + raft.settings().heartbeat();
                 raft.outbox().send(new LogLost(raft.self(), leader, raft.term(), nonce));
             }
         } else if (Math.min(f.verified, raft.log().durable()) >= f.rebuiltAt) {
@@ -83,9 +89,11 @@ final class Rebuilding {
         }
     }
 
-    /** False when the answer is to another incarnation, or of another leader. */
-    boolean told(Follower f, LogEnd m) {
-        if (!underWay
+    /**
+     * Records the leader's last index. Returns false if the reply is stale or from another node.
+     */
+    boolean receive(Follower f, LogEnd m) {
+        if (!inProgress
                 || m.nonce() != nonce
                 || m.term() != raft.term()
                 || !m.from().equals(f.leader())) {
@@ -95,10 +103,10 @@ final class Rebuilding {
         return true;
     }
 
-    /** The disk has done some writes. */
+    /** Finishes rebuilding if the write that clears the flag has become durable. */
     void persisted() {
-        if (underWay && raft.outbox().isRebuiltDurable()) {
-            underWay = false;
+        if (inProgress && raft.outbox().isRebuiltDurable()) {
+            inProgress = false;
             complete = false;
             raft.outbox().event(new Event.Rebuilt(raft.term(), raft.log().durable()));
         }

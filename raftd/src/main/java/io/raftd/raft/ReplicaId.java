@@ -3,12 +3,13 @@ package io.raftd.raft;
 import java.util.UUID;
 
 /**
- * Who counts in a quorum: a node id together with the random id of the disk that holds its log. A
- * node that lost its disk is another replica, so a vote or an acknowledgement given on the old disk
- * is never counted for the new one.
+ * Identifies a replica by its node id and the random id of the disk that holds its log.
+ *
+ * <p>A node that loses its disk becomes a different replica. Votes and acknowledgements given with
+ * the old disk therefore never count for the new one.
  */
 public record ReplicaId(String node, UUID disk) implements Comparable<ReplicaId> {
-    /** The disk tells nearly all apart, and is the cheaper one to look at. */
+    /** Compares the disk ids first, because that is cheaper and nearly always decides. */
     @Override
     public boolean equals(Object other) {
         return this == other

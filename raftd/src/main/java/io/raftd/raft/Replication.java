@@ -8,15 +8,16 @@ import io.raftd.raft.Role.Follower;
 import java.util.List;
 
 /**
- * The follower's side of replication (3.5, 3.6.2): takes in what the leader sends, and says how far
- * the logs agree.
+ * The follower's side of log replication. It accepts entries and snapshots from the leader and
+ * reports how far the logs match. Section numbers refer to the Raft dissertation, mainly 3.5 and
+ * 3.6.2.
  */
 final class Replication {
     private final Raft raft;
 
     private final DivergenceDetector divergence;
 
-    /** A chunk of a snapshot is being staged, or the whole read. */
+    /** Whether a snapshot chunk is being stored, or a complete snapshot is being loaded. */
     private boolean staging;
 
     Replication(Raft raft) {
@@ -29,8 +30,10 @@ final class Replication {
     }
 
     /**
-     * False when the message is refused. Who is behind is told the term, and no round: rounds are
-     * counted within a term, and by now the sender may lead this one.
+     * Handles an AppendEntries and returns whether it was accepted.
+     *
+     * <p>A sender with an old term gets the current term but no round number. Heartbeat rounds are
+     * counted per term, and the sender may lead the new term by the time the reply arrives.
      */
     boolean receive(AppendEntries m) {
         if (m.term() < raft.term()) {
@@ -76,8 +79,9 @@ final class Replication {
     }
 
     /**
-     * False when the disk owes more than a window of entries: more of them, as only a further
-     * leader sends, count as lost and come again.
+     * Returns whether less than one replication window of entries is waiting for the disk. A single
+     * leader respects the window, but successive leaders together can exceed it. Their entries are
+     * then dropped and resent later.
      */
     private boolean hasRoom() {
         return raft.log().undurableBytes() < raft.settings().windowBytes();
@@ -91,8 +95,9 @@ final class Replication {
     }
 
     /**
-     * A message of the leader is on its way in: its link is slow, and it lives. It is answered once
-     * a heartbeat, without a new round, so that it knows the same of this replica.
+     * Counts a partly received message from the leader as a heartbeat. The follower also replies
+     * once per heartbeat interval, so that the leader keeps its quorum on a slow link. These
+     * replies confirm no new round.
      */
     void receiving(ReplicaId peer) {
         if (raft.role() instanceof Follower f && peer.equals(f.leader())) {
@@ -102,7 +107,7 @@ final class Replication {
         }
     }
 
-    /** This replica as a follower of the one leader of its term. */
+    /** Returns the follower role for {@code leader}, switching to it if necessary. */
     private Follower followerOf(ReplicaId leader) {
         if (raft.role() instanceof Follower f && leader.equals(f.leader())) {
             return f;
@@ -111,8 +116,8 @@ final class Replication {
     }
 
     /**
-     * Keeps an entry that is there, replaces what conflicts, appends what is new. Committed entries
-     * never conflict.
+     * Appends an entry unless the log already has it. A conflicting entry is removed first, with
+     * all entries after it. Committed entries must never conflict.
      */
     private void accept(Entry e) {
         RaftLog log = raft.log();
@@ -136,15 +141,16 @@ final class Replication {
             raft.configurations().append(e);
             raft.configurationChanged();
         } else if (e.type() == EntryType.NOOP) {
-            raft.chronicle().learned(e);
+            raft.recorder().learned(e);
         }
     }
 
     /**
-     * A chunk of a snapshot, or the question how much of it is here (5.3). What is committed here
-     * needs no snapshot: that is acknowledged like entries. One chunk at a time; others that come
-     * meanwhile count as lost, and so do those that come before the term is durable: a snapshot
-     * must not be found on a disk that knows less than its term.
+     * Handles a snapshot chunk and returns whether its sender was accepted as leader (5.3). A
+     * snapshot whose index is already committed here is simply acknowledged.
+     *
+     * <p>A chunk is dropped while another is being stored. It is also dropped until the term is
+     * durable, because a stored snapshot must never have a higher term than the stored hard state.
      */
     boolean receive(InstallSnapshot m) {
         if (m.term() < raft.term()) {
@@ -165,7 +171,10 @@ final class Replication {
         return true;
     }
 
-    /** So many bytes of a snapshot are here now; -1: they could not be kept. */
+    /**
+     * Reports to the leader how many bytes of the snapshot are stored. Sends nothing if
+     * {@code bytes} is -1, which means that storing failed.
+     */
     void staged(Snapshot snapshot, long bytes) {
         staging = false;
         if (bytes >= 0 && raft.role() instanceof Follower f && f.leader() != null) {
@@ -181,9 +190,11 @@ final class Replication {
     }
 
     /**
-     * Entries behind the snapshot stay when the log holds its last one (figure 13, rule 6);
-     * otherwise all of the log is obsolete. False when the snapshot is: a leader has what it
-     * contains, and whatever is committed here is beyond it.
+     * Installs a complete snapshot. If the log contains the snapshot's last entry, the log is kept
+     * (Raft paper, figure 13, rule 6). Otherwise the whole log is discarded.
+     *
+     * @return false if the snapshot is obsolete, because its index is already committed here or
+     *     this replica has become the leader
      */
     boolean install(Snapshot snapshot) {
         staging = false;
@@ -206,7 +217,7 @@ final class Replication {
         return true;
     }
 
-    /** The end of a turn: what the leader is owed, and what it must be asked. */
+    /** Sends the follower's pending reply and requests to the leader at the end of a turn. */
     void flush(Follower f) {
         ReplicaId leader = f.leader();
         if (leader == null) {

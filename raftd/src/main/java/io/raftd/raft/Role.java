@@ -1,7 +1,7 @@
 package io.raftd.raft;
 
 import io.raftd.raft.ElectionResult.Refusal;
-import io.raftd.raft.Event.Hearing;
+import io.raftd.raft.Event.LeaderContact;
 import io.raftd.raft.Event.RoleName;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -13,47 +13,51 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node is in its term. Each role holds only what is valid in it, and is thrown away with it.
+ * The Raft role of a replica, with the state that is valid only in that role. A role change
+ * replaces the object, so no stale state carries over.
  */
 sealed interface Role permits Role.Follower, Role.PreCandidate, Role.Candidate, Leader {
     RoleName name();
 
-    /** Whom the node follows, itself when it leads, null when it knows nobody. */
+    /** Returns the current leader, which may be this replica, or null if none is known. */
     default @Nullable ReplicaId leader() {
         return null;
     }
 
-    /** When the node is due for a turn at the latest, in ns. */
+    /** Returns when this role's next timer expires, in ns. */
     long nextTick();
 
-    /** Follows a leader, or waits for one or for its own election timeout. */
+    /** A replica that follows one leader, or waits for a leader to appear. */
     final class Follower implements Role {
         private final @Nullable ReplicaId leader;
         private final ArrayDeque<Forwarded> forwarded = new ArrayDeque<>();
 
-        /** When to campaign, in ns. */
+        /** When the election timer expires, in ns. */
         long deadline;
-        /** The log up to here agrees with the leader's. */
+        /** The index up to which the local log is known to match the leader's. */
         long verified;
-        /** The leader's highest round heard. */
+        /** The highest heartbeat round received from the leader. */
         long round;
-        /** The leader is owed an answer, at the end of a turn in which the term is durable. */
+        /** Whether a reply to the leader is due. It is sent once the term is durable. */
         boolean owesReply;
-        /** When the leader was last answered, in ns. */
+        /** When the last reply was sent to the leader, in ns. */
         long repliedAt;
-        /** Where the leader's log ended when it was told of the loss; null: not known yet. */
+        /** The index up to which a lost log must be rebuilt, or null until the leader has said. */
         @Nullable
         Long rebuiltAt;
-        /** When to tell it again of the loss, in ns. */
+        /** When to report a lost log to the leader again, in ns. Null before the first report. */
         @Nullable
-        Long tellAgainAt;
+        Long reportAgainAt;
 
-        /** The newest context that the leader was asked about. */
+        /** The context of the last read index request sent to the leader. */
         private long asked = -1;
-        /** When to ask again, in ns. */
+        /** When to retry the read index request, in ns. */
         private long askAgainAt;
 
-        /** A read that waits for the answer to this context, or to a later one. */
+        /**
+         * A read that waits for a read index from the leader. Contexts are increasing request ids,
+         * and a reply covers all reads up to its context.
+         */
         private record Forwarded(long context, long read) {}
 
         Follower(@Nullable ReplicaId leader, long deadline) {
@@ -85,21 +89,21 @@ sealed interface Role permits Role.Follower, Role.PreCandidate, Role.Candidate, 
         }
 
         /**
-         * True when reads wait that the leader has not been asked about since its last answer, or
-         * that answer is overdue.
+         * Returns whether waiting reads need a read index request, because none is in flight or the
+         * last one has timed out.
          */
         boolean mustAsk(long now) {
             return hasForwarded() && (forwarded.element().context > asked || now - askAgainAt >= 0);
         }
 
-        /** The context to ask about: of the newest read, for its answer holds for all earlier. */
+        /** Records a read index request for all waiting reads and returns its context. */
         long ask(long againAt) {
             askAgainAt = againAt;
             asked = forwarded.getLast().context;
             return asked;
         }
 
-        /** Takes out the reads that the answer to this context settles. */
+        /** Removes and returns the reads that a reply with this context covers. */
         List<Long> settled(long context) {
             List<Long> reads = new ArrayList<>();
             while (!forwarded.isEmpty() && forwarded.element().context <= context) {
@@ -113,30 +117,30 @@ sealed interface Role permits Role.Follower, Role.PreCandidate, Role.Candidate, 
         }
     }
 
-    /** The answers to a campaign; each voter counts once. */
+    /** The votes or pre-votes of one campaign. Each voter counts once. */
     final class Tally {
         /** When the campaign began, in ns. */
         final long since;
-        /** When to try again, in ns. */
+        /** When the campaign times out, in ns. */
         final long deadline;
 
-        /** Of the candidate, when it stood. */
-        final Hearing hearing;
-        /** The leader asked for the campaign. */
+        /** The candidate's last contact with a leader before the campaign. */
+        final LeaderContact hearing;
+        /** Whether the campaign is part of a leadership transfer. */
         final boolean transfer;
 
         final Set<ReplicaId> granted = new TreeSet<>();
-        /** Who answered something else last; may hold some who granted it at another time. */
+        /** The latest refusal of each voter. A voter may also appear in {@link #granted}. */
         final Map<ReplicaId, VoteReason> refused = new TreeMap<>();
 
-        Tally(long since, long deadline, Hearing hearing, boolean transfer) {
+        Tally(long since, long deadline, LeaderContact hearing, boolean transfer) {
             this.since = since;
             this.deadline = deadline;
             this.hearing = hearing;
             this.transfer = transfer;
         }
 
-        /** Of the candidate {@code self}, which wins at {@code now} ns. */
+        /** Returns the result of the election that {@code self} has won at time {@code now}. */
         ElectionResult won(ReplicaId self, long now) {
             List<Refusal> refusals = new ArrayList<>();
             refused.forEach((voter, reason) -> {
@@ -155,7 +159,8 @@ sealed interface Role permits Role.Follower, Role.PreCandidate, Role.Candidate, 
     }
 
     /**
-     * Asks whether it could win in the next term, before it disturbs anybody with that term (9.6).
+     * A replica that asks whether it could win an election before it increments its term (Raft
+     * dissertation 9.6).
      */
     record PreCandidate(Tally tally) implements Role {
         @Override
@@ -169,7 +174,7 @@ sealed interface Role permits Role.Follower, Role.PreCandidate, Role.Candidate, 
         }
     }
 
-    /** Asks for votes in its term; its own counts once it is durable. */
+    /** A replica that requests votes in its term. Its own vote counts once it is durable. */
     record Candidate(Tally tally) implements Role {
         @Override
         public RoleName name() {

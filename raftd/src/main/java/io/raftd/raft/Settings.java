@@ -1,16 +1,19 @@
 package io.raftd.raft;
 
 /**
- * Times in ns and sizes in bytes that the core is held to.
+ * The timeouts and size limits of the consensus core. Times are in ns.
  *
- * @param electionTimeout minimum; each wait is drawn from it up to, not including, twice it
- * @param heartbeat interval between a leader's heartbeats, at most a third of the election timeout
- * @param maxAppendBytes of the entries in one AppendEntries; a single larger entry still goes alone
- * @param windowBytes sent to one follower and not yet acknowledged
- * @param tailBytes of the newest entries kept in memory once they are durable and applied
- * @param applyBytes handed out to apply in one {@link Ready}
- * @param chunkBytes of a snapshot in one InstallSnapshot
- * @param keptEntries behind a snapshot, for followers that are not far behind
+ * @param electionTimeout the minimum election timeout. Each actual timeout is random, from this
+ *     value up to but excluding twice this value.
+ * @param heartbeat the heartbeat interval, at most a third of the election timeout
+ * @param maxAppendBytes the limit on the entries in one AppendEntries. A larger entry is sent
+ *     alone.
+ * @param windowBytes the limit on unacknowledged entries in flight to one follower
+ * @param tailBytes the limit on entries that stay in memory after they are durable and applied
+ * @param applyBytes the limit on committed entries in one {@link Ready}
+ * @param chunkBytes the size of a snapshot chunk in one InstallSnapshot
+ * @param keptEntries how many entries covered by a snapshot stay in the log, so that slightly
+ *     lagging followers do not need the snapshot
  */
 public record Settings(
         long electionTimeout,
@@ -29,7 +32,7 @@ public record Settings(
         }
     }
 
-    /** With the default sizes of what concerns snapshots. */
+    /** Creates settings with the snapshot defaults: 256 KiB chunks and 10,000 kept entries. */
     public Settings(
             long electionTimeout,
             long heartbeat,
@@ -48,7 +51,7 @@ public record Settings(
                 10_000);
     }
 
-    /** The default sizes with the given times in ns. */
+    /** Returns settings with the given times and the default size limits. */
     public static Settings of(long electionTimeout, long heartbeat) {
         return new Settings(electionTimeout, heartbeat, 1 << 20, 8 << 20, 4 << 20, 1 << 20);
     }

@@ -1,11 +1,12 @@
 package io.raftd.raft;
 
 /**
- * A stored snapshot. Its bytes are a function of the log's prefix alone, so snapshots of two nodes
- * at one point are equal, and a transfer that one node began another can go on with.
+ * Describes a snapshot file. The file's content depends only on the log up to its index, so all
+ * nodes write identical snapshots at the same index. A new leader can therefore resume a transfer
+ * that another leader began.
  *
- * @param bytes of the whole file
- * @param digest SHA-256 of the whole file, in hexadecimal
+ * @param bytes the size of the file
+ * @param digest the SHA-256 of the file, in hexadecimal
  */
 public record Snapshot(SnapshotPoint point, long bytes, String digest) {
     public long index() {

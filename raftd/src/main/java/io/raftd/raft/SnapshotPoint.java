@@ -1,14 +1,14 @@
 package io.raftd.raft;
 
 /**
- * Where in the log a snapshot stands: the state after the entry (index, term), and what the log
- * needs to go on from there.
+ * The position of a snapshot in the log, with the metadata needed to continue the log from there.
+ * The snapshot holds the state after the entry with this index and term.
  *
- * @param chain the CRC of that entry's record, to which the next one chains
- * @param clusterTimeMs of that entry
- * @param wallTimeMs of that entry, in ms since 1970, for display only
- * @param configurationIndex of the newest configuration at or before {@code index}
- * @param configuration that one, never a later one (dissertation 5.2)
+ * @param chain that entry's CRC, which the next entry must carry as its previous CRC
+ * @param clusterTimeMs that entry's cluster time
+ * @param wallTimeMs that entry's creation time in ms since the epoch, for display only
+ * @param configurationIndex the log index of {@code configuration}
+ * @param configuration the newest configuration at or before {@code index} (Raft dissertation 5.2)
  */
 public record SnapshotPoint(
         long index,

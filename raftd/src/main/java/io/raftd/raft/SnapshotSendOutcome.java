@@ -1,17 +1,17 @@
 package io.raftd.raft;
 
-/** What comes of asking a leader to send its snapshot to a peer. */
+/** The immediate result of asking a leader to send its snapshot to a peer. */
 public enum SnapshotSendOutcome {
-    /** This node does not lead. */
+    /** This node is not the leader. */
     NOT_LEADER,
     /** The leader has no such peer. */
     NO_PEER,
     /** The leader has no snapshot. */
     NO_SNAPSHOT,
-    /** The peer has acknowledged all that is in it. */
+    /** The peer already has all entries that the snapshot covers. */
     UNCHANGED,
     /** The peer has not answered for an election timeout. */
     SILENT,
-    /** It is on its way, until the peer has acknowledged all that is in it. */
-    UNDER_WAY
+    /** The transfer is running. It ends when the peer acknowledges the snapshot's index. */
+    IN_PROGRESS
 }

@@ -7,14 +7,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader's side of InstallSnapshot (dissertation chapter 5): which peer is sent which snapshot,
- * and which entries the log keeps for those that come after it.
+ * The leader's side of InstallSnapshot (Raft dissertation, chapter 5). It sends snapshots to peers
+ * in chunks, and decides which log entries must be kept for peers that are catching up.
  */
 final class SnapshotTransfers {
-    /** Entries are kept for a slow peer up to so many windows, or so many snapshots. */
-    private static final int WINDOWS = 8;
+    /** The log is kept for a peer that lags by up to this many replication windows. */
+    private static final int MAX_LAG_WINDOWS = 8;
 
-    private static final int SNAPSHOTS = 2;
+    /** The same limit as a multiple of the snapshot size. The larger limit applies. */
+    private static final int MAX_LAG_SNAPSHOTS = 2;
 
     private final Raft raft;
     private final Leader leader;
@@ -26,7 +27,10 @@ final class SnapshotTransfers {
         this.peers = peers;
     }
 
-    /** The entries that the peer lacks are no longer here: it is sent the snapshot instead. */
+    /**
+     * Starts sending the newest snapshot to an active peer whose next entry has been compacted
+     * away. A transfer in progress continues unless it is outdated.
+     */
     void install(ReplicaId peer, Progress p) {
         Snapshot newest = raft.snapshot();
         Installation i = p.installation();
@@ -36,7 +40,7 @@ final class SnapshotTransfers {
         }
     }
 
-    /** An operator wants the peer to have the newest snapshot, and all that is in it, now. */
+    /** Starts sending the newest snapshot to a peer at an operator's request. */
     SnapshotSendOutcome sendSnapshot(ReplicaId peer) {
         Progress p = peers.get(peer);
         Snapshot snapshot = raft.snapshot();
@@ -55,10 +59,10 @@ final class SnapshotTransfers {
                 ask(peer, snapshot);
             }
         }
-        return SnapshotSendOutcome.UNDER_WAY;
+        return SnapshotSendOutcome.IN_PROGRESS;
     }
 
-    /** Ends the transfer to a peer that can go on from the log. */
+    /** Ends the peer's transfer if it is no longer needed. */
     void settle(Progress p) {
         Installation i = p.installation();
         if (i != null && i.isOver(p.match(), p.next() >= raft.log().firstIndex())) {
@@ -66,8 +70,8 @@ final class SnapshotTransfers {
         }
     }
 
-    /** The peer has acknowledged something; {@code i} was under way to it before. */
-    void told(ReplicaId peer, Progress p, @Nullable Installation i) {
+    /** Emits an event if the peer's latest acknowledgement completed the transfer {@code i}. */
+    void reportIfSent(ReplicaId peer, Progress p, @Nullable Installation i) {
         if (i != null && p.installation() == null && p.match() >= i.snapshot().index()) {
             Snapshot sent = i.snapshot();
             raft.outbox()
@@ -76,8 +80,8 @@ final class SnapshotTransfers {
     }
 
     /**
-     * With each heartbeat: asks again when nothing moves. The transfer to a silent peer can go on
-     * when it comes back, unless the log has been compacted meanwhile.
+     * Retries a stuck transfer, once per heartbeat. The transfer to an unresponsive peer is kept so
+     * that it can resume, unless compaction has made it outdated.
      */
     void tick(ReplicaId peer, Progress p) {
         Installation i = p.installation();
@@ -88,11 +92,12 @@ final class SnapshotTransfers {
         }
     }
 
-    /** The log no longer reaches back to the end of that snapshot. */
+    /** Returns whether the entry that follows the transfer's snapshot has been compacted away. */
     private boolean isOutdated(Installation i) {
         return i.snapshot().index() + 1 < raft.log().firstIndex();
     }
 
+    /** Sends an empty chunk, which asks how many bytes the peer already has. */
     private void ask(ReplicaId peer, Snapshot snapshot) {
         send(peer, snapshot, 0, new byte[0]);
     }
@@ -103,7 +108,7 @@ final class SnapshotTransfers {
                         raft.self(), peer, raft.term(), snapshot, offset, bytes));
     }
 
-    /** The peer says how much of a snapshot it has. */
+    /** Handles a peer's progress report by reading the next chunk. Returns false if it is stale. */
     boolean installing(Message.InstallReply m) {
         Progress p = peers.get(m.from());
         if (p == null) {
@@ -124,7 +129,10 @@ final class SnapshotTransfers {
         return true;
     }
 
-    /** Null: what was to be sent is gone; then the newest snapshot is, from its beginning. */
+    /**
+     * Sends a chunk that was read from disk. If {@code bytes} is null, the snapshot no longer
+     * exists. The transfer is then dropped, so that it can restart with the newest snapshot.
+     */
     void chunkRead(Ready.ChunkRead wanted, byte @Nullable [] bytes) {
         Progress p = peers.get(wanted.peer());
         Installation i = p == null ? null : p.installation();
@@ -151,20 +159,22 @@ final class SnapshotTransfers {
     }
 
     /**
-     * The first index that some peer will still be sent from the log. Only a peer that answers is
-     * waited for: the log of a leader does not grow for a dead one. And only while what it lacks is
-     * not much more than a snapshot, which would otherwise be the shorter way.
+     * Returns the lowest index that compaction must keep for a peer, or {@code Long.MAX_VALUE} if
+     * there is none. Unresponsive peers are ignored, so that a dead peer cannot make the log grow.
+     * Peers that lag very far are ignored too, because a snapshot is cheaper for them.
      */
     long oldestNeeded() {
         Snapshot newest = raft.snapshot();
-        long most = Math.max(
-                (long) WINDOWS * raft.settings().windowBytes(),
-                newest == null ? 0 : SNAPSHOTS * newest.bytes());
+        long maxLagBytes = Math.max(
+                (long) MAX_LAG_WINDOWS * raft.settings().windowBytes(),
+                newest == null ? 0 : MAX_LAG_SNAPSHOTS * newest.bytes());
         long oldest = Long.MAX_VALUE;
         for (Progress p : peers.values()) {
             Installation i = p.installation();
             long next = 1 + (i == null ? p.match() : i.snapshot().index());
-            if (p.hasAnswered() && leader.isActive(p) && raft.log().bytesFrom(next) <= most) {
+            if (p.hasAnswered()
+                    && leader.isActive(p)
+                    && raft.log().bytesFrom(next) <= maxLagBytes) {
                 oldest = Math.min(oldest, next);
             }
         }

@@ -3,16 +3,15 @@ package io.raftd.raft;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a replica's disk remembers.
+ * The durable state from which a replica starts.
  *
- * @param snapshot the newest one, whose state is applied; null for none. It ends at the latest
- *     where the log does, and begins at the latest where the log does: log.firstIndex <=
- *     snapshot.index + 1 <= log.lastIndex + 1
- * @param rebuilding it has lost the log that it once had; the hard state is what it was
+ * @param snapshot the newest snapshot, already loaded into the state machine, or null. The log must
+ *     continue it without a gap: {@code log.firstIndex <= snapshot.index + 1 <= log.lastIndex + 1}.
+ * @param rebuilding whether the replica has lost log entries but kept its term and vote
  */
 public record StoredState(
         HardState hardState, @Nullable Snapshot snapshot, LogSummary log, boolean rebuilding) {
-    /** Of a replica that has all that it ever stored. */
+    /** Creates the state of a replica that has not lost any entries. */
     public StoredState(HardState hardState, @Nullable Snapshot snapshot, LogSummary log) {
         this(hardState, snapshot, log, false);
     }

@@ -1,12 +1,17 @@
 package io.raftd.raft;
 
-/** What became of the wish to hand over leadership. */
+/** The immediate result of a request to transfer leadership. */
 public enum TransferOutcome {
-    /** On its way; either the term changes soon, or it is given up after an election timeout. */
+    /** The transfer has started. It is aborted unless it succeeds within an election timeout. */
     STARTED,
+    /** The target is already the leader. */
     ALREADY_LEADER,
+    /** This node is not the leader. */
     NOT_LEADER,
+    /** The target is not a voter, or is being removed from the voters. */
     NOT_A_VOTER,
+    /** No target was given, and no follower can take over. */
     NO_SUCCESSOR,
+    /** Another transfer is in progress. */
     IN_PROGRESS
 }

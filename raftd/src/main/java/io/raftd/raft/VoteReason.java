@@ -1,24 +1,24 @@
 package io.raftd.raft;
 
 /**
- * Why a vote or pre-vote was granted or refused. The code is part of the wire format and never
- * reused.
+ * The reason why a vote or pre-vote was granted or refused. The codes are part of the wire format
+ * and must never be reused. Section numbers refer to the Raft dissertation.
  */
 public enum VoteReason {
     GRANTED(1),
-    /** The candidate's (lastTerm, lastIndex) < the voter's (3.6.1). */
+    /** The candidate's log is less up to date than the voter's (3.6.1). */
     LOG_BEHIND(2),
-    /** The voter gave its vote in this term to another. */
+    /** The voter has voted for another candidate in this term. */
     ALREADY_VOTED(3),
-    /** The voter heard from a leader less than a minimum election timeout ago (4.2.3). */
+    /** The voter has heard from a leader within the election timeout or read lease (4.2.3). */
     LEADER_ALIVE(4),
-    /** The candidate's term < the voter's. */
+    /** The candidate's term is out of date. */
     STALE_TERM(5),
-    /** The voter's own history has never listed it, so it may not vote. */
+    /** No configuration known to the voter lists the voter as a member. */
     NOT_A_MEMBER(6),
-    /** The voter's disk has not answered for an election timeout. */
+    /** The voter's disk has not completed a pending write for an election timeout. */
     DISK_STALLED(7),
-    /** The voter has lost its log, and may have acknowledged what it no longer knows. */
+    /** The voter has lost its log and may lack entries that it acknowledged. */
     REBUILDING(8);
 
     private static final VoteReason[] ALL = values();
@@ -37,7 +37,11 @@ public enum VoteReason {
         return this == GRANTED;
     }
 
-    /** Throws IllegalArgumentException for a code that this version does not know. */
+    /**
+     * Returns the reason with this wire code.
+     *
+     * @throws IllegalArgumentException if the code is unknown
+     */
     public static VoteReason of(int code) {
         if (code < 1 || code > ALL.length) {
             throw new IllegalArgumentException(

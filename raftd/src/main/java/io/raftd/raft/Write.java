@@ -4,16 +4,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is to be made durable, hard state first; writes are carried out in the order of their ids,
- * counted from 1 in each incarnation. The entries follow each other; the first one's index may lie
- * within the log, which is then cut before it. Completion is reported by id: (index, term) alone
- * would not do, for an index can be written again while an earlier write of it is still in flight.
+ * A batch of changes that the consensus core asks its storage to make durable. Storage must perform
+ * writes in id order, and store the hard state first within each write.
  *
- * @param hardState null when it has not changed
- * @param reset behind this snapshot the log begins anew: all that it held goes, before the entries
- *     are appended; null: it goes on. The snapshot itself is durable already
- * @param rebuilding true: the replica has found that its log lacks entries that it acknowledged,
- *     and a restart must know this; false: it has them again; null: this has not changed
+ * <p>Completion is reported by id. An index and term would be ambiguous, because an index can be
+ * rewritten while an earlier write of it is still in flight.
+ *
+ * @param id the sequence number, which starts at 1 after every restart
+ * @param hardState the new term and vote, or null if they are unchanged
+ * @param reset a snapshot that is already durable, or null. If it is present, the whole log is
+ *     discarded before the entries are appended.
+ * @param entries consecutive entries to append. If the first index already exists, the log is first
+ *     truncated from that index.
+ * @param rebuilding true to record that the replica has lost acknowledged entries, false to record
+ *     that it has them again, or null for no change
  */
 public record Write(
         long id,
@@ -21,13 +25,13 @@ public record Write(
         @Nullable Snapshot reset,
         List<Entry> entries,
         @Nullable Boolean rebuilding) {
-    /** Of a replica that has neither lost its log nor got it back. */
+    /** Creates a write that leaves the rebuilding flag unchanged. */
     public Write(
             long id, @Nullable HardState hardState, @Nullable Snapshot reset, List<Entry> entries) {
         this(id, hardState, reset, entries, null);
     }
 
-    /** The replica has its log again. */
+    /** Returns whether this write records that a lost log has been rebuilt. */
     public boolean rebuilt() {
         return Boolean.FALSE.equals(rebuilding);
     }

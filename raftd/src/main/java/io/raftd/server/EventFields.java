@@ -192,7 +192,7 @@ final class EventFields {
         return value.name().toLowerCase(Locale.ROOT);
     }
 
-    private EventFields hearing(Event.Hearing hearing) {
+    private EventFields hearing(Event.LeaderContact hearing) {
         return put("leader", hearing.leader())
                 .put("silentMs", hearing.silentMs())
                 .put("gone", hearing.gone());

@@ -3,7 +3,7 @@ package io.raftd.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.raft.ElectionResult.Refusal;
-import io.raftd.raft.Event.Hearing;
+import io.raftd.raft.Event.LeaderContact;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -19,11 +19,11 @@ class ElectionResultTest {
             A,
             List.of(A),
             List.of(new Refusal(B, VoteReason.LOG_BEHIND)),
-            new Hearing(B, 1400, true),
+            new LeaderContact(B, 1400, true),
             true,
             213);
-    private static final ElectionResult BARE =
-            new ElectionResult(B, List.of(), List.of(), new Hearing(null, 0, false), false, 0);
+    private static final ElectionResult BARE = new ElectionResult(
+            B, List.of(), List.of(), new LeaderContact(null, 0, false), false, 0);
 
     private static @Nullable ElectionResult of(byte[] payload) {
         Entry.Place place = new Entry.Place(7, 3, 0, 0, 0);

@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.raftd.raft.Event.Hearing;
-import io.raftd.raft.Event.Resignation;
+import io.raftd.raft.Event.LeaderContact;
+import io.raftd.raft.Event.StepDownReason;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -62,7 +62,7 @@ class EventsTest {
         assertThat(of("n1", Event.QuorumLost.class))
                 .containsExactly(new Event.QuorumLost(1, List.of(N2, N3)));
         assertThat(of("n1", Event.SteppedDown.class))
-                .containsExactly(new Event.SteppedDown(1, Resignation.QUORUM_LOST, null));
+                .containsExactly(new Event.SteppedDown(1, StepDownReason.QUORUM_LOST, null));
         assertThat(of("n1", Event.QuorumRegained.class)).isEmpty();
         cluster.heal();
         cluster.elapse(4 * TestCluster.ELECTION_TIMEOUT);
@@ -78,13 +78,13 @@ class EventsTest {
         assertThat(of("n1", Event.HandoverBegun.class))
                 .containsExactly(new Event.HandoverBegun(1, N3, false, false));
         assertThat(of("n1", Event.SteppedDown.class))
-                .containsExactly(new Event.SteppedDown(1, Resignation.HANDED_OVER, N3));
+                .containsExactly(new Event.SteppedDown(1, StepDownReason.HANDED_OVER, N3));
         assertThat(of("n1", Event.VoteCast.class))
                 .containsExactly(new Event.VoteCast(
-                        2, N3, false, true, VoteReason.GRANTED, new Hearing(N1, 0, false)));
+                        2, N3, false, true, VoteReason.GRANTED, new LeaderContact(N1, 0, false)));
         assertThat(of("n3", Event.VotesRequested.class))
-                .containsExactly(
-                        new Event.VotesRequested(2, false, 2, 1, true, new Hearing(N1, 0, false)));
+                .containsExactly(new Event.VotesRequested(
+                        2, false, 2, 1, true, new LeaderContact(N1, 0, false)));
     }
 
     @Test
@@ -101,7 +101,7 @@ class EventsTest {
     void whoMeetsANewerTermNamesIt() {
         cluster.step(new Message.RequestVote(N2, N1, 5, 9, 1, true));
         assertThat(of("n1", Event.SteppedDown.class))
-                .containsExactly(new Event.SteppedDown(1, Resignation.NEWER_TERM, N2));
+                .containsExactly(new Event.SteppedDown(1, StepDownReason.NEWER_TERM, N2));
     }
 
     @Test
@@ -136,7 +136,7 @@ class EventsTest {
         ElectionResult result = of("n3", Event.LeaderElected.class).get(0).result();
         assertThat(result)
                 .isEqualTo(new ElectionResult(
-                        N3, List.of(N1, N3), List.of(), new Hearing(N1, 0, false), true, 0));
+                        N3, List.of(N1, N3), List.of(), new LeaderContact(N1, 0, false), true, 0));
         for (String follower : List.of("n1", "n2")) {
             assertThat(of(follower, Event.ElectionLearned.class))
                     .extracting(Event.ElectionLearned::term, Event.ElectionLearned::result)

@@ -442,9 +442,10 @@ class MembershipTest {
         cluster.lose(m -> m.to().node().equals("n4"));
         cluster.change("n1", THREE, List.of("n4"));
         cluster.elapse(TestCluster.HEARTBEAT);
-        assertThat(cluster.change("n1", FOUR, List.of())).isEqualTo(ChangeOutcome.LISTED_IN_VAIN);
+        assertThat(cluster.change("n1", FOUR, List.of()))
+                .isEqualTo(ChangeOutcome.LEARNER_LACKS_CONFIGURATION);
         assertThat(cluster.change("n1", List.of("n1", "n2", "n9"), List.of()))
-                .isEqualTo(ChangeOutcome.LISTED_IN_VAIN);
+                .isEqualTo(ChangeOutcome.LEARNER_LACKS_CONFIGURATION);
         cluster.heal();
         cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.change("n1", FOUR, List.of())).isEqualTo(ChangeOutcome.STARTED);

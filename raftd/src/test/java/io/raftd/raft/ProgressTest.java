@@ -96,7 +96,7 @@ class ProgressTest {
         if (probing) {
             p.probe(8);
         }
-        assertThat(p.isNews(prevIndex)).isEqualTo(news);
+        assertThat(p.isFreshRejection(prevIndex)).isEqualTo(news);
     }
 
     @Test

@@ -63,10 +63,10 @@ class SendSnapshotTest {
     void itGoesToAPeerThatLacksSomethingInIt() {
         Snapshot taken = leaveN3Behind();
         cluster.lose(m -> bringsN3Entries(m) || m instanceof InstallReply);
-        assertThat(send("n3")).isEqualTo(SnapshotSendOutcome.UNDER_WAY);
+        assertThat(send("n3")).isEqualTo(SnapshotSendOutcome.IN_PROGRESS);
         cluster.elapse(3 * TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n1").snapshotsInUse()).containsExactly(taken);
-        assertThat(send("n3")).as("again").isEqualTo(SnapshotSendOutcome.UNDER_WAY);
+        assertThat(send("n3")).as("again").isEqualTo(SnapshotSendOutcome.IN_PROGRESS);
         assertThat(cluster.raft("n1").snapshotsInUse()).containsExactly(taken);
         cluster.lose(SendSnapshotTest::bringsN3Entries);
         cluster.elapse(5 * TestCluster.HEARTBEAT);
@@ -82,7 +82,7 @@ class SendSnapshotTest {
     @Test
     void itIsOverWhenTheLogWasQuicker() {
         leaveN3Behind();
-        assertThat(send("n3")).isEqualTo(SnapshotSendOutcome.UNDER_WAY);
+        assertThat(send("n3")).isEqualTo(SnapshotSendOutcome.IN_PROGRESS);
         cluster.lose(m -> m instanceof InstallSnapshot);
         cluster.elapse(3 * TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n3").snapshot()).isNull();

@@ -111,7 +111,7 @@ final class TurnPrinter implements Message.Handler<String> {
                 + hearing(r.hearing()) + refusals;
     }
 
-    private static String hearing(Event.Hearing h) {
+    private static String hearing(Event.LeaderContact h) {
         return "heard " + (h.leader() == null ? "no leader for " : name(h.leader()) + " last ")
                 + h.silentMs() + (h.leader() == null ? " ms" : " ms ago");
     }

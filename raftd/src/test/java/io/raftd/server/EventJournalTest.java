@@ -17,7 +17,7 @@ import io.raftd.protocol.wire.JournalEvent;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.raft.Event;
-import io.raftd.raft.Event.Hearing;
+import io.raftd.raft.Event.LeaderContact;
 import io.raftd.raft.VoteReason;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +53,8 @@ class EventJournalTest {
     }
 
     private static Event.VoteCast cast(long term, VoteReason reason, boolean preVote) {
-        return new Event.VoteCast(term, N2, preVote, false, reason, new Hearing(N2, 40, false));
+        return new Event.VoteCast(
+                term, N2, preVote, false, reason, new LeaderContact(N2, 40, false));
     }
 
     @Test
@@ -109,14 +110,14 @@ class EventJournalTest {
     @Test
     void whatRepeatsIsToldLessAndLess() {
         for (int i = 0; i < 1000; i++) {
-            journal.accept(new Event.ElectionTimeout(3, new Hearing(N2, i, false), null));
-            journal.accept(
-                    new Event.VotesRequested(4, true, 10, 3, false, new Hearing(N2, i, false)));
+            journal.accept(new Event.ElectionTimeout(3, new LeaderContact(N2, i, false), null));
+            journal.accept(new Event.VotesRequested(
+                    4, true, 10, 3, false, new LeaderContact(N2, i, false)));
             journal.accept(cast(4, VoteReason.LEADER_ALIVE, true));
         }
         assertThat(server.writes).hasSize(3 * 11);
         journal.accept(new Event.LeaderChanged(4, N2));
-        journal.accept(new Event.ElectionTimeout(3, new Hearing(N2, 5, false), null));
+        journal.accept(new Event.ElectionTimeout(3, new LeaderContact(N2, 5, false), null));
         assertThat(server.writes).hasSize(3 * 11 + 2);
         write();
         JournalEvent last = written().get(3 * 11 - 1);
