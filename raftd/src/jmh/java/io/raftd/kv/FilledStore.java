@@ -14,9 +14,10 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * A store that has all its keys from the beginning, and commands for it: values of 256 bytes, keys
- * of 16, by 64 sessions that take turns, a thousand in a millisecond of cluster time. Keys come in
- * a random order, each once before any comes again.
+ * Benchmark state: a prefilled key-value store and a generator of puts for it.
+ *
+ * <p>Keys have 16 bytes and values 256. The puts cycle through the keys in a fixed random order,
+ * and through 64 sessions. Cluster time advances by 1 ms per 1,000 puts.
  */
 @State(Scope.Thread)
 public class FilledStore {
@@ -28,11 +29,11 @@ public class FilledStore {
     private final EntryChain chain = new EntryChain();
     private final byte[] value = new byte[VALUE_BYTES];
 
-    /** How many the store holds. */
+    /** The number of keys in the store. */
     @Param({"1000", "100000", "1000000"})
     private int keys;
 
-    /** In the order in which they come. */
+    /** The keys in access order. */
     private byte[][] order;
 
     private int next;
@@ -67,7 +68,7 @@ public class FilledStore {
         return key;
     }
 
-    /** The next entry, which puts the next key; it is to be applied. */
+    /** Returns a log entry that overwrites the next key. The caller must apply it. */
     Entry put() {
         long sequence = puts / SESSIONS + 1;
         SessionStamp stamp = new SessionStamp(new UUID(7, puts % SESSIONS), sequence, sequence, 0);
@@ -76,7 +77,7 @@ public class FilledStore {
         return chain.add(CommandCodec.encode(new Proposal(stamp, command)), puts / PUTS_PER_MS);
     }
 
-    /** Every put took effect, and none added a key. */
+    /** Checks that every put took effect and that the number of keys is unchanged. */
     @TearDown(Level.Iteration)
     public void check() {
         if (store.items().revision() != puts || store.items().cells().size() != keys) {

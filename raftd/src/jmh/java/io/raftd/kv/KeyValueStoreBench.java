@@ -12,14 +12,14 @@ import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.Blackhole;
 
-/** The state machine with as many keys as are asked for. */
+/** Measures puts and gets on key-value stores of different sizes. */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 @Warmup(iterations = 3, time = 1)
 @Measurement(iterations = 5, time = 1)
 @Fork(1)
 public class KeyValueStoreBench {
-    /** One entry that puts a key which is there: decoded, its session kept, applied. */
+    /** Measures overwriting an existing key, including decoding and session tracking. */
     @Benchmark
     @OperationsPerInvocation(PutEntries.COUNT)
     public void put(PutEntries puts, Blackhole hole) {
@@ -28,7 +28,7 @@ public class KeyValueStoreBench {
         }
     }
 
-    /** What one key holds, which is there. */
+    /** Measures reading an existing key. */
     @Benchmark
     public QueryResult get(FilledStore filled) {
         return filled.store().query(new Query.Get(filled.nextKey()));

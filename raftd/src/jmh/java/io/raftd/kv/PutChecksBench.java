@@ -12,7 +12,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** What of applying a put only guards it: it would be stored without. */
+/** Measures the overhead that the state digest and write deduplication add to each put. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -28,13 +28,13 @@ public class PutChecksBench {
     private final Sessions sessions = new Sessions();
     private long sequence;
 
-    /** Its part of the digest of the state: the hash of key, value and revisions. */
+    /** Measures hashing an item's key, value and revisions for the digest. */
     @Benchmark
     public long digest() {
         return Items.Cell.of(key, value, 1, 2, 2).hash();
     }
 
-    /** That it takes effect once: its session looked up, the answer kept, the session's hash. */
+    /** Measures deduplication: looking up the session, caching the result and rehashing. */
     @Benchmark
     public CommandResult session() {
         sequence++;

@@ -1,22 +1,24 @@
 package io.raftd.kv;
 
 import io.raftd.raft.Entry;
-
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** The entries of one invocation, encoded before its time begins, and the store they are for. */
+/** Benchmark state: the put entries for one invocation, encoded outside the measured time. */
 @State(Scope.Thread)
 public class PutEntries {
-    /** So many, for the clock to be read seldom: they take far longer than that. */
+    /** The entries per invocation. A large batch makes the cost of reading the clock negligible. */
     static final int COUNT = 1000;
 
     private final Entry[] entries = new Entry[COUNT];
     private KeyValueStore store;
 
-    /** A benchmark that asked for the filled store as well would be given another one. */
+    /**
+     * Encodes the next batch. Benchmarks must get the store from {@link #store}, because JMH would
+     * inject a different {@link FilledStore} instance into the benchmark method.
+     */
     @Setup(Level.Invocation)
     public void encode(FilledStore filled) {
         store = filled.store();

@@ -3,18 +3,18 @@ package io.raftd.raft;
 import java.util.Arrays;
 
 /**
- * How the benches of entries count: an invocation is always of {@value #ENTRIES} entries, in
- * batches of as many as are asked for, so that the cost of one entry can be compared.
+ * Shared parameters of the benchmarks that process log entries. Every invocation handles
+ * {@value #ENTRIES} entries, whatever the batch size, so that per-entry costs are comparable.
  */
 public final class Batches {
-    /** In an invocation. */
+    /** The number of entries per invocation. */
     public static final int ENTRIES = 64;
 
     private static final int COMMAND_BYTES = 256;
 
     private Batches() {}
 
-    /** Throws IllegalArgumentException unless an invocation is a whole number of such batches. */
+    /** Throws IllegalArgumentException unless the batch size divides {@link #ENTRIES}. */
     public static void check(int batch) {
         if (batch < 1 || ENTRIES % batch != 0) {
             throw new IllegalArgumentException(
@@ -22,7 +22,7 @@ public final class Batches {
         }
     }
 
-    /** A command of {@value #COMMAND_BYTES} bytes. */
+    /** Returns a command of {@value #COMMAND_BYTES} bytes. */
     public static byte[] command() {
         byte[] command = new byte[COMMAND_BYTES];
         Arrays.fill(command, (byte) 'v');

@@ -13,7 +13,10 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** What it costs that a record vouches for itself: once at the leader, once at each follower. */
+/**
+ * Measures encoding a log record, which the leader does once, and verifying it, which every
+ * follower does.
+ */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -32,13 +35,13 @@ public class EntryBench {
         }
     }
 
-    /** One record of 256 bytes of payload, with its checksum. */
+    /** Measures encoding and checksumming a record with a 256-byte payload. */
     @Benchmark
     public Entry encode() {
         return Entry.encode(EntryType.COMMAND, new Entry.Place(2, 1, 7, 0, 0), command);
     }
 
-    /** The same record, as it is verified where it arrives, and where it is read. */
+    /** Measures verifying that record, as a node does after receiving or reading it. */
     @Benchmark
     public @Nullable String verify() {
         return Entry.defect(entry.buffer(), entry.offset(), entry.length());

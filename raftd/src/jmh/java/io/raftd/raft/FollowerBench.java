@@ -23,11 +23,11 @@ import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.Blackhole;
 
 /**
- * The core of a follower under load: each turn takes in that the disk has the batch before, answers
- * the leader, steps the next AppendEntries and hands out what that says is committed. The messages
- * are always the same {@value #LOG} entries, few enough to stay in a processor's cache as those do
- * that have just been decoded; behind the last a new replica begins with the first, and its making
- * is counted as well.
+ * Measures a follower's consensus core under load, without I/O. Each turn completes the previous
+ * write, handles one AppendEntries, and produces the reply and the committed entries.
+ *
+ * <p>The benchmark reuses {@value #LOG} entries, so they stay in the CPU cache like freshly decoded
+ * ones. After the last entry it creates a new replica, which counts towards the measured time.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -43,7 +43,7 @@ public class FollowerBench {
     private final LongUnaryOperator randomness = new SplittableRandom(1)::nextLong;
     private final List<AppendEntries> messages = new ArrayList<>();
 
-    /** Entries in a message. */
+    /** The number of entries per message. */
     @Param({"1", "64"})
     private int batch;
 
@@ -78,7 +78,7 @@ public class FollowerBench {
         next = 0;
     }
 
-    /** One entry of 256 bytes of payload, decoded already: its share of a turn. */
+    /** Measures the time per decoded entry with a 256-byte payload. */
     @Benchmark
     @OperationsPerInvocation(Batches.ENTRIES)
     public void append(Blackhole hole) {
@@ -101,7 +101,7 @@ public class FollowerBench {
         last = raft.ready();
     }
 
-    /** All that came is there, and all but the last message committed. */
+    /** Checks that all entries were appended, and all but the last batch committed. */
     @TearDown(Level.Iteration)
     public void check() {
         long expected = 1 + (long) next * batch;

@@ -10,22 +10,22 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * The leader of a {@link ThreeVoters} whose disk is done, and whose followers have said yes, by its
- * next turn. Its clock goes on by 10 us a turn, so that heartbeats fall due as rarely as they
- * should.
+ * Drives a leader's consensus core for benchmarks. Its simulated disk and followers always respond
+ * by the next turn. The clock advances 10 microseconds per turn, so heartbeats are as rare as under
+ * real load.
  */
 final class InstantLeader {
     static final long TURN = 10_000;
     static final Settings SETTINGS = Settings.of(1_000_000_000, 100_000_000);
 
-    /** More than it takes to be elected. */
+    /** An upper bound on the turns that the election takes. */
     private static final int TURNS = 10;
 
     private final Raft raft;
     private long now;
     private Ready last;
 
-    /** It is elected, and its first entry is committed. */
+    /** Creates an elected leader whose first entry is committed. */
     InstantLeader() {
         StoredState stored =
                 new StoredState(HardState.NONE, null, LogSummary.of(ThreeVoters.GENESIS));
@@ -41,14 +41,14 @@ final class InstantLeader {
         check(0);
     }
 
-    /** Takes in what has become of the turn before, and proposes, if there is something. */
+    /** Completes the previous turn's writes and messages, then proposes the commands, if any. */
     Ready turn(List<byte[]> commands) {
         now += TURN;
         raft.advance(now, now / 1_000_000);
         if (last.write() != null) {
             raft.persisted(last.write().id());
         }
-        // What is not applied stays in memory: without its first entry it would keep all.
+        // Supply the first entry. Otherwise nothing is applied and all entries stay in memory.
         for (Fetch f : last.fetches()) {
             raft.fetched(f, List.of(ThreeVoters.GENESIS));
         }
@@ -76,7 +76,7 @@ final class InstantLeader {
         throw new IllegalStateException("no answer to " + m);
     }
 
-    /** Throws unless all is committed but the last {@code proposed} entries. */
+    /** Throws unless exactly the last {@code proposed} entries are uncommitted. */
     void check(int proposed) {
         if (!raft.canPropose() || raft.commit() != raft.lastIndex() - proposed) {
             throw new IllegalStateException(raft.roleName() + " with commitIndex " + raft.commit()

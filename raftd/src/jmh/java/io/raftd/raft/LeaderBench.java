@@ -20,8 +20,8 @@ import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.Blackhole;
 
 /**
- * The core of a leader of three nodes under load: each turn takes in that the disk and both
- * followers have the batch before, hands that out as committed, and proposes the next one.
+ * Measures the consensus core of a leader of three nodes under load, without I/O. Each turn commits
+ * the previous batch and proposes the next one.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -30,7 +30,7 @@ import org.openjdk.jmh.infra.Blackhole;
 @Measurement(iterations = 5, time = 1)
 @Fork(1)
 public class LeaderBench {
-    /** Entries that are proposed in a turn. */
+    /** The number of entries proposed per turn. */
     @Param({"1", "64"})
     private int batch;
 
@@ -45,10 +45,7 @@ public class LeaderBench {
         leader.turn(commands);
     }
 
-    /**
-     * One entry of 256 bytes of payload, from its proposal, its encoding and checksum included, to
-     * its commitment: its share of a turn.
-     */
+    /** Measures the time per 256-byte command from proposal to commit, including its encoding. */
     @Benchmark
     @OperationsPerInvocation(Batches.ENTRIES)
     public void commit(Blackhole hole) {

@@ -3,16 +3,19 @@ package io.raftd.raft;
 import java.util.List;
 import java.util.UUID;
 
-/** The cluster of the benches: three voters, the first of which leads, and how its log begins. */
+/**
+ * The ids and the first log entry of the three-node cluster that the benchmarks use. n1 is the
+ * leader.
+ */
 public final class ThreeVoters {
-    /** Its id. */
+    /** The cluster id. */
     public static final UUID CLUSTER = new UUID(0x7472696f00004000L, 0x8000000000000003L);
 
     public static final ReplicaId N1 = new ReplicaId("n1", new UUID(1, 1));
     public static final ReplicaId N2 = new ReplicaId("n2", new UUID(2, 2));
     public static final ReplicaId N3 = new ReplicaId("n3", new UUID(3, 3));
 
-    /** Entry 1, of term 0. */
+    /** The bootstrap entry, at index 1 and term 0. */
     public static final Entry GENESIS = Entry.genesis(
             CLUSTER,
             Configuration.of(List.of(

@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * A log of its own in a directory that did not exist before, and does not after {@link #close}. Its
- * segments have the default size.
+ * An on-disk log for benchmarks, with the default segment size. It lives in a temporary directory
+ * that {@link #close} deletes.
  */
 final class FreshLog implements AutoCloseable {
     static final long SEGMENT_SIZE = Options.DEFAULT.segmentSize();
@@ -26,7 +26,7 @@ final class FreshLog implements AutoCloseable {
     private final EntryChain chain = new EntryChain();
     private final byte[] command = Batches.command();
 
-    /** Makes it in {@code parent}, whose disk it is about; without {@code fsync}, none is. */
+    /** Creates the log under {@code parent}. If {@code fsync} is false, all fsyncs are skipped. */
     FreshLog(Path parent, boolean fsync) throws IOException {
         java.nio.file.Files.createDirectories(parent);
         directory = java.nio.file.Files.createTempDirectory(parent, "log");
@@ -37,12 +37,11 @@ final class FreshLog implements AutoCloseable {
         log = SegmentedLog.create(disk, ThreeVoters.CLUSTER, chain.last(), SEGMENT_SIZE, uuids);
     }
 
-    /** Encodes and appends so many commands in one batch. */
+    /** Encodes {@code batch} commands and appends them in one write. */
     void append(int batch) {
         log.append(chain.add(command, batch));
     }
 
-    /** Of its newest entry. */
     long lastIndex() {
         return chain.last().index();
     }

@@ -11,7 +11,10 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** What it costs that a batch vouches for the one before it: once for each write of the log. */
+/**
+ * Measures encoding an fsync mark. Every log write includes one, to record that the previous batch
+ * is durable.
+ */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -21,7 +24,7 @@ import org.openjdk.jmh.annotations.Warmup;
 public class FsyncMarkBench {
     private long position = 4096;
 
-    /** One mark, with its checksum. */
+    /** Measures encoding and checksumming one mark. */
     @Benchmark
     public byte[] encode() {
         position += 400;

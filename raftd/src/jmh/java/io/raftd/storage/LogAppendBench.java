@@ -20,8 +20,8 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * The log under load, in real files: batch behind batch, the space ahead zeroed as they come, a new
- * segment when one is full, and the full one deleted, as behind a snapshot.
+ * Measures sustained appends to a log in real files. The time includes zeroing space ahead of the
+ * writes, starting new segments, and deleting full ones as compaction would.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -30,15 +30,15 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 5, time = 1)
 @Fork(1)
 public class LogAppendBench {
-    /** Entries in an append, which is one write. */
+    /** The number of entries per write. */
     @Param({"1", "64"})
     private int batch;
 
-    /** Whether each append is fsynced, as it is in a node, or no fsync is carried out at all. */
+    /** Whether each append is fsynced, as in a real node. */
     @Param({"true", "false"})
     private boolean fsync;
 
-    /** On the disk that is asked about. */
+    /** A directory on the disk to measure. */
     @Param("target/jmh")
     private String directory = "";
 
@@ -50,9 +50,7 @@ public class LogAppendBench {
         fresh = new FreshLog(Path.of(directory), fsync);
     }
 
-    /**
-     * One entry of 256 bytes of payload, its encoding and checksum included: its share of a batch.
-     */
+    /** Measures the time per entry with a 256-byte payload, including encoding and checksum. */
     @Benchmark
     @OperationsPerInvocation(Batches.ENTRIES)
     public void append() {

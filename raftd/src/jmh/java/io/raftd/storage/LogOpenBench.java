@@ -22,8 +22,8 @@ import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.Blackhole;
 
 /**
- * What a start of a node does with its log. The node was stopped in order, and its files are in the
- * page cache; no fsync is carried out.
+ * Measures opening the log at node start-up after a clean shutdown. The files are in the page
+ * cache, and fsyncs are skipped.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -34,11 +34,11 @@ import org.openjdk.jmh.infra.Blackhole;
 public class LogOpenBench {
     private static final int BATCH = 50;
 
-    /** In the log, in batches of {@value #BATCH}. */
+    /** The number of entries in the log, written in batches of {@value #BATCH}. */
     @Param({"10000", "200000"})
     private int entries;
 
-    /** Where the log is. */
+    /** The directory under which the log is created. */
     @Param("target/jmh")
     private String directory = "";
 
@@ -56,8 +56,8 @@ public class LogOpenBench {
     }
 
     /**
-     * The whole log, entries of 256 bytes of payload: read, each record verified, judged, found to
-     * need no repair, and ready to be appended to.
+     * Measures reading and verifying an intact log of 256-byte commands, and opening it for
+     * appends.
      */
     @Benchmark
     public LogSummary open(Blackhole hole) {

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** Files whose fsyncs do nothing: with them a log costs what it does without its disk. */
+/**
+ * A file system wrapper that skips all fsyncs, so that benchmarks can measure the log without disk
+ * latency.
+ */
 record NoFsyncFiles(Files files) implements Files {
     @Override
     public void fsync(String file) {}

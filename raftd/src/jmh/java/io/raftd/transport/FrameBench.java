@@ -34,8 +34,8 @@ import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.Blackhole;
 
 /**
- * The frames of clients, with the request of a put as the example: a value of 256 bytes, a key of
- * 16. {@link Frame} is what a command line has, the handlers what a node has.
+ * Measures encoding and decoding the client frame of a put with a 16-byte key and a 256-byte value.
+ * It covers both {@link Frame}, which the CLI uses, and the Netty handlers, which a node uses.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -44,7 +44,7 @@ import org.openjdk.jmh.infra.Blackhole;
 @Measurement(iterations = 5, time = 1)
 @Fork(1)
 public class FrameBench {
-    /** In one flush, and in one read. */
+    /** The number of frames per flush and per read. */
     private static final int FRAMES = 64;
 
     private static final FrameLimits LIMITS = FrameLimits.request(1 << 20);
@@ -76,7 +76,7 @@ public class FrameBench {
         in.pipeline().addLast(new FrameDecoder(LIMITS, new ByteBudget(1 << 20)));
     }
 
-    /** With the allocator that a node's connections have. */
+    /** Returns a channel with the same allocator as a node's connections. */
     private static EmbeddedChannel channel() {
         EmbeddedChannel channel = new EmbeddedChannel();
         channel.config().setAllocator(PooledByteBufAllocator.DEFAULT);
@@ -96,13 +96,13 @@ public class FrameBench {
                 .build();
     }
 
-    /** One frame, from key and value to its bytes; the header is made anew. */
+    /** Measures building the request header and encoding one frame. */
     @Benchmark
     public byte[] encode() {
         return Frame.encode(FrameKind.REQUEST, sequence, request(), value);
     }
 
-    /** One frame, from its bytes to a parsed header and a body. */
+    /** Measures decoding one frame and parsing its header. */
     @Benchmark
     public Request decode(Blackhole hole) throws FrameException, InvalidProtocolBufferException {
         Frame frame = Objects.requireNonNull(Frame.decode(bytes.rewind(), LIMITS));
@@ -110,7 +110,7 @@ public class FrameBench {
         return Request.parseFrom(frame.header());
     }
 
-    /** One of 64 frames that one flush sends, headers encoded already. */
+    /** Measures the time per frame to write and flush frames whose headers are already encoded. */
     @Benchmark
     @OperationsPerInvocation(FRAMES)
     public int nettyEncode() {
@@ -126,17 +126,17 @@ public class FrameBench {
         return check(sent, read.readableBytes());
     }
 
-    /** One of 64 frames that one read brings, headers left encoded. */
+    /** Measures the time per frame to split one read into frames, without parsing the headers. */
     @Benchmark
     @OperationsPerInvocation(FRAMES)
     public int nettyDecode(Blackhole hole) {
         in.writeInbound(read.retainedDuplicate());
-        int came = 0;
+        int decoded = 0;
         for (Frame frame = in.readInbound(); frame != null; frame = in.readInbound()) {
             hole.consume(frame);
-            came++;
+            decoded++;
         }
-        return check(came, FRAMES);
+        return check(decoded, FRAMES);
     }
 
     private static int check(int actual, int expected) {
@@ -146,7 +146,7 @@ public class FrameBench {
         return actual;
     }
 
-    /** What was received is not held by anybody. */
+    /** Checks that the decoder has leaked no reference to the input buffer. */
     @TearDown(Level.Iteration)
     public void released() {
         check(read.refCnt(), 1);

@@ -24,7 +24,10 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** The message by which entries travel between members: 64 of them, of 256 bytes of payload. */
+/**
+ * Measures encoding and decoding an AppendEntries message that has 64 entries with 256-byte
+ * payloads.
+ */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -57,7 +60,7 @@ public class MessageCodecBench {
         }
     }
 
-    /** One message of 64 entries, into a buffer. Records travel as they are. */
+    /** Measures writing the message to a buffer. Records are copied without re-encoding. */
     @Benchmark
     public ByteBuf encode() {
         MessageCodec.Encoded encoded = MessageCodec.encode(message);
@@ -66,7 +69,7 @@ public class MessageCodecBench {
         return out;
     }
 
-    /** One message of 64 entries, from its frame; each record is verified, by its checksum too. */
+    /** Measures decoding the message, including the verification of each record's checksum. */
     @Benchmark
     public Message decode() {
         return MessageCodec.decode(frame, ThreeVoters.N1, ThreeVoters.N2);

@@ -23,7 +23,7 @@ final class Progress {
     /** The ratio of rest time to fetch time. Under load, fetches get a tenth of the time. */
     private static final int REST_FACTOR = 9;
 
-    /** Resting never limits a peer to fewer than this many entries per newly appended one. */
+    /** Despite the rests, a lagging peer may get this many entries for each new entry. */
     private static final int CATCH_UP_FACTOR = 4;
 
     /** The unacknowledged batches of entries, oldest first. */

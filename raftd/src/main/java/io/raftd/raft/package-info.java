@@ -23,7 +23,7 @@
  *   Ready: messages, write, committed, reads, fetches, events
  * </pre>
  *
- * <h2>Terms</h2>
+ * <h2>Glossary</h2>
  *
  * <ul>
  *   <li>The <i>hard state</i> is the current term and vote.

@@ -21,6 +21,10 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/**
+ * Tests the binary format of key-value commands in the log, including the rejection of malformed
+ * input.
+ */
 class CommandCodecTest {
     private static final UUID SESSION = new UUID(0x0123456789abcdefL, 0xfedcba9876543210L);
     private static final UUID RESTORE = new UUID(0x1122334455667788L, 0x99aabbccddeeff00L);
@@ -72,7 +76,7 @@ class CommandCodecTest {
 
     @ParameterizedTest
     @MethodSource("commands")
-    void bytesAreAsTheFormatSays(Command command, String hex) {
+    void matchesGoldenBytes(Command command, String hex) {
         assertThat(HexFormat.of().formatHex(CommandCodec.encode(new Proposal(STAMP, command))))
                 .isEqualTo(hex);
         Proposal decoded = decode(HexFormat.of().parseHex(hex));
@@ -96,7 +100,7 @@ class CommandCodecTest {
 
     @ParameterizedTest
     @MethodSource("commands")
-    void garbageIsRefusedOrIsAnotherCommandToTheByte(Command command, String hex) {
+    void corruptInputIsRejectedOrRoundTrips(Command command, String hex) {
         byte[] whole = HexFormat.of().parseHex(hex);
         SplittableRandom random = new SplittableRandom(hex.hashCode());
         int refused = 0;
@@ -149,7 +153,7 @@ class CommandCodecTest {
                 "45 03 expectation 3 is not known to this version",
                 "46 ff length -16777213 < 0",
             })
-    void whatIsWrongIsNamed(String patch) {
+    void errorNamesInvalidField(String patch) {
         byte[] b = Arrays.copyOf(
                 CommandCodec.encode(new Proposal(
                         STAMP,
@@ -172,7 +176,7 @@ class CommandCodecTest {
     }
 
     @Test
-    void whatCannotBeInTheLogCannotBeMade() {
+    void constructorsRejectValuesOutOfRange() {
         assertThatThrownBy(() -> new Put(new byte[0], bytes("v"))).hasMessageContaining("0 bytes");
         assertThatThrownBy(() -> new Delete(new byte[4097])).hasMessageContaining("4097 bytes");
         assertThatThrownBy(() -> new Expect.Revision(-1)).hasMessageContaining("-1 < 0");

@@ -7,8 +7,8 @@ import java.lang.management.ThreadMXBean;
 import java.util.SplittableRandom;
 
 /**
- * Puts of 256 bytes a second of a thread's CPU time: into the map alone, and applied as entries by
- * 64 sessions that take turns. A program, no test: {@code java -cp ...
+ * Measures puts of 256-byte values per second of thread CPU time. It first measures the map alone,
+ * then the whole store with 64 sessions. Run it with {@code java -cp ...
  * io.raftd.kv.KeyValueStoreBenchmark [keys]}.
  */
 final class KeyValueStoreBenchmark {

@@ -20,7 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Random histories, with copies, delays and leaps of time, against the same rules written plainly.
+ * Compares the key-value store with the reference model {@link NaiveStore} on random commands,
+ * including duplicates, delays and clock jumps.
  */
 class KeyValueStoreModelTest {
     private static final int COMMANDS = 25_000;
@@ -79,7 +80,7 @@ class KeyValueStoreModelTest {
 
     @ParameterizedTest
     @ValueSource(longs = {11, 12})
-    void forksAreWhatAReplayOfTheSameEntriesGives(long seed) {
+    void forkMatchesReplayOfSameEntries(long seed) {
         RandomCommands commands = new RandomCommands(new SplittableRandom(seed), log, model);
         List<Entry> entries = new ArrayList<>();
         for (int i = 0; i < 5_000; i++) {

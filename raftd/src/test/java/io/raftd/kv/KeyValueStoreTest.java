@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Tests the commands, queries, digest and forks of the key-value store. */
 class KeyValueStoreTest {
     private final TestLog log = new TestLog();
     private final KeyValueStore store = new KeyValueStore();
@@ -53,7 +54,7 @@ class KeyValueStoreTest {
     }
 
     @Test
-    void aKeyKnowsItsRevisions() {
+    void tracksRevisionsAndVersionPerKey() {
         assertThat(put("a", "1")).isEqualTo(new Written(1, false, 0));
         assertThat(put("b", "2")).isEqualTo(new Written(2, false, 0));
         assertThat(put("a", "3")).isEqualTo(new Written(3, true, 0));
@@ -70,7 +71,7 @@ class KeyValueStoreTest {
     }
 
     @Test
-    void compareAndSetWritesOnlyWhatIsAsExpected() {
+    void compareAndSetWritesOnlyIfExpectationHolds() {
         byte[] key = bytes("k");
         assertThat(apply(new CompareAndSet(key, new Expect.Value(bytes("")), bytes("x"))))
                 .isEqualTo(new CompareFailed(0, 0, 0));
@@ -115,7 +116,7 @@ class KeyValueStoreTest {
     }
 
     @Test
-    void anAbsentNumberIsZero() {
+    void incrementTreatsMissingKeyAsZero() {
         assertThat(apply(new Increment(bytes("n"), -7))).isEqualTo(new Written(1, false, -7));
         assertThat(value("n")).isEqualTo(bytes("-7"));
     }
@@ -136,7 +137,7 @@ class KeyValueStoreTest {
                 "\u0661",
                 "9223372036854775808"
             })
-    void onlyCanonicalDecimalNumbersAreNumbers(String value) {
+    void incrementRequiresCanonicalDecimal(String value) {
         put("n", value);
         assertThat(apply(new Increment(bytes("n"), 1))).isEqualTo(Rejected.NOT_A_NUMBER);
         assertThat(get("n").revision()).isEqualTo(1);
@@ -204,7 +205,7 @@ class KeyValueStoreTest {
     }
 
     @Test
-    void aScanGoesOnAfterAKeyThatIsGoneOrOutsideThePrefix() {
+    void scanResumesAfterMissingKeyOrKeyOutsidePrefix() {
         put("a1", "");
         put("a3", "");
         assertThat(keysAfter("a", "a2")).containsExactly("a3");
@@ -233,7 +234,7 @@ class KeyValueStoreTest {
     }
 
     @Test
-    void badBoundsAreRefused() {
+    void rejectsInvalidScanLimits() {
         assertThatThrownBy(() -> new Scan(bytes(""), bytes(""), -1, 1))
                 .hasMessageContaining("-1 < 0");
         assertThatThrownBy(() -> new Scan(bytes(""), bytes(""), 0, 0))
@@ -243,7 +244,7 @@ class KeyValueStoreTest {
     }
 
     @Test
-    void entriesThatAreNoCommandsChangeNoKey() {
+    void nonCommandEntriesChangeNoKey() {
         put("a", "1");
         assertThat(store.apply(log.noop())).isEqualTo(new Nothing());
         assertThat(store.apply(log.entry(EntryType.CONFIGURATION, bytes("ignored here"))))
@@ -253,7 +254,7 @@ class KeyValueStoreTest {
     }
 
     @Test
-    void whatIsNoCommandStopsTheStore() {
+    void throwsOnMalformedCommand() {
         Entry poison = log.entry(EntryType.COMMAND, bytes("\u0001poison"));
         assertThatThrownBy(() -> store.apply(poison))
                 .isInstanceOf(IllegalStateException.class)
@@ -261,7 +262,7 @@ class KeyValueStoreTest {
     }
 
     @Test
-    void entriesMustFollowEachOther() {
+    void rejectsEntriesOutOfOrder() {
         Entry first = log.noop();
         log.noop();
         Entry third = log.noop();
@@ -273,7 +274,7 @@ class KeyValueStoreTest {
     }
 
     @Test
-    void clusterTimeNeverRunsBackwards() {
+    void rejectsDecreasingClusterTime() {
         log.timeMs = 5;
         store.apply(log.noop());
         log.timeMs = 4;
@@ -283,14 +284,14 @@ class KeyValueStoreTest {
     }
 
     @Test
-    void aForeignQueryIsRefused() {
+    void rejectsUnknownQueryType() {
         StateMachine.Query foreign = new StateMachine.Query() {};
         assertThatThrownBy(() -> store.query(foreign)).isInstanceOf(IllegalArgumentException.class);
     }
 
-    /** Nodes of different versions compare digests, so its value may not change unnoticed. */
+    /** Nodes of different versions compare digests, so the value must not change. */
     @Test
-    void theDigestIsAsItHasAlwaysBeen() {
+    void digestMatchesGoldenValue() {
         put("a", "1");
         put("a longer key", "a value of more than eight bytes");
         apply(new CompareAndSet(bytes("a"), new Expect.Absent(), bytes("")));
@@ -302,7 +303,7 @@ class KeyValueStoreTest {
     }
 
     @Test
-    void aForkIsReadAsItWasWhileWritingGoesOn() {
+    void forkIsUnaffectedByLaterWrites() {
         put("a", "1");
         put("b", "2");
         KeyValueStore fork = store.fork();

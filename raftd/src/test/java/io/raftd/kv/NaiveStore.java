@@ -22,8 +22,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store's rules once more, in the plainest way, and its digest and binary form made of nothing
- * but the state.
+ * A simple reference model of {@link KeyValueStore} for randomized tests. It uses standard
+ * collections, and computes the digest and the serialized form from scratch each time.
  */
 final class NaiveStore implements Command.Handler<CommandResult> {
     private static final BigInteger MIN = BigInteger.valueOf(Long.MIN_VALUE);
@@ -34,16 +34,17 @@ final class NaiveStore implements Command.Handler<CommandResult> {
     long revision;
     private long timeMs;
 
-    /** Of the last restore, and the revision before it. */
+    /** The id of the last committed restore, or null. */
     @Nullable
     UUID restored;
 
+    /** The revision just before the last committed restore. */
     private long before;
 
     @Nullable
     Staged staged;
 
-    /** A restore that is under way. */
+    /** A restore in progress. */
     static final class Staged {
         private final RestoreStep.Begin begin;
         private final TreeMap<byte[], byte[]> items = new TreeMap<>(Arrays::compareUnsigned);
@@ -67,7 +68,7 @@ final class NaiveStore implements Command.Handler<CommandResult> {
         }
     }
 
-    /** Of one session: the answers not yet known to be received. */
+    /** A client session, with the results that the client has not yet confirmed. */
     static final class Session {
         private long expiresMs;
         private long firstIncomplete = 1;
@@ -102,7 +103,7 @@ final class NaiveStore implements Command.Handler<CommandResult> {
         return kept;
     }
 
-    /** What is staged has no part in it. */
+    /** Returns the expected heap estimate, which excludes staged items. */
     long heapBytes() {
         long ofItems = items.values().stream()
                 .mapToLong(item -> item.key().length + item.value().length + 128)
@@ -252,7 +253,7 @@ final class NaiveStore implements Command.Handler<CommandResult> {
         return new Written(revision, old != null, number);
     }
 
-    /** The digest that a store in this state must have. */
+    /** Returns the digest that a real store in this state must have. */
     long digest() {
         long digest = new StateHash(0x73746f7265L).add(revision).add(timeMs).end();
         for (Item i : items.values()) {
@@ -328,7 +329,7 @@ final class NaiveStore implements Command.Handler<CommandResult> {
         return hash.add(number(answer)).end();
     }
 
-    /** The bytes that a store in this state, after that entry, must write. */
+    /** Returns the bytes that a real store in this state must write. */
     byte[] written(long appliedIndex) {
         boolean plain = restored == null && staged == null;
         RawState raw = new RawState().int8(plain ? 1 : 2).int64(appliedIndex, timeMs);

@@ -13,13 +13,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/**
+ * Compares the copy-on-write {@link OrderedMap} with a {@link TreeMap}, and checks that forks are
+ * independent.
+ */
 class OrderedMapTest {
-    /** A fork, and what it must hold for ever. */
+    /** A fork and its expected contents. */
     private record Fork(OrderedMap<Integer> map, Map<byte[], Integer> expected) {}
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void behavesLikeATreeMapAndForksStayAsTheyWere(long seed) {
+    void matchesTreeMapAndLeavesForksUnchanged(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         OrderedMap<Integer> map = new OrderedMap<>();
         TreeMap<byte[], Integer> model = new TreeMap<>(Arrays::compareUnsigned);
@@ -53,7 +57,9 @@ class OrderedMapTest {
         return near == null ? key : near;
     }
 
-    /** Keys with long common prefixes, of unequal lengths, with bytes at both ends of the order. */
+    /**
+     * Returns a random key. Keys share long prefixes, vary in length and use extreme byte values.
+     */
     private static byte[] key(SplittableRandom random) {
         byte[] alphabet = {0, 1, 'a', (byte) 0x80, (byte) 0xff};
         byte[] key = new byte[random.nextInt(24)];
@@ -78,7 +84,7 @@ class OrderedMapTest {
 
     @ParameterizedTest
     @ValueSource(longs = {7, 8})
-    void visitsFromAnyKeyUntilTheVisitorHasEnough(long seed) {
+    void iteratesFromAnyKeyUntilVisitorStops(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         OrderedMap<Integer> map = new OrderedMap<>();
         TreeMap<byte[], Integer> model = new TreeMap<>(Arrays::compareUnsigned);
@@ -100,7 +106,7 @@ class OrderedMapTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 23, 24, 25, 32, 33, 48, 49, 575, 576, 577, 600, 13_824, 13_825})
-    void aMapBuiltInOrderGoesOnLikeAnyOther(int size) {
+    void bulkLoadedMapSupportsUpdates(int size) {
         SplittableRandom random = new SplittableRandom(size);
         TreeMap<byte[], Integer> model = new TreeMap<>(Arrays::compareUnsigned);
         while (model.size() < size) {
@@ -129,7 +135,7 @@ class OrderedMapTest {
     }
 
     @Test
-    void bothSidesOfAForkGoOnAlone() {
+    void bothSidesOfForkChangeIndependently() {
         OrderedMap<Integer> left = new OrderedMap<>();
         for (int i = 0; i < 1_000; i++) {
             left.put(TestLog.bytes("k" + i), i);
@@ -146,7 +152,7 @@ class OrderedMapTest {
     }
 
     @Test
-    void anEmptyMapHasNothing() {
+    void emptyMapHasNoMappings() {
         OrderedMap<Integer> map = new OrderedMap<>();
         assertThat(map.get(new byte[] {1})).isNull();
         assertThat(map.remove(new byte[] {1})).isNull();

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
 
-/** Random commands of a few clients, with copies, delays and leaps of time. */
+/**
+ * Generates random key-value commands from several client sessions, including duplicates, delays
+ * and clock jumps.
+ */
 final class RandomCommands {
     private static final int KEYS = 300;
 
@@ -21,9 +24,11 @@ final class RandomCommands {
     private final List<Sent> sent = new ArrayList<>();
 
     /**
-     * For the end of this log, whose time it moves.
+     * Creates a generator.
      *
-     * @param model is asked for revisions and values that a command might expect
+     * @param log the log whose cluster time the generator advances
+     * @param model the source of current revisions and values, so that some compare-and-sets
+     *     succeed
      */
     RandomCommands(SplittableRandom random, TestLog log, NaiveStore model) {
         this.random = random;
@@ -31,10 +36,10 @@ final class RandomCommands {
         this.model = model;
     }
 
-    /** What a client sends, and may send again. */
+    /** A stamped command, which may be sent more than once. */
     record Sent(SessionStamp stamp, Command command) {}
 
-    /** A client as the stamps describe it; some sequences are skipped, some complete late. */
+    /** A client session that skips some sequence numbers and confirms some results late. */
     private static final class Client {
         private final UUID id;
         private final long clusterTimeMs;
@@ -55,7 +60,7 @@ final class RandomCommands {
         }
     }
 
-    /** A command, some time later: new, or as it was sent before. */
+    /** Advances time and returns either a new command or a duplicate of an earlier one. */
     Sent next() {
         log.timeMs += leap();
         boolean again = !sent.isEmpty() && random.nextInt(4) == 0;
@@ -66,7 +71,7 @@ final class RandomCommands {
         return next;
     }
 
-    /** A new command, some time later. */
+    /** Advances time and returns a new command. */
     Sent fresh() {
         log.timeMs += leap();
         return new Sent(client().next(random), command());

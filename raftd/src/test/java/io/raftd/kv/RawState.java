@@ -3,11 +3,14 @@ package io.raftd.kv;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 
-/** Puts together a state's binary form field by field, be it right or wrong. */
+/**
+ * Builds a serialized key-value store field by field. It validates nothing, so tests can build
+ * malformed input.
+ */
 final class RawState {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
-    /** One that begins as it should. */
+    /** Returns a builder that starts with a version 1 header. */
     static RawState of(long appliedIndex, long clusterTimeMs, long revision) {
         return new RawState().int8(1).int64(appliedIndex, clusterTimeMs, revision);
     }

@@ -18,14 +18,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What a written state holds of restores, and what a reader refuses of it. */
+/**
+ * Tests how committed and staged restores are serialized in a snapshot of the store, and that
+ * malformed restore fields are rejected.
+ */
 class RestoreInStateTest {
     private static final UUID FIRST = new UUID(1, 2);
     private static final UUID SECOND = new UUID(3, 4);
     private static final byte[] ID = new byte[16];
     private static final long LIFETIME = StagedRestore.LIFETIME_MS;
 
-    /** Two writes, a restore of one key, a write, half of another restore. */
+    /** Serializes a store after two writes, a restore, another write, and an unfinished restore. */
     private static byte[] written() throws IOException {
         KeyValueStore store = new KeyValueStore();
         TestLog log = new TestLog();
@@ -53,9 +56,9 @@ class RestoreInStateTest {
         return StateCodecTest.written(store.view());
     }
 
-    /** On disks and wires there are states in this form: it is as it has always been. */
+    /** Existing snapshots use this format, so it must not change. */
     @Test
-    void theFormIsAsItHasAlwaysBeen() throws IOException {
+    void matchesGoldenBytes() throws IOException {
         String hex = """
                 02 0000000000000009 0000000000000008
                 01 0000000000000001 0000000000000002 0000000000000002
@@ -105,7 +108,10 @@ class RestoreInStateTest {
         return new RawState().int8(2).int64(9, 10).int8(restored);
     }
 
-    /** Without items and sessions, up to the expiry of a restore of two items, 300 bytes. */
+    /**
+     * Returns the prefix of an empty store with a staged restore of two items and 300 bytes. The
+     * next field is the restore's expiry time.
+     */
     private static RawState staging(long next) {
         return raw(0).int64(5, 0, 0).int8(1).bytes(ID).int64(2, 300, 0, next);
     }
@@ -163,7 +169,7 @@ class RestoreInStateTest {
 
     @ParameterizedTest
     @MethodSource("states")
-    void whatNoStoreCouldHaveWrittenIsRefused(RawState raw, String message) {
+    void rejectsInvalidField(RawState raw, String message) {
         assertThatThrownBy(() -> StateCodec.summarize(new ByteArrayInputStream(raw.toByteArray())))
                 .isInstanceOf(IOException.class)
                 .hasMessage(message);

@@ -22,8 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Restores in the middle of random histories, with steps that are left out, repeated and late,
- * against the same rules written plainly; and stores that were read from snapshots on the way.
+ * Compares the store with the reference model {@link NaiveStore} on random commands mixed with
+ * restores. Restore steps may be missing, repeated or late. Stores loaded from snapshots during the
+ * run must match too.
  */
 class RestoreModelTest {
     private static final int STEPS = 6_000;
@@ -34,7 +35,7 @@ class RestoreModelTest {
     private final Set<NotRestored> refusals = EnumSet.noneOf(NotRestored.class);
     private int restores;
 
-    /** What one who restores has in mind. */
+    /** Generates the steps of restores, some of them deliberately invalid. */
     private static final class Operator {
         private final SplittableRandom random;
         private final List<Pair> pairs = new ArrayList<>();

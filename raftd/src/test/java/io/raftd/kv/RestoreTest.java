@@ -28,7 +28,10 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** A restore through the log: its steps, what each refuses, and what it leaves. */
+/**
+ * Tests the commands that replace the store's contents through the log: begin, batch, commit and
+ * abort.
+ */
 class RestoreTest {
     private static final UUID ID = new UUID(7, -8);
     private static final UUID OTHER = new UUID(9, 9);
@@ -63,7 +66,7 @@ class RestoreTest {
         apply(new Put(bytes(key), bytes(value)));
     }
 
-    /** All but the commit. */
+    /** Applies all steps of a restore except the commit. */
     private void stage() {
         assertThat(apply(BEGIN)).isInstanceOf(Written.class);
         for (int i = 0; i < PAIRS.size(); i++) {
@@ -79,7 +82,7 @@ class RestoreTest {
         return (Page) store.query(new Scan(new byte[0], new byte[0], 0, Scan.PAGE_BYTES));
     }
 
-    /** The step changes nothing but the session that it is told to. */
+    /** Asserts that the step is rejected and changes neither the items nor the staged restore. */
     private void assertRefused(RestoreStep step, NotRestored why) {
         long items = store.items().digest();
         assertThat(apply(step)).isEqualTo(why);
@@ -87,7 +90,7 @@ class RestoreTest {
     }
 
     @Test
-    void theItemsAreReplacedAtOnce() {
+    void commitReplacesAllItemsAtomically() {
         put("a", "old");
         put("c", "old");
         stage();
@@ -106,7 +109,7 @@ class RestoreTest {
     }
 
     @Test
-    void aRevisionFromBeforeIsNobodysAnyMore() {
+    void revisionsFromBeforeRestoreNoLongerMatch() {
         for (int i = 0; i < 10; i++) {
             put("a", "old " + i);
         }
@@ -127,9 +130,9 @@ class RestoreTest {
         assertThat(apply(new Command.Delete(bytes("new")))).isEqualTo(new Written(14, false, 0));
     }
 
-    /** Put by put, each key would have another revision; one restore makes all of them at one. */
+    /** Each key is put into its own empty store, so that it gets revision 1 like a restored key. */
     @Test
-    void theDigestIsThatOfTheItems() {
+    void digestIsSumOfRestoredItems() {
         stage();
         apply(new Commit(ID));
         long sum = 0;
@@ -142,7 +145,7 @@ class RestoreTest {
     }
 
     @Test
-    void aRestoreOfNothingLeavesNothing() {
+    void emptyRestoreClearsStore() {
         put("a", "old");
         apply(begin(ID, List.of()));
         assertThat(apply(new Commit(ID))).isEqualTo(new Written(2, false, 0));
@@ -152,7 +155,7 @@ class RestoreTest {
     }
 
     @Test
-    void aStepThatIsRepeatedIsDoneAlready() {
+    void stepsAreIdempotent() {
         put("a", "old");
         apply(BEGIN);
         assertThat(apply(BEGIN)).isEqualTo(new Written(1, true, 0));
@@ -190,7 +193,7 @@ class RestoreTest {
     }
 
     @Test
-    void moreThanWasAnnouncedIsRefused() {
+    void rejectsBatchBeyondAnnouncedSize() {
         apply(BEGIN);
         List<Pair> more = new ArrayList<>(PAIRS);
         more.add(pair("e", ""));
@@ -200,13 +203,13 @@ class RestoreTest {
     }
 
     @Test
-    void moreThanTheLimitIsNotBegun() {
+    void rejectsRestoreAboveSizeLimit() {
         assertRefused(new Begin(ID, 1, RestoreStep.MAX_BYTES + 1, 0), NotRestored.TOO_LARGE);
         assertThat(apply(new Begin(ID, 1, RestoreStep.MAX_BYTES, 0))).isInstanceOf(Written.class);
     }
 
     @Test
-    void whatIsNotWhatWasAnnouncedIsNotCommitted() {
+    void rejectsCommitIfTotalsDiffer() {
         put("a", "old");
         apply(BEGIN);
         assertRefused(new Commit(ID), NotRestored.INCOMPLETE);
@@ -219,7 +222,7 @@ class RestoreTest {
     }
 
     @Test
-    void anotherBeginningEndsTheOneBefore() {
+    void newRestoreReplacesUnfinishedOne() {
         stage();
         apply(begin(OTHER, PAIRS));
         assertRefused(batch(2), NotRestored.NO_STAGING);
@@ -230,7 +233,7 @@ class RestoreTest {
     }
 
     @Test
-    void whatIsGivenUpIsGone() {
+    void abortDiscardsStagedItems() {
         put("a", "old");
         long before = store.items().digest();
         stage();
@@ -241,7 +244,7 @@ class RestoreTest {
     }
 
     @Test
-    void whatIsIdleForTooLongIsGivenUp() {
+    void idleRestoreExpires() {
         apply(BEGIN);
         log.timeMs += StagedRestore.LIFETIME_MS - 1;
         assertThat(apply(batch(0))).isInstanceOf(Written.class);
@@ -256,7 +259,7 @@ class RestoreTest {
     }
 
     @Test
-    void aCopyOfAStepIsNotExecuted() {
+    void sessionDeduplicatesRestoreSteps() {
         SessionStamp stamp = new SessionStamp(session(2), 1, 1, 0);
         store.apply(log.command(stamp, BEGIN));
         apply(new Abort(ID));
@@ -265,7 +268,7 @@ class RestoreTest {
     }
 
     @Test
-    void whatIsOutOfBoundsCannotBeMade() {
+    void constructorsRejectValuesOutOfRange() {
         assertThatThrownBy(() -> new Begin(ID, -1, 0, 0))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new Batch(ID, -1, PAIRS))
@@ -285,9 +288,8 @@ class RestoreTest {
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
-    /** A view that was taken before the commit is not moved by it. */
     @Test
-    void aForkStaysAsItIs() throws IOException {
+    void forkIsUnaffectedByCommit() throws IOException {
         put("a", "old");
         stage();
         KeyValueStore fork = store.fork();
@@ -307,7 +309,7 @@ class RestoreTest {
     }
 
     @Test
-    void aRestoreThatIsUnderWayIsInTheSnapshot() throws IOException {
+    void snapshotIncludesUnfinishedRestore() throws IOException {
         put("a", "old");
         apply(BEGIN);
         apply(batch(0));
@@ -338,7 +340,7 @@ class RestoreTest {
     }
 
     @Test
-    void whereNothingIsRestoredTheFormIsAsItWas() throws IOException {
+    void writesVersionOneWithoutRestore() throws IOException {
         put("a", "old");
         stage();
         assertThat(StateCodecTest.written(store.view())[0]).isEqualTo((byte) 2);

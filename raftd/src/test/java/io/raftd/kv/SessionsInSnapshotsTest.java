@@ -23,17 +23,20 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What sessions promise holds for a store that began with a snapshot, as for any other. */
+/**
+ * Tests that write deduplication and session expiry work the same after a store is loaded from a
+ * snapshot.
+ */
 class SessionsInSnapshotsTest {
     private static final long START = 10 * LIFETIME_MS;
     private static final Command INCREMENT = new Increment(bytes("n"), 1);
 
     private final TestLog log = new TestLog();
 
-    /** Applies every entry from the first on. */
+    /** The store that applies every entry. */
     private final KeyValueStore store = new KeyValueStore();
 
-    /** Begins with a snapshot. */
+    /** The store that is loaded from a snapshot. */
     private KeyValueStore restored = new KeyValueStore();
 
     SessionsInSnapshotsTest() {
@@ -49,12 +52,12 @@ class SessionsInSnapshotsTest {
         return new SessionStamp(session(session), sequence, firstIncomplete, START);
     }
 
-    /** To the store alone: before the snapshot. */
+    /** Applies a command before the snapshot, to the original store only. */
     private CommandResult before(SessionStamp stamp, Command command) {
         return store.apply(log.command(stamp, command));
     }
 
-    /** To both, which must agree. */
+    /** Applies a command to both stores and asserts that they agree. */
     private CommandResult after(SessionStamp stamp, Command command) {
         Entry entry = log.command(stamp, command);
         CommandResult result = restored.apply(entry);
@@ -69,7 +72,7 @@ class SessionsInSnapshotsTest {
 
     @Case("S36/snapshot")
     @Test
-    void aWriteFromBeforeTheSnapshotIsAnsweredAsItWasAndNotExecuted() throws IOException {
+    void retryAfterSnapshotReturnsCachedResult() throws IOException {
         Map<Command, CommandResult> results = new LinkedHashMap<>();
         for (Command command : new Command[] {
             new Put(bytes("k"), bytes("v")),
@@ -102,7 +105,7 @@ class SessionsInSnapshotsTest {
 
     @Case("S36/snapshot")
     @Test
-    void aWriteThatWasOvertakenIsStillExecutedAfterTheSnapshot() throws IOException {
+    void delayedWriteIsExecutedAfterSnapshot() throws IOException {
         before(stamp(1, 1_024, 1), INCREMENT);
         before(stamp(1, 3, 1), INCREMENT);
         snapshot();
@@ -115,7 +118,7 @@ class SessionsInSnapshotsTest {
 
     @Case("S37/snapshot")
     @Test
-    void aSessionEndsAtTheSameEntryWithAndWithoutTheSnapshot() throws IOException {
+    void snapshotDoesNotChangeExpiryTime() throws IOException {
         before(stamp(1, 1, 1), INCREMENT);
         before(stamp(2, 1, 1), INCREMENT);
         log.timeMs += LIFETIME_MS - 1;
@@ -133,7 +136,7 @@ class SessionsInSnapshotsTest {
 
     @Case("S37/snapshot")
     @Test
-    void whoHadExpiredStaysExpired() throws IOException {
+    void expiredSessionsStayExpired() throws IOException {
         int last = 3 * SWEPT_PER_ENTRY;
         for (int s = 0; s <= last; s++) {
             before(stamp(s, 1, 1), INCREMENT);
@@ -156,7 +159,7 @@ class SessionsInSnapshotsTest {
 
     @Case("S37/snapshot")
     @Test
-    void aClientThatWasAheadOfTheLogIsNotExecutedTwice() throws IOException {
+    void writeWithFutureTimestampIsExecutedOnce() throws IOException {
         long ahead = START + LIFETIME_MS - 1;
         SessionStamp stamp = new SessionStamp(session(1), 1, 1, ahead);
         before(stamp, INCREMENT);
@@ -170,7 +173,7 @@ class SessionsInSnapshotsTest {
 
     @Case("S37/snapshot")
     @Test
-    void timeStandsStillFromTheSnapshotOnUntilAnEntryMovesIt() throws IOException {
+    void snapshotsDoNotAdvanceClusterTime() throws IOException {
         before(stamp(1, 1, 1), INCREMENT);
         for (int i = 0; i < 100; i++) {
             snapshot();

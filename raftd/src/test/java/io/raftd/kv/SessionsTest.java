@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Exactly once (dissertation 6.3), and expiry by the time in the log alone. */
+/**
+ * Tests that client sessions deduplicate retried writes (Raft dissertation 6.3), and that they
+ * expire only by the time recorded in the log.
+ */
 class SessionsTest {
     private static final long START = 10 * LIFETIME_MS;
     private static final Command INCREMENT = new Increment(bytes("n"), 1);
@@ -50,7 +53,7 @@ class SessionsTest {
 
     @Case("S36")
     @Test
-    void aCopyOfAWriteLaterInTheLogIsAnsweredAndNotExecuted() {
+    void duplicateWriteReturnsCachedResult() {
         CommandResult first = increment(1, 7, 7);
         assertThat(first).isEqualTo(new Written(1, false, 1));
         apply(stamp(2, 1, 1), new Put(bytes("n"), bytes("41")));
@@ -61,7 +64,7 @@ class SessionsTest {
 
     @Case("S36")
     @Test
-    void failuresAreAnsweredAgainAsTheyWere() {
+    void failuresAreCachedToo() {
         Command ifAbsent = new CompareAndSet(bytes("n"), new Expect.Absent(), bytes("x"));
         apply(stamp(1, 1, 1), new Put(bytes("n"), bytes("y")));
         assertThat(apply(stamp(1, 2, 1), ifAbsent)).isEqualTo(new CompareFailed(1, 1, 1));
@@ -81,7 +84,7 @@ class SessionsTest {
     }
 
     @Test
-    void pipelinedWritesHaveNoMutualOrder() {
+    void pipelinedWritesMayArriveInAnyOrder() {
         for (long sequence : new long[] {5, 2, 1024, 1, 3}) {
             increment(1, sequence, 1);
         }
@@ -92,7 +95,7 @@ class SessionsTest {
     }
 
     @Test
-    void answersAreKeptFromTheFirstIncompleteSequenceOn() {
+    void keepsResultsFromFirstIncompleteSequence() {
         for (int sequence = 1; sequence <= 100; sequence++) {
             increment(1, sequence, 1);
         }
@@ -106,7 +109,7 @@ class SessionsTest {
     }
 
     @Test
-    void whatTheClientHasCompletedIsNeverExecuted() {
+    void rejectsCompletedSequenceAsStale() {
         increment(1, 9, 9);
         assertThat(increment(1, 8, 1)).isEqualTo(Rejected.STALE);
         assertThat(increment(1, 8, 8)).isEqualTo(Rejected.STALE);
@@ -127,7 +130,7 @@ class SessionsTest {
     }
 
     @Test
-    void theLastSequenceOfAllWorks() {
+    void supportsMaximumSequenceNumber() {
         assertThat(increment(1, Long.MAX_VALUE, Long.MAX_VALUE - 1))
                 .isEqualTo(new Written(1, false, 1));
         assertThat(increment(1, Long.MAX_VALUE - 1, Long.MAX_VALUE - 1))
@@ -138,14 +141,14 @@ class SessionsTest {
     }
 
     @Test
-    void sessionsDoNotMeet() {
+    void sessionsAreIndependent() {
         assertThat(increment(1, 1, 1)).isEqualTo(new Written(1, false, 1));
         assertThat(increment(2, 1, 1)).isEqualTo(new Written(2, true, 2));
     }
 
     @Case("S37")
     @Test
-    void aSessionLivesForItsLifetimeAfterItsLastUse() {
+    void sessionExpiresOneLifetimeAfterLastUse() {
         increment(1, 1, 1);
         log.timeMs += LIFETIME_MS - 1;
         assertThat(increment(1, 1, 1)).isEqualTo(new Written(1, false, 1));
@@ -158,7 +161,7 @@ class SessionsTest {
     }
 
     @Test
-    void entriesThatAreNoCommandsMoveTheTimeToo() {
+    void nonCommandEntriesAdvanceTime() {
         increment(1, 1, 1);
         long before = store.digest();
         log.timeMs += LIFETIME_MS;
@@ -169,7 +172,7 @@ class SessionsTest {
 
     @Case("S37")
     @Test
-    void nothingExpiresWhileNoEntryMovesTheTime() {
+    void sessionsDoNotExpireWhileClusterTimeStandsStill() {
         increment(1, 1, 1);
         for (int i = 0; i < 10_000; i++) {
             store.apply(log.noop());
@@ -179,7 +182,7 @@ class SessionsTest {
 
     @Case("S37")
     @Test
-    void anUnknownSessionMustBeNew() {
+    void opensUnknownSessionOnlyIfRecent() {
         log.timeMs = START + LIFETIME_MS;
         assertThat(increment(1, 1, 1)).isEqualTo(Rejected.SESSION_EXPIRED);
         assertThat(revision()).isZero();
@@ -190,7 +193,7 @@ class SessionsTest {
 
     @Case("S37")
     @Test
-    void aClientThatIsAheadOfTheLogIsNotExecutedTwice() {
+    void writeWithFutureTimestampIsExecutedOnce() {
         long ahead = START + LIFETIME_MS - 1;
         SessionStamp stamp = new SessionStamp(session(1), 1, 1, ahead);
         assertThat(apply(stamp, INCREMENT)).isEqualTo(new Written(1, false, 1));
@@ -205,9 +208,11 @@ class SessionsTest {
         assertThat(revision()).isEqualTo(1);
     }
 
-    /** Sessions are swept a few an entry; those that still wait for it are expired all the same. */
+    /**
+     * Each entry removes only a few sessions. The remaining expired ones must still be rejected.
+     */
     @Test
-    void manySessionsThatExpireAtOnceAreSweptByAndBy() {
+    void removesExpiredSessionsGradually() {
         NaiveStore model = new NaiveStore();
         int last = 3 * SWEPT_PER_ENTRY;
         for (int s = 0; s <= last; s++) {

@@ -13,9 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Seconds of a thread's CPU time to write, to check and to read back a store of values of 256
- * bytes, through a file. A program, no test: {@code java -Xmx2g -cp ... io.raftd.kv.StateBenchmark
- * [keys]}.
+ * Measures the thread CPU time to write a store of 256-byte values to a file, to validate the file,
+ * and to load it. Run it with {@code java -Xmx2g -cp ... io.raftd.kv.StateBenchmark [keys]}.
  */
 final class StateBenchmark {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
@@ -24,7 +23,7 @@ final class StateBenchmark {
 
     private StateBenchmark() {}
 
-    /** Something to be timed. */
+    /** A timed operation. It returns a count that is printed with the time. */
     private interface Job {
         long run() throws IOException;
     }

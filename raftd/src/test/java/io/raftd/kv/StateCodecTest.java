@@ -35,6 +35,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/**
+ * Tests the snapshot format of the key-value store: exact bytes, round trips, and writing while the
+ * store changes.
+ */
 class StateCodecTest {
     private static final byte[] ALL = {};
 
@@ -51,7 +55,7 @@ class StateCodecTest {
         return (KeyValueStore) new KeyValueStore().read(new ByteArrayInputStream(state));
     }
 
-    /** All that scans find. */
+    /** Scans the whole store and returns its items in serialized form. */
     private static byte[] all(KeyValueStore store) {
         RawState all = new RawState();
         byte[] after = ALL;
@@ -75,7 +79,9 @@ class StateCodecTest {
                 .isTrue();
     }
 
-    /** Every kind of result, a session that has some still to come, keys and ids of all bytes. */
+    /**
+     * Returns a small store with varied cached results, a sequence gap, and extreme byte values.
+     */
     static KeyValueStore small() {
         KeyValueStore store = new KeyValueStore();
         TestLog log = new TestLog();
@@ -99,9 +105,9 @@ class StateCodecTest {
         return store;
     }
 
-    /** On disks and wires there are states in this form: it is as it has always been. */
+    /** Existing snapshots use this format, so it must not change. */
     @Test
-    void theFormIsAsItHasAlwaysBeen() throws IOException {
+    void matchesGoldenBytes() throws IOException {
         String hex = """
                 01 0000000000000009 0000000000000005 0000000000000003
 
@@ -131,7 +137,7 @@ class StateCodecTest {
     }
 
     @Test
-    void theStateBeforeTheFirstEntryIsAState() throws IOException {
+    void emptyStoreRoundTrips() throws IOException {
         byte[] state = written(store.view());
         assertThat(StateCodec.summarize(new ByteArrayInputStream(state)))
                 .isEqualTo(new StateSummary(0, 0, 0, 0, 0, store.digest(), state.length));
@@ -143,10 +149,10 @@ class StateCodecTest {
         assertSame(restored, store);
     }
 
-    /** Invariant I24: restored at i and led to k, a store is as if led to k from the beginning. */
+    /** Loading a snapshot and applying the later entries must equal applying the whole log. */
     @ParameterizedTest
     @ValueSource(longs = {21, 22})
-    void aRestoredStoreGoesOnLikeTheOneThatWasWritten(long seed) throws IOException {
+    void loadedStoreBehavesLikeOriginal(long seed) throws IOException {
         NaiveStore model = new NaiveStore();
         RandomCommands commands = new RandomCommands(new SplittableRandom(seed), log, model);
         List<KeyValueStore> restored = new ArrayList<>();
@@ -185,10 +191,10 @@ class StateCodecTest {
         assertThat(rejections).isEqualTo(EnumSet.allOf(CommandResult.Rejected.class));
     }
 
-    /** What is gone leaves no trace, neither in the tree of keys nor among the sessions. */
+    /** Deleted keys and expired sessions must leave no trace in the bytes. */
     @ParameterizedTest
     @ValueSource(longs = {32, 33})
-    void storesThatBecameEqualWriteEqualBytes(long seed) throws IOException {
+    void equalStatesWriteEqualBytes(long seed) throws IOException {
         KeyValueStore one = withPast(new SplittableRandom(31));
         KeyValueStore another = withPast(new SplittableRandom(seed));
         assertThat(one.items().cells().size()).isEqualTo(300);
@@ -196,7 +202,7 @@ class StateCodecTest {
         assertSame(another, one);
     }
 
-    /** 300 keys, each with an answer to a session; before, there were others in between. */
+    /** Returns a store with a fixed final state of 300 keys and sessions, but a random history. */
     private static KeyValueStore withPast(SplittableRandom random) {
         KeyValueStore store = new KeyValueStore();
         TestLog log = new TestLog();
@@ -205,10 +211,10 @@ class StateCodecTest {
         for (int i = 0; i < 2_000; i++) {
             byte[] key = bytes("k" + random.nextInt(400) + "-" + i);
             gone.add(random.nextInt(gone.size() + 1), key);
-            store.apply(log.command(stranger(random), new Put(key, key)));
+            store.apply(log.command(newSession(random), new Put(key, key)));
         }
         for (byte[] key : gone) {
-            store.apply(log.command(stranger(random), new Delete(key)));
+            store.apply(log.command(newSession(random), new Delete(key)));
         }
         log.timeMs = 3 * Sessions.LIFETIME_MS;
         putAll(store, log, 300);
@@ -222,23 +228,23 @@ class StateCodecTest {
         }
     }
 
-    private static SessionStamp stranger(SplittableRandom random) {
+    private static SessionStamp newSession(SplittableRandom random) {
         return new SessionStamp(new UUID(random.nextLong(), random.nextLong()), 1, 1, 0);
     }
 
-    /** A store of some megabytes, and what may be applied to it. */
-    private final class Busy {
+    /** A random workload that first fills the store with more than a megabyte. */
+    private final class RandomWrites {
         private final SplittableRandom random = new SplittableRandom(41);
         private long sequence;
 
-        Busy() {
+        RandomWrites() {
             for (int i = 0; i < 20_000; i++) {
-                goOn();
+                applyNext();
             }
         }
 
-        /** Applies a command of one of many sessions, which touches any of many keys. */
-        void goOn() {
+        /** Applies a put or delete for a random session and key. */
+        void applyNext() {
             sequence++;
             log.timeMs += random.nextInt(200);
             long who = random.nextInt(2_000) + sequence / 10_000 * 1_000;
@@ -254,8 +260,8 @@ class StateCodecTest {
     }
 
     @Test
-    void aViewStaysAsItIsWhateverIsAppliedWhileItIsWritten() throws IOException {
-        Busy busy = new Busy();
+    void viewIsUnaffectedByLaterWrites() throws IOException {
+        RandomWrites writes = new RandomWrites();
         View view = store.view();
         byte[] expected = written(view);
         assertThat(expected).hasSizeGreaterThan(1 << 20);
@@ -264,7 +270,7 @@ class StateCodecTest {
             public synchronized void write(byte[] b, int from, int length) {
                 super.write(b, from, length);
                 for (int i = 0; i < 1_000; i++) {
-                    busy.goOn();
+                    writes.applyNext();
                 }
             }
         };
@@ -276,8 +282,8 @@ class StateCodecTest {
     }
 
     @Test
-    void anotherThreadWritesAViewWhileTheStoreGoesOn() throws Exception {
-        Busy busy = new Busy();
+    void viewCanBeWrittenFromAnotherThread() throws Exception {
+        RandomWrites writes = new RandomWrites();
         ExecutorService background = Executors.newSingleThreadExecutor();
         try {
             for (int round = 0; round < 20; round++) {
@@ -285,7 +291,7 @@ class StateCodecTest {
                 byte[] expected = written(view);
                 Future<byte[]> written = background.submit(() -> written(view));
                 do {
-                    busy.goOn();
+                    writes.applyNext();
                 } while (!written.isDone());
                 assertThat(Arrays.equals(written.get(), expected)).isTrue();
             }
@@ -313,7 +319,7 @@ class StateCodecTest {
     }
 
     @Test
-    void aStreamThatFailsIsNoState() {
+    void propagatesWriteFailure() {
         IOException full = new IOException("full");
         OutputStream out = new OutputStream() {
             @Override
@@ -325,7 +331,7 @@ class StateCodecTest {
     }
 
     @Test
-    void theLongestAndTheFarthestAreWrittenAndRead() throws IOException {
+    void extremeValuesRoundTrip() throws IOException {
         log.timeMs = 7;
         SessionStamp ahead = new SessionStamp(session(1), 1_024, 1, 7 + Sessions.LIFETIME_MS - 1);
         byte[] longest = new byte[Command.MAX_KEY_BYTES];

@@ -11,7 +11,9 @@ import io.raftd.kv.Command.Increment;
 import io.raftd.kv.Command.Put;
 import org.junit.jupiter.api.Test;
 
-/** What a command is expected to add is what it adds. */
+/**
+ * Tests that the store correctly predicts how much each command changes its estimated heap size.
+ */
 class StateGrowthTest {
     private final TestLog log = new TestLog();
     private final KeyValueStore store = new KeyValueStore();
@@ -28,7 +30,7 @@ class StateGrowthTest {
     }
 
     @Test
-    void ofEachKindOfCommand() {
+    void predictedGrowthMatchesActualGrowth() {
         assertGrowth(128 + 3 + 5, new Put(bytes("abc"), new byte[5]));
         assertGrowth(2, new Put(bytes("abc"), new byte[7]));
         assertGrowth(-7, new Put(bytes("abc"), new byte[0]));

@@ -18,14 +18,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A reader refuses whatever is not a state, and says where. */
+/**
+ * Tests that a malformed snapshot of the key-value store is rejected, with the byte offset of the
+ * problem.
+ */
 class StateReaderTest {
     private static final long LIFETIME = Sessions.LIFETIME_MS;
     private static final byte[] ID = new byte[16];
     private static final byte[] NONE = {};
     private static final int LONGEST = 16 << 20;
 
-    /** Reads it into a store and to be counted; both must do the same. */
+    /** Both summarizes and loads the state, and asserts that the two outcomes agree. */
     private static KeyValueStore read(byte[] state) throws IOException {
         StateSummary summary;
         try {
@@ -49,7 +52,7 @@ class StateReaderTest {
         return StateCodecTest.written(StateCodecTest.small().view());
     }
 
-    /** Index 9, time 10 ms, revision 5. */
+    /** Returns a header with applied index 9, cluster time 10 ms and revision 5. */
     private static RawState raw() {
         return RawState.of(9, 10, 5);
     }
@@ -62,7 +65,7 @@ class StateReaderTest {
         return raw().int64(0, 1).bytes(ID).int64(LIFETIME, 3);
     }
 
-    /** Of the only answer, to sequence 3. */
+    /** Returns a prefix that ends just before the cached result of sequence 3. */
     private static RawState rawAnswer() {
         return rawSession().int16(1).int64(3);
     }
@@ -192,12 +195,12 @@ class StateReaderTest {
 
     @ParameterizedTest
     @MethodSource({"headers", "items", "sessions", "answers"})
-    void whatNoStoreCouldHaveWrittenIsRefused(RawState raw, String message) {
+    void rejectsInvalidField(RawState raw, String message) {
         assertRefused(raw.toByteArray(), message);
     }
 
     @Test
-    void sequencesEndWithTheirWindowAndWithTheNumbers() {
+    void rejectsDuplicateOfMaximumSequence() {
         long last = Long.MAX_VALUE;
         RawState raw = raw().int64(0, 1).bytes(ID).int64(LIFETIME, last).int16(2);
         assertRefused(
@@ -218,7 +221,7 @@ class StateReaderTest {
     }
 
     @Test
-    void everyExtensionIsRefused() throws IOException {
+    void rejectsTrailingBytes() throws IOException {
         byte[] state = small();
         byte[] longer = Arrays.copyOf(state, state.length + 1);
         assertRefused(longer, "state, byte " + state.length + ": it goes on after its end");
@@ -257,7 +260,7 @@ class StateReaderTest {
     }
 
     @Test
-    void itMayComeInPiecesOfAnySize() throws IOException {
+    void handlesShortReads() throws IOException {
         KeyValueStore store = new KeyValueStore();
         TestLog log = new TestLog();
         SplittableRandom random = new SplittableRandom(52);
@@ -283,7 +286,7 @@ class StateReaderTest {
     }
 
     @Test
-    void aStreamThatFailsIsNoState() throws IOException {
+    void propagatesReadFailure() throws IOException {
         byte[] state = small();
         IOException broken = new IOException("broken");
         InputStream failing = new InputStream() {

@@ -6,7 +6,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
-/** Makes entries that follow each other, at a cluster time that the test moves. */
+/**
+ * Creates consecutive log entries for tests of the store. The test sets their cluster time through
+ * {@link #timeMs}.
+ */
 final class TestLog {
     long timeMs;
     private long index;

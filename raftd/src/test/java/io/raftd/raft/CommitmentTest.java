@@ -16,11 +16,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The restriction on elections, and when an entry is committed (paper 5.4; 3.6). */
+/**
+ * Tests the election restriction and the rules for committing entries (Raft paper 5.4, dissertation
+ * 3.6).
+ */
 class CommitmentTest {
     private static final ReplicaId N1 = TestCluster.id("n1");
 
-    /** The voter's terms behind genesis, the candidate's, and whether it is voted for. */
+    /**
+     * The columns are the terms in the voter's log, those in the candidate's log, and the decision.
+     */
     @Case("S4")
     @ParameterizedTest
     @CsvSource({
@@ -37,7 +42,7 @@ class CommitmentTest {
         "1 2  , 1 1 1 1 1, false",
         "1 1 1 1 1, 1 2  , true",
     })
-    void aVoteIsGivenOnlyToALogAtLeastAsNew(String voter, String candidate, boolean granted) {
+    void grantsVoteOnlyToUpToDateLog(String voter, String candidate, boolean granted) {
         TermLog log =
                 TestCluster.of("n2: " + candidate, "n1", "n3").at("n2").disk.log();
         TestCluster cluster = TestCluster.of("n1@2: " + voter, "n2", "n3");
@@ -55,7 +60,7 @@ class CommitmentTest {
     }
 
     @Test
-    void aCampaignTellsTheLastEntry() {
+    void voteRequestsCarryLastIndexAndTerm() {
         TestCluster cluster = TestCluster.of("n1: 1 1 4 4", "n2", "n3");
         cluster.skip(TestCluster.ELECTION_TIMEOUT);
         cluster.turn("n1", raft -> {});
@@ -72,7 +77,7 @@ class CommitmentTest {
         "1, 0, true", "3, 0, false", "3, 1, true", "3, 2, true", "5, 0, false", "5, 1, false",
         "5, 2, true", "5, 3, true", "5, 4, true", "4, 1, false", "4, 2, true", "2, 0, false",
     })
-    void anEntryIsCommittedOnceAMajorityHasIt(int size, int acks, boolean committed) {
+    void commitsOnceMajorityHasEntry(int size, int acks, boolean committed) {
         TestCluster cluster = TestCluster.of(size);
         cluster.elect("n1");
         long index = cluster.propose("n1", "x");
@@ -83,10 +88,12 @@ class CommitmentTest {
         assertThat(cluster.raft("n1").commit()).isEqualTo(committed ? index : index - 1);
     }
 
-    /** Figure 8: an entry of an earlier term is never counted, it follows one of this term. */
+    /**
+     * An entry of an earlier term commits only together with one of this term (paper, figure 8).
+     */
     @Case("S12")
     @Test
-    void onlyEntriesOfTheLeadersOwnTermAreCounted() {
+    void countsReplicasOnlyForEntriesOfCurrentTerm() {
         TestCluster cluster = TestCluster.of("n1@2: 1 2", "n2: 1", "n3: 1", "n4", "n5");
         cluster.turn("n1", raft -> raft.step(new Message.TimeoutNow(N1, N1, 2)));
         cluster.persist("n1");
@@ -105,7 +112,7 @@ class CommitmentTest {
     }
 
     @Test
-    void aNewLeaderCommitsWhatEarlierTermsLeftByAnEntryOfItsOwn() {
+    void newLeaderCommitsEarlierTermsWithItsNoop() {
         TestCluster cluster = TestCluster.of("n1: 1 2 2", "n2: 1 2", "n3: 1");
         cluster.elect("n1");
         assertThat(cluster.raft("n1").commit()).isEqualTo(5);
@@ -116,9 +123,9 @@ class CommitmentTest {
                         .containsExactly(0L, 1L, 2L, 2L, 3L));
     }
 
-    /** Leader completeness, paper 5.4.3: who lacks a committed entry gets no majority. */
+    /** Checks the Leader Completeness property (paper 5.4.3). */
     @Test
-    void whoLacksACommittedEntryIsNotElected() {
+    void nodeWithoutCommittedEntryIsNotElected() {
         TestCluster cluster = TestCluster.of(3);
         cluster.elect("n3");
         cluster.isolate("n1");
@@ -131,10 +138,10 @@ class CommitmentTest {
         assertThat(cluster.at("n1").applied).hasSize(4);
     }
 
-    /** The tail behind what the leader's message verified may be another leader's. */
+    /** Entries after the heartbeat's prevIndex may come from another leader. */
     @Case("S15")
     @Test
-    void aHeartbeatCommitsNoUnverifiedTail() {
+    void heartbeatDoesNotCommitUnverifiedEntries() {
         TestCluster cluster = TestCluster.of("n1: 1 1 2 2", "n2", "n3");
         TermLog leaders = cluster.log(1, 1, 3, 3);
         cluster.step(append("n2", "n1", 3, 3, 3, leaders, 5));
@@ -146,7 +153,7 @@ class CommitmentTest {
 
     @ParameterizedTest
     @CsvSource({"1, 1", "2, 2", "3, 3", "4, 3", "0, 1"})
-    void aFollowerCommitsWhatTheLeaderHasCommittedAndItHas(long leaders, long expected) {
+    void followerCommitsUpToLeaderCommitOrEndOfLog(long leaders, long expected) {
         TestCluster cluster = TestCluster.of("n1", "n2", "n3");
         cluster.step(append("n2", "n1", 1, 1, cluster.log(1, 1), leaders));
         cluster.settle();
@@ -155,14 +162,14 @@ class CommitmentTest {
     }
 
     @Test
-    void commitNeverGoesBack() {
+    void commitIndexNeverDecreases() {
         TestCluster cluster = TestCluster.of("n1", "n2", "n3");
         cluster.step(append("n2", "n1", 1, 1, cluster.log(1, 1), 3));
         cluster.step(append("n2", "n1", 1, 1, cluster.log(1, 1), 2));
         assertThat(cluster.raft("n1").commit()).isEqualTo(3);
     }
 
-    /** State machine safety, paper figure 3. */
+    /** Checks the State Machine Safety property (paper, figure 3). */
     @Test
     void aCommittedEntryIsNeverReplaced() {
         TestCluster cluster = TestCluster.of("n1", "n2", "n3");
@@ -174,7 +181,7 @@ class CommitmentTest {
     }
 
     @Test
-    void anAcknowledgementOfMoreThanTheLeaderHasCountsNothing() {
+    void ignoresAcknowledgementBeyondLeadersLog() {
         TestCluster cluster = TestCluster.of(3);
         cluster.elect("n1");
         long commit = cluster.raft("n1").commit();
@@ -184,10 +191,10 @@ class CommitmentTest {
         assertThat(cluster.raft("n1").hasDiverged()).isTrue();
     }
 
-    /** Acknowledgements too are counted by disk. */
+    /** A known node with a different disk is not a member either. */
     @Case("S5")
     @Test
-    void theAcknowledgementsOfStrangersCountNothing() {
+    void ignoresAcknowledgementsFromNonMembers() {
         TestCluster cluster = TestCluster.of(3);
         cluster.elect("n1");
         long index = cluster.propose("n1", "x");
@@ -198,7 +205,6 @@ class CommitmentTest {
         assertThat(cluster.raft("n1").commit()).isEqualTo(index - 1);
     }
 
-    /** Nothing more is proposed, and still the followers learn of the commit. */
     @Case("S19")
     @Test
     void followersLearnOfACommitOnAnIdleCluster() {
@@ -215,7 +221,7 @@ class CommitmentTest {
     }
 
     @Test
-    void followersLearnOfACommitSoonerThanByAHeartbeat() {
+    void followersLearnOfCommitBeforeNextHeartbeat() {
         TestCluster cluster = TestCluster.of(3);
         cluster.elect("n1");
         cluster.elapse(TestCluster.HEARTBEAT);

@@ -13,6 +13,10 @@ import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the binary format of cluster configurations, and the transitions from one configuration to
+ * the next.
+ */
 class ConfigurationCodecTest {
     private static final Member A =
             new Member(new ReplicaId("a", new UUID(0x0102030405060708L, 9)), "h:1");
@@ -24,7 +28,7 @@ class ConfigurationCodecTest {
             new Configuration(SIMPLE.current(), null, List.of(), new ReadLease(1000, 10_000));
 
     @Test
-    void theFormatToTheByte() {
+    void matchesGoldenBytes() {
         String a = "0161" + "0102030405060708" + "0000000000000009" + "03683a31";
         String b = "026232" + "ffffffffffffffff" + "fffffffffffffffe" + "00";
         HexFormat hex = HexFormat.of();
@@ -48,7 +52,7 @@ class ConfigurationCodecTest {
     }
 
     @Test
-    void theFeatureLevelGoesOnThroughAChangeOfMembers() {
+    void featureLevelSurvivesMembershipChange() {
         Configuration joint = LEASED.atLevel(2).towards(new Half(List.of(A, B), List.of()), null);
         assertThat(ConfigurationCodec.decode(ConfigurationCodec.encode(joint))).isEqualTo(joint);
         assertThat(joint.isJoint()).isTrue();
@@ -57,9 +61,9 @@ class ConfigurationCodecTest {
         assertThat(joint.left().towards(SIMPLE.current(), null).featureLevel()).isEqualTo(2);
     }
 
-    /** The first release reads neither; no later one may take them for something else. */
+    /** Version 4 is valid only for supported levels above the first. */
     @Test
-    void aFeatureLevelThatIsNotSupportedIsRefused() {
+    void rejectsUnsupportedFeatureLevel() {
         byte[] b = ConfigurationCodec.encode(SIMPLE.atLevel(2));
         for (byte level : new byte[] {0, 1, 3}) {
             b[1] = level;
@@ -70,7 +74,7 @@ class ConfigurationCodecTest {
     }
 
     @Test
-    void versionOneKnowsNobodyRemoved() {
+    void decodesVersionOneWithoutRemovedReplicas() {
         byte[] b = ConfigurationCodec.encode(JOINT);
         byte[] first = Arrays.copyOf(b, b.length - 1);
         first[0] = 1;
@@ -78,7 +82,7 @@ class ConfigurationCodecTest {
     }
 
     @Test
-    void aLeaseGoesOnThroughAChangeOfMembers() {
+    void leaseSurvivesMembershipChange() {
         Half both = new Half(List.of(A, B), List.of());
         Configuration joint = LEASED.towards(both, LEASED.lease());
         assertThat(joint.isJoint()).isTrue();
@@ -87,7 +91,7 @@ class ConfigurationCodecTest {
     }
 
     @Test
-    void aLeaseThatNobodyCouldKeepIsRefused() {
+    void rejectsLeaseOutOfRange() {
         byte[] b = ConfigurationCodec.encode(LEASED);
         b[b.length - 16] = (byte) 0x80;
         assertThatIllegalArgumentException()
@@ -96,7 +100,7 @@ class ConfigurationCodecTest {
     }
 
     @Test
-    void whoLeavesIsRememberedFromWhenTheOldHalfIsLeft() {
+    void recordsRemovedReplicasWhenChangeCompletes() {
         Half one = new Half(List.of(A), List.of());
         Half both = new Half(List.of(A, B), List.of());
         Configuration joint = Configuration.of(List.of(A, B)).towards(one, null);
@@ -110,7 +114,7 @@ class ConfigurationCodecTest {
     }
 
     @Test
-    void onlySoManyOfTheRemovedAreRemembered() {
+    void limitsNumberOfRemovedReplicas() {
         List<Member> many = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
             many.add(new Member(new ReplicaId("r" + i, new UUID(i, 0)), "h:1"));
@@ -125,15 +129,15 @@ class ConfigurationCodecTest {
     }
 
     @Test
-    void whatIsEncodedIsDecoded() {
+    void roundTrips() {
         for (Configuration c : List.of(SIMPLE, JOINT, LEASED, Configuration.of(List.of()))) {
             assertThat(ConfigurationCodec.decode(ConfigurationCodec.encode(c))).isEqualTo(c);
         }
     }
 
-    /** However long the bytes before are, and so wherever the writer has to make room. */
+    /** Varies the length so that the writer's buffer has to grow within different fields. */
     @Test
-    void configurationsOfAnyLengthAreWrittenWhole() {
+    void roundTripsAtEveryNodeIdLength() {
         for (int length = 1; length <= 255; length++) {
             Member m = new Member(new ReplicaId("n".repeat(length), new UUID(1, 2)), "h:1");
             Configuration c = new Configuration(new Half(List.of(m, A, B), List.of(m)), null);
@@ -153,7 +157,7 @@ class ConfigurationCodecTest {
     }
 
     @Test
-    void whatFollowsIsRefused() {
+    void rejectsTrailingBytes() {
         byte[] b = ConfigurationCodec.encode(SIMPLE);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ConfigurationCodec.decode(Arrays.copyOf(b, b.length + 1)))
@@ -161,7 +165,7 @@ class ConfigurationCodecTest {
     }
 
     @Test
-    void whatIsNotKnownIsRefused() {
+    void rejectsUnknownVersionAndInvalidFlag() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ConfigurationCodec.decode(new byte[] {5, 0, 0, 0}))
                 .withMessageContaining("version 5");
@@ -170,9 +174,9 @@ class ConfigurationCodecTest {
                 .withMessage("configuration has a flag of 2 at byte 1");
     }
 
-    /** Whatever is taken is what would be written: no two byte strings mean the same. */
+    /** The encoding is canonical: any accepted input re-encodes to the same bytes. */
     @Test
-    void garbageIsRefusedOrIsExactlyAConfiguration() {
+    void corruptInputIsRejectedOrRoundTrips() {
         Random random = new Random(11);
         int taken = 0;
         for (int i = 0; i < 100_000; i++) {
@@ -193,7 +197,7 @@ class ConfigurationCodecTest {
     }
 
     @Test
-    void whatDoesNotFitIsRefused() {
+    void refusesToEncodeOversizedOrNonAsciiFields() {
         Member longName = new Member(new ReplicaId("n".repeat(256), new UUID(0, 0)), "h:1");
         Member unicode = new Member(new ReplicaId("n\u00e9", new UUID(0, 0)), "h:1");
         for (List<Member> members :
@@ -216,7 +220,7 @@ class ConfigurationCodecTest {
     }
 
     @Test
-    void theNewestEntryIsInForceUntilItIsTruncated() {
+    void newestConfigurationAppliesUntilTruncated() {
         TermLog log = TermLog.of(SIMPLE)
                 .and(EntryType.CONFIGURATION, 1, ConfigurationCodec.encode(JOINT));
         ConfigurationHistory history = new ConfigurationHistory(null, log.entries());

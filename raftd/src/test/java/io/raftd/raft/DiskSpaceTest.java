@@ -7,7 +7,7 @@ import io.raftd.raft.Message.AppendReply;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Disks without room for new entries. */
+/** Tests leadership and replication when some replicas report a full disk. */
 class DiskSpaceTest {
     private static final long ET = TestCluster.ELECTION_TIMEOUT;
     private static final ReplicaId N1 = TestCluster.id("n1");
@@ -31,14 +31,14 @@ class DiskSpaceTest {
 
     @Case("S49")
     @Test
-    void aLeaderWithAFullDiskHandsOver() {
+    void leaderWithFullDiskTransfersLeadership() {
         fill("n1");
         assertThat(cluster.leader()).isEqualTo("n2");
         assertThat(cluster.raft("n2").diskSpace().blocking()).isEmpty();
     }
 
     @Test
-    void nothingIsGainedByAnotherLeaderWhileNoQuorumHasRoom() {
+    void leaderStaysIfNoQuorumHasSpace() {
         fill("n2");
         fill("n1");
         assertThat(cluster.leader()).isEqualTo("n1");
@@ -46,7 +46,7 @@ class DiskSpaceTest {
     }
 
     @Test
-    void aLeaderOfFiveHandsOverToOneWithRoom() {
+    void transferTargetIsVoterWithSpace() {
         TestCluster five = TestCluster.of(5);
         five.elect("n1");
         five.at("n2").disk.full = true;
@@ -56,9 +56,11 @@ class DiskSpaceTest {
         assertThat(five.leader()).isEqualTo("n3");
     }
 
-    /** Their disks may be just as full, and they would not hand over. */
+    /**
+     * Such nodes run an older version. Their disks may be full too, and they would keep leadership.
+     */
     @Test
-    void aLeaderDoesNotHandOverToNodesThatDoNotReportTheirDisks() {
+    void noTransferToNodesThatDoNotReportDiskSpace() {
         cluster.lose(m -> m instanceof AppendReply r && r.full() != null);
         cluster.at("n1").disk.full = true;
         for (int i = 0; i < 20; i++) {
@@ -72,7 +74,7 @@ class DiskSpaceTest {
     }
 
     @Test
-    void aFullFollowerGetsNoEntriesUntilItHasRoomAgain() {
+    void fullFollowerGetsNoEntriesUntilItHasSpace() {
         fill("n3");
         long index = cluster.propose("n1", "x");
         cluster.elapse(5 * ET);
@@ -84,9 +86,9 @@ class DiskSpaceTest {
         assertThat(cluster.at("n3").applied).hasSize((int) index);
     }
 
-    /** What the disks kept for the entries in hand suffices for it. */
+    /** A disk that reports full still has a reserve for the entries already proposed. */
     @Test
-    void fullFollowersGetWhatNoQuorumHasWithoutThem() {
+    void fullFollowersGetEntriesIfQuorumNeedsThem() {
         fill("n2", "n3");
         assertThat(cluster.raft("n1").diskSpace().blocking()).containsExactly(N2, N3);
         long index = cluster.propose("n1", "x");
@@ -95,7 +97,7 @@ class DiskSpaceTest {
     }
 
     @Test
-    void whenAVoterWithRoomIsDownAFullOneIsNeeded() {
+    void fullFollowerGetsEntriesWhenAnotherVoterIsDown() {
         fill("n3");
         cluster.crash("n2");
         cluster.elapse(ET);
@@ -106,7 +108,7 @@ class DiskSpaceTest {
     }
 
     @Test
-    void aNewLeaderAsksAgainWhoseDiskIsFull() {
+    void newLeaderDiscardsOldDiskReports() {
         fill("n2", "n3");
         cluster.elect("n2");
         cluster.at("n2").disk.full = false;

@@ -8,14 +8,15 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * The directory of n3 was put back from a copy that is older than a vote, so that term 2 has had
- * two leaders: n1, elected by n1 and n3, and then n2, elected by n2 and n3.
+ * Tests that replicas detect incompatible histories. In each test, n3 is restored from an older
+ * copy of its directory and votes twice in term 2. That term therefore has two leaders, first n1
+ * and then n2.
  */
 class DivergenceTest {
     private final TestCluster cluster = TestCluster.of(3);
     private final List<Event> events = new ArrayList<>();
 
-    /** Both leaders of term 2 have committed {@code commands}, and n1 is down since. */
+    /** Makes both leaders of term 2 commit their own versions of the commands. Leaves n1 down. */
     private void committedTwice(String... commands) {
         cluster.elect("n2");
         cluster.elapse(TestCluster.HEARTBEAT);
@@ -43,12 +44,12 @@ class DivergenceTest {
             cluster.settle();
         }
         cluster.elapse(TestCluster.HEARTBEAT);
-        cluster.tell = (replica, ready) -> events.addAll(ready.events());
+        cluster.onTurn = (replica, ready) -> events.addAll(ready.events());
     }
 
     @Case("S46")
     @Test
-    void aHeartbeatIsEnoughToNoticeIt() {
+    void heartbeatRevealsDivergence() {
         committedTwice("a", "b");
         TermLog own = cluster.at("n1").disk.log();
         cluster.start("n1");
@@ -68,9 +69,9 @@ class DivergenceTest {
                 .hasSize(1);
     }
 
-    /** The leader does not know the checksum of the entry that it probes, but sends entries. */
+    /** A probe may lack a checksum, so the entries themselves must also reveal the divergence. */
     @Test
-    void entriesThatContradictAreNotTaken() {
+    void rejectsEntriesFromDivergedLeader() {
         committedTwice("a", "b");
         cluster.start("n1");
         cluster.lose(m -> m instanceof Message.AppendEntries a && a.entries().isEmpty());
@@ -83,7 +84,7 @@ class DivergenceTest {
     }
 
     @Test
-    void twoLeadersOfOneTermNoticeEachOther() {
+    void detectsSecondLeaderInSameTerm() {
         committedTwice();
         Message.AppendEntries heartbeat = new Message.AppendEntries(
                 TestCluster.id("n1"), TestCluster.id("n2"), 2, 1, 0, 1, 0, 0, List.of());
@@ -94,9 +95,9 @@ class DivergenceTest {
         assertThat(cluster.raft("n2").hasDiverged()).as("after a long time").isFalse();
     }
 
-    /** n2 was put back from before it led term 2, leads it again, and n3 follows it as before. */
+    /** Such a reply arrives if n2 is restored from an older copy and wins term 2 a second time. */
     @Test
-    void anAnswerToAnEarlierLifeOfTheLeaderIsNoticed() {
+    void detectsAcknowledgementBeyondLeadersLog() {
         committedTwice("a", "b");
         long end = cluster.raft("n2").lastIndex();
         cluster.step(
@@ -105,9 +106,8 @@ class DivergenceTest {
         assertThat(cluster.raft("n2").hasDiverged()).isTrue();
     }
 
-    /** The snapshot ends with an entry of the other history. */
     @Test
-    void aSnapshotOfTheOtherHistoryIsNotTaken() {
+    void detectsSnapshotFromDivergedLeader() {
         committedTwice("a", "b");
         Snapshot snapshot = cluster.takeSnapshot("n2");
         cluster.start("n1");

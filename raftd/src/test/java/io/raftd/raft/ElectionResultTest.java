@@ -12,6 +12,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
+/** Tests the binary format of the election result that a leader stores in its first log entry. */
 class ElectionResultTest {
     private static final ReplicaId A = new ReplicaId("a", new UUID(0x0102030405060708L, 9));
     private static final ReplicaId B = new ReplicaId("b2", new UUID(-1, -2));
@@ -31,7 +32,7 @@ class ElectionResultTest {
     }
 
     @Test
-    void theFormatToTheByte() {
+    void matchesGoldenBytes() {
         String a = "0161" + "0102030405060708" + "0000000000000009";
         String b = "026232" + "ffffffffffffffff" + "fffffffffffffffe";
         String ms = "00000000000000d5";
@@ -44,14 +45,14 @@ class ElectionResultTest {
     }
 
     @Test
-    void whatIsEncodedIsDecoded() {
+    void roundTrips() {
         for (ElectionResult r : List.of(FULL, BARE)) {
             assertThat(of(r.encode())).isEqualTo(r);
         }
     }
 
     @Test
-    void anEntryThatTellsNothingOrIsCutOffIsNoResult() {
+    void payloadOfWrongLengthYieldsNull() {
         byte[] b = FULL.encode();
         for (int n = 0; n < b.length; n++) {
             assertThat(of(Arrays.copyOf(b, n))).isNull();
@@ -60,7 +61,7 @@ class ElectionResultTest {
     }
 
     @Test
-    void whatALaterVersionWritesIsNoResult() {
+    void unknownVersionOrReasonYieldsNull() {
         byte[] version = FULL.encode();
         version[0] = 2;
         assertThat(of(version)).isNull();
@@ -70,7 +71,7 @@ class ElectionResultTest {
     }
 
     @Test
-    void garbageIsNoResultOrIsExactlyOne() {
+    void corruptPayloadYieldsNullOrRoundTrips() {
         Random random = new Random(11);
         int taken = 0;
         for (int i = 0; i < 100_000; i++) {

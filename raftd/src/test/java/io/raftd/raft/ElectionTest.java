@@ -22,11 +22,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Leader election (paper 5.2; 3.4). */
+/** Tests leader election: timeouts, voting and vote counting (Raft paper 5.2, dissertation 3.4). */
 class ElectionTest {
     private static final ReplicaId N1 = TestCluster.id("n1");
 
-    /** A cluster whose n1 is a candidate of term 1 with its own vote; what it sent is gone. */
+    /** Returns a cluster in which n1 is a candidate in term 1. Its vote requests are dropped. */
     private static TestCluster candidacy(int size) {
         TestCluster cluster = TestCluster.of(size);
         cluster.turn("n1", raft -> raft.step(new TimeoutNow(N1, N1, 0)));
@@ -40,7 +40,7 @@ class ElectionTest {
     }
 
     @Test
-    void aClusterElectsOneLeaderOfTermOne() {
+    void electsOneLeaderInFirstTerm() {
         TestCluster cluster = TestCluster.of(3);
         cluster.elapse(2 * TestCluster.ELECTION_TIMEOUT);
         assertThat(cluster.leader()).isEqualTo("n1");
@@ -50,7 +50,7 @@ class ElectionTest {
     }
 
     @Test
-    void theTimeoutIsDrawnFromOnceToTwiceItsMinimum() {
+    void timeoutIsRandomBetweenMinimumAndTwiceMinimum() {
         Set<Long> waits = new HashSet<>();
         for (int seed = 0; seed < 200; seed++) {
             Random random = new Random(seed);
@@ -72,7 +72,7 @@ class ElectionTest {
     }
 
     @Test
-    void aCandidateBeginsATermVotesForItselfAndAsksAllOthersAtOnce() {
+    void candidateIncrementsTermAndRequestsVotes() {
         TestCluster cluster = TestCluster.of("n1@4: 1 3", "n2", "n3");
         cluster.turn("n1", raft -> raft.step(new TimeoutNow(TestCluster.id("n2"), N1, 4)));
         cluster.persist("n1");
@@ -83,7 +83,7 @@ class ElectionTest {
                         new RequestVote(N1, TestCluster.id("n3"), 5, 3, 3, true));
     }
 
-    /** The answers + granted, - refused, . none; after the candidate's own vote. */
+    /** Each character is another voter's reply: '+' grants, '-' refuses, and '.' is silence. */
     @Case("S5")
     @ParameterizedTest
     @CsvSource({
@@ -104,7 +104,7 @@ class ElectionTest {
         "4, +.. , CANDIDATE",
         "4, ++. , LEADER",
     })
-    void aMajorityOfAllVotersElects(int size, String answers, RoleName role) {
+    void winningNeedsMajorityOfAllVoters(int size, String answers, RoleName role) {
         TestCluster cluster = candidacy(size);
         for (int i = 0; i < answers.length(); i++) {
             if (answers.charAt(i) != '.') {
@@ -117,7 +117,7 @@ class ElectionTest {
 
     @Case("S5")
     @Test
-    void aVoterCountsOnce() {
+    void duplicateVoteCountsOnce() {
         TestCluster cluster = candidacy(5);
         vote(cluster, "n2", VoteReason.GRANTED);
         vote(cluster, "n2", VoteReason.GRANTED);
@@ -126,7 +126,7 @@ class ElectionTest {
 
     @Case("S5")
     @Test
-    void theVotesOfStrangersAndOfLostDisksCountNothing() {
+    void ignoresVotesFromNonMembersAndReplacedDisks() {
         TestCluster cluster = candidacy(3);
         vote(cluster, "n9", VoteReason.GRANTED);
         ReplicaId lostDisk = new ReplicaId("n2", new UUID(0, 99));
@@ -136,7 +136,7 @@ class ElectionTest {
 
     @Case("S5")
     @Test
-    void votesOfAnEarlierTermAndOpinionsCountNothing() {
+    void candidateIgnoresStaleVotesAndPreVotes() {
         TestCluster cluster = candidacy(3);
         cluster.step(new VoteReply(TestCluster.id("n2"), N1, 0, VoteReason.GRANTED));
         cluster.step(new PreVoteReply(TestCluster.id("n2"), N1, 1, 1, VoteReason.GRANTED));
@@ -153,7 +153,7 @@ class ElectionTest {
         "n2, n3, ALREADY_VOTED",
         "n3, n2, ALREADY_VOTED"
     })
-    void oneVoteATermFirstComeFirstServed(String votedFor, String candidate, VoteReason answer) {
+    void grantsOneVotePerTerm(String votedFor, String candidate, VoteReason answer) {
         TestCluster cluster = TestCluster.of("n1@1", "n2", "n3");
         if (votedFor != null) {
             cluster.step(requestVote(votedFor, "n1", 1, cluster.log()));
@@ -170,7 +170,7 @@ class ElectionTest {
     @Case("S3")
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void theVoteStaysWhenALeaderOrCandidateStepsDownWithinItsTerm(boolean elected) {
+    void keepsVoteWhenSteppingDownWithinTerm(boolean elected) {
         TestCluster cluster = candidacy(3);
         if (elected) {
             vote(cluster, "n2", VoteReason.GRANTED);
@@ -191,7 +191,7 @@ class ElectionTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
-    void aCandidateFollowsWhoeverLeadsItsTermOrANewerOne(long term) {
+    void candidateFollowsLeaderOfSameOrHigherTerm(long term) {
         TestCluster cluster = candidacy(3);
         cluster.step(append("n2", "n1", term, 1, cluster.log(term), 1));
         assertThat(cluster.raft("n1").roleName()).isEqualTo(RoleName.FOLLOWER);
@@ -202,7 +202,7 @@ class ElectionTest {
     }
 
     @Test
-    void aSplitVoteIsTriedAgainInANewTerm() {
+    void retriesSplitVoteInNewTerm() {
         TestCluster cluster = TestCluster.of(4);
         cluster.turn("n1", raft -> raft.step(new TimeoutNow(N1, N1, 0)));
         ReplicaId n2 = TestCluster.id("n2");
@@ -218,7 +218,7 @@ class ElectionTest {
     }
 
     @Test
-    void aVoteGivenPutsOffTheVotersOwnElection() {
+    void grantingVoteResetsElectionTimer() {
         TestCluster cluster = TestCluster.of(3);
         cluster.skip(TestCluster.ELECTION_TIMEOUT / 2);
         cluster.step(requestVote("n2", "n1", 1, cluster.log()));
@@ -226,9 +226,9 @@ class ElectionTest {
                 .isEqualTo(cluster.now() + TestCluster.SETTINGS.electionTimeout());
     }
 
-    /** The write that ends is an earlier one. */
+    /** The first write to complete is an earlier one that does not contain the vote. */
     @Test
-    void aCandidatesOwnVoteCountsFromWhenItIsDurable() {
+    void ownVoteCountsOnlyOnceDurable() {
         TestCluster cluster = TestCluster.of(1);
         cluster.settle();
         cluster.step(requestVote("n9", "n1", 5, cluster.log()));
@@ -241,9 +241,9 @@ class ElectionTest {
         assertThat(cluster.raft("n1").roleName()).isEqualTo(RoleName.LEADER);
     }
 
-    /** It had given up on that term's leader, and now it has voted for the next. */
+    /** After voting for n2, n1 must not campaign when its own pre-votes are granted. */
     @Test
-    void aPreCandidateThatGivesItsVoteWaitsLikeAnyVoter() {
+    void preCandidateAbandonsCampaignAfterVoting() {
         TestCluster cluster = TestCluster.of("n1@1", "n2@1", "n3@1");
         cluster.skip(TestCluster.ELECTION_TIMEOUT);
         cluster.turn("n1", raft -> {});
@@ -256,7 +256,7 @@ class ElectionTest {
     }
 
     @Test
-    void aVoteRefusedPutsOffNothing() {
+    void refusingVoteKeepsElectionTimer() {
         TestCluster cluster = TestCluster.of("n1: 1 1", "n2", "n3");
         long due = cluster.raft("n1").nextTick();
         cluster.skip(1);
@@ -265,7 +265,7 @@ class ElectionTest {
     }
 
     @Test
-    void aLeaderSaysSoAtOnceAndWithEveryHeartbeat() {
+    void newLeaderSendsNoopAndThenHeartbeats() {
         TestCluster cluster = candidacy(3);
         vote(cluster, "n2", VoteReason.GRANTED);
         assertThat(cluster.take(AppendEntries.class))
@@ -283,7 +283,7 @@ class ElectionTest {
     }
 
     @Test
-    void whoIsNoVoterNeverCampaigns() {
+    void nonVoterNeverCampaigns() {
         Configuration others = TestCluster.members(List.of("n2", "n3"));
         TermLog log = TermLog.of(others);
         Raft n1 = new Raft(
@@ -301,9 +301,9 @@ class ElectionTest {
         assertThat(n1.nextTick()).isEqualTo(6 * TestCluster.SETTINGS.electionTimeout());
     }
 
-    /** Its vote could be a second one: the disk that gave the first is lost. */
+    /** The node may already have voted in this term with a disk that it has since lost. */
     @Test
-    void whoWasNeverListedDoesNotVote() {
+    void nodeThatWasNeverMemberDoesNotVote() {
         TermLog log = TermLog.of(TestCluster.members(List.of("n2", "n3")));
         Raft n1 = new Raft(
                 N1,
@@ -325,10 +325,10 @@ class ElectionTest {
                         new PreVoteReply(N1, TestCluster.id("n2"), 1, 2, VoteReason.NOT_A_MEMBER));
     }
 
-    /** A learner votes when asked, but its vote is none. */
+    /** A learner grants its vote when asked, but the candidate does not count it. */
     @Case({"S5", "S32/quorum"})
     @Test
-    void aLearnersVoteCountsNothing() {
+    void learnerVoteDoesNotCount() {
         List<Member> all = TestCluster.members(List.of("n1", "n2", "n3")).members();
         TermLog log = TermLog.of(new Configuration(
                 new Configuration.Half(all.subList(0, 2), all.subList(2, 3)), null));
@@ -354,9 +354,9 @@ class ElectionTest {
         assertThat(n3.vote()).isEqualTo(N1);
     }
 
-    /** A voter may not know the newest configuration yet. */
+    /** The candidate may be a member of a configuration that the voter has not received yet. */
     @Test
-    void aStrangersCampaignIsJudgedByItsLog() {
+    void votesForUnknownCandidateOnlyIfItsLogIsUpToDate() {
         TestCluster cluster = TestCluster.of("n1: 1", "n2", "n3");
         cluster.step(requestVote("n9", "n1", 5, cluster.log()));
         assertThat(cluster.raft("n1").term()).isEqualTo(1);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The record's format, which stays as it is for ever. */
+/** Tests the encoding and validation of log records, and pins the released format. */
 class EntryTest {
     private static final Entry GOLDEN = Entry.encode(
             EntryType.COMMAND,
@@ -26,14 +26,14 @@ class EntryTest {
     }
 
     @Test
-    void theFormatToTheByte() {
+    void matchesGoldenBytes() {
         assertThat(HexFormat.of().formatHex(bytes(GOLDEN)))
                 .isEqualTo("00000033" + "c0f84ffb" + "21222324" + "01030000" + "0102030405060708"
                         + "1112131415161718" + "0000000000000031" + "0000000000000041" + "707574");
     }
 
     @Test
-    void theChecksumIsTheCrc32cOfAllButItself() {
+    void checksumIsCrc32cOfAllOtherBytes() {
         byte[] b = bytes(GOLDEN);
         CRC32C crc = new CRC32C();
         crc.update(b, 0, 4);
@@ -42,7 +42,7 @@ class EntryTest {
     }
 
     @Test
-    void aViewReadsWhatWasWritten() {
+    void viewReadsAllFieldsAtAnOffset() {
         byte[] around = new byte[200];
         System.arraycopy(bytes(GOLDEN), 0, around, 17, GOLDEN.length());
         assertThat(Entry.defect(around, 17, 183)).isNull();
@@ -90,16 +90,16 @@ class EntryTest {
 
     @ParameterizedTest
     @CsvSource({"-1", "0", "47", "16777217", "2147483647", "-2147483648"})
-    void aLengthThatCannotBeIsADefectWhateverFollows(int length) {
+    void lengthOutOfRangeIsADefect(int length) {
         byte[] b = bytes(GOLDEN);
         Binary.putInt(b, 0, length);
         assertThat(Entry.defect(b, 0, b.length)).contains("record length " + length);
     }
 
-    /** Sound, but of a later version: it is named as what it is. */
+    /** The checksum is valid, so the error must report an unknown format and not corruption. */
     @ParameterizedTest
     @CsvSource({"12, 2", "13, 0", "13, 4", "13, -1", "14, 1", "15, 1"})
-    void whatThisVersionDoesNotKnowIsADefect(int offset, byte value) {
+    void unknownHeaderValueIsADefect(int offset, byte value) {
         byte[] b = bytes(GOLDEN);
         b[offset] = value;
         CRC32C crc = new CRC32C();
@@ -124,7 +124,7 @@ class EntryTest {
     }
 
     @Test
-    void entriesDifferByAnyByte() {
+    void equalityComparesRecordBytes() {
         Entry.Place place = new Entry.Place(1, 1, 0, 0, 0);
         Entry a = Entry.encode(EntryType.COMMAND, place, new byte[] {1});
         assertThat(a).isNotEqualTo(Entry.encode(EntryType.COMMAND, place, new byte[] {2}));
@@ -133,7 +133,7 @@ class EntryTest {
     }
 
     @Test
-    void genesisIsTheSameForAllAndAnotherForEachCluster() {
+    void genesisEntryIsDeterministicAndDiffersPerCluster() {
         Configuration c = TestCluster.members(List.of("n1", "n2"));
         Entry genesis = Entry.genesis(TermLog.CLUSTER, c, 9);
         assertThat(genesis).isEqualTo(Entry.genesis(TermLog.CLUSTER, c, 9)).hasToString("(1,0)");
@@ -146,14 +146,14 @@ class EntryTest {
 
     @ParameterizedTest
     @CsvSource({"NOOP, 1", "CONFIGURATION, 2", "COMMAND, 3"})
-    void theCodesOfTheTypesStay(EntryType type, byte code) {
+    void entryTypeCodesAreStable(EntryType type, byte code) {
         assertThat(type.code()).isEqualTo(code);
         assertThat(EntryType.of(code)).isEqualTo(type);
     }
 
     @ParameterizedTest
     @CsvSource({"0", "4", "-1"})
-    void aTypeThatIsNotKnownIsRefused(byte code) {
+    void rejectsUnknownEntryType(byte code) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> EntryType.of(code))
                 .withMessageContaining("entry type " + code);
@@ -170,14 +170,14 @@ class EntryTest {
         "DISK_STALLED, 7",
         "REBUILDING, 8",
     })
-    void theCodesOfVoteReasonsStay(VoteReason reason, int code) {
+    void voteReasonCodesAreStable(VoteReason reason, int code) {
         assertThat(reason.code()).isEqualTo(code);
         assertThat(VoteReason.of(code)).isEqualTo(reason);
     }
 
     @ParameterizedTest
     @CsvSource({"0", "9", "-1"})
-    void aVoteReasonThatIsNotKnownIsRefused(int code) {
+    void rejectsUnknownVoteReason(int code) {
         assertThatIllegalArgumentException().isThrownBy(() -> VoteReason.of(code));
     }
 }

@@ -11,7 +11,9 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the core tells of its decisions, so that they can be explained later. */
+/**
+ * Tests the events that the consensus core emits to explain elections, step-downs and snapshots.
+ */
 class EventsTest {
     private static final ReplicaId N1 = TestCluster.id("n1");
     private static final ReplicaId N2 = TestCluster.id("n2");
@@ -19,28 +21,28 @@ class EventsTest {
 
     private final TestCluster cluster = TestCluster.of(3);
 
-    /** What each replica has told, behind its id. */
-    private final List<Told> told = new ArrayList<>();
+    /** All emitted events, each with the name of its node. */
+    private final List<Emitted> emitted = new ArrayList<>();
 
-    private record Told(String by, Event event) {}
+    private record Emitted(String by, Event event) {}
 
     @BeforeEach
     void n1Leads() {
         cluster.elect("n1");
         cluster.elapse(TestCluster.HEARTBEAT);
-        cluster.tell = (replica, ready) ->
-                ready.events().forEach(e -> told.add(new Told(replica.id.node(), e)));
+        cluster.onTurn = (replica, ready) ->
+                ready.events().forEach(e -> emitted.add(new Emitted(replica.id.node(), e)));
     }
 
     private <E extends Event> List<E> of(String node, Class<E> type) {
-        return told.stream()
+        return emitted.stream()
                 .filter(t -> t.by.equals(node) && type.isInstance(t.event))
                 .map(t -> type.cast(t.event))
                 .toList();
     }
 
     @Test
-    void aTimeoutNamesTheSilentLeaderAndForHowLong() {
+    void timeoutReportsLastLeaderAndSilence() {
         cluster.crash("n1");
         cluster.elapse(3 * TestCluster.ELECTION_TIMEOUT);
         String winner = requireNonNull(cluster.leader());
@@ -56,7 +58,7 @@ class EventsTest {
     }
 
     @Test
-    void aLeaderWithoutAQuorumNamesTheSilentAndTellsWhenThereIsOneAgain() {
+    void reportsQuorumLostAndRegained() {
         cluster.isolate("n1");
         cluster.elapse(2 * TestCluster.ELECTION_TIMEOUT);
         assertThat(of("n1", Event.QuorumLost.class))
@@ -72,7 +74,7 @@ class EventsTest {
     }
 
     @Test
-    void aVoteThatTheLeaderAskedForIsToldAsSuchWithWhomTheVoterHears() {
+    void electionEventsIdentifyLeadershipTransfer() {
         cluster.turn("n1", raft -> raft.transferLeadership(N3));
         cluster.settle();
         assertThat(of("n1", Event.HandoverBegun.class))
@@ -88,7 +90,7 @@ class EventsTest {
     }
 
     @Test
-    void aTransferThatIsGivenUpIsTold() {
+    void reportsAbortedTransfer() {
         cluster.crash("n3");
         cluster.turn("n1", raft -> raft.transferLeadership(N3));
         cluster.elapse(2 * TestCluster.ELECTION_TIMEOUT);
@@ -98,14 +100,14 @@ class EventsTest {
     }
 
     @Test
-    void whoMeetsANewerTermNamesIt() {
+    void stepDownNamesNodeWithHigherTerm() {
         cluster.step(new Message.RequestVote(N2, N1, 5, 9, 1, true));
         assertThat(of("n1", Event.SteppedDown.class))
                 .containsExactly(new Event.SteppedDown(1, StepDownReason.NEWER_TERM, N2));
     }
 
     @Test
-    void aRefusalTellsWhichLeaderIsHeard() {
+    void refusedVoteNamesCurrentLeader() {
         cluster.elapse(TestCluster.HEARTBEAT / 2);
         cluster.step(new Message.PreVote(N3, N2, 2, 2, 1));
         Event.VoteCast cast = of("n2", Event.VoteCast.class).get(0);
@@ -115,7 +117,7 @@ class EventsTest {
     }
 
     @Test
-    void snapshotsAreTakenAndSent() {
+    void reportsSnapshotTakenAndSent() {
         cluster.isolate("n3");
         cluster.propose("n1", "x");
         cluster.elapse(TestCluster.HEARTBEAT);
@@ -130,7 +132,7 @@ class EventsTest {
     }
 
     @Test
-    void theLogTellsEveryFollowerHowItsLeaderWasElected() {
+    void followersLearnElectionResultFromLog() {
         cluster.turn("n1", raft -> raft.transferLeadership(N3));
         cluster.settle();
         ElectionResult result = of("n3", Event.LeaderElected.class).get(0).result();
@@ -146,7 +148,7 @@ class EventsTest {
     }
 
     @Test
-    void whoWasDeadMeanwhileLearnsOfAllElectionsInTheirOrder() {
+    void restartedNodeLearnsMissedElectionsInOrder() {
         cluster.crash("n3");
         List<ElectionResult> results = new ArrayList<>();
         for (String next : List.of("n2", "n1", "n2")) {
@@ -164,10 +166,10 @@ class EventsTest {
     }
 
     @Test
-    void whoRefusedIsInTheResult() {
+    void electionResultListsRefusals() {
         TestCluster behind = TestCluster.of("n1: 1", "n2: 1 1", "n3: 1");
         List<ElectionResult> results = new ArrayList<>();
-        behind.tell = (replica, ready) -> ready.events().forEach(e -> {
+        behind.onTurn = (replica, ready) -> ready.events().forEach(e -> {
             if (e instanceof Event.LeaderElected elected) {
                 results.add(elected.result());
             }

@@ -12,12 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Snapshots in place of entries that the leader no longer has (dissertation chapter 5). */
+/**
+ * Tests how a follower catches up from a snapshot when the leader has compacted the entries that it
+ * needs (Raft dissertation, chapter 5).
+ */
 class InstallSnapshotTest {
     private static final ReplicaId N1 = TestCluster.id("n1");
     private static final ReplicaId N3 = TestCluster.id("n3");
 
-    /** Chunks of 100 bytes, one entry kept behind a snapshot, hardly any in memory. */
+    /** Uses 100-byte chunks, keeps one entry at compaction, and caches almost no entries. */
     private static final Settings SMALL = new Settings(
             TestCluster.SETTINGS.electionTimeout(),
             TestCluster.SETTINGS.heartbeat(),
@@ -30,7 +33,7 @@ class InstallSnapshotTest {
 
     private final TestCluster cluster = new TestCluster(SMALL, "n1", "n2", "n3");
 
-    /** n3 lacks ten entries that n1 and n2 have compacted away. */
+    /** Makes n3 miss ten entries, compacts the logs of n1 and n2, and returns their snapshot. */
     private Snapshot leaveN3Behind() {
         cluster.elect("n1");
         cluster.elapse(TestCluster.HEARTBEAT);
@@ -45,7 +48,7 @@ class InstallSnapshotTest {
 
     @Case("S20/compaction")
     @Test
-    void aFollowerBehindTheLogIsSentTheSnapshotInChunks() {
+    void sendsSnapshotInChunksToLaggingFollower() {
         Snapshot taken = leaveN3Behind();
         List<InstallSnapshot> sent = new ArrayList<>();
         cluster.lose(m -> {
@@ -68,10 +71,10 @@ class InstallSnapshotTest {
         assertThat(cluster.raft("n1").snapshotsInUse()).isEmpty();
     }
 
-    /** No entry is written meanwhile. */
+    /** The leader must stop probing even though no new entry is proposed during the transfer. */
     @Case("S24")
     @Test
-    void behindASnapshotEntriesStreamAgain() {
+    void replicationResumesAfterSnapshot() {
         leaveN3Behind();
         cluster.heal();
         cluster.elapse(2 * TestCluster.HEARTBEAT);
@@ -86,9 +89,11 @@ class InstallSnapshotTest {
                 .satisfies(m -> assertThat(m.entries()).hasSize(1));
     }
 
-    /** It asked for pre-votes while the snapshot was being read, and one comes after that. */
+    /**
+     * n3 starts a pre-vote while it loads the snapshot. The lease in the snapshot must cancel it.
+     */
     @Test
-    void aLeaseThatASnapshotBringsIsWaitedOut() {
+    void honorsLeaseLearnedFromSnapshot() {
         cluster.elect("n1");
         cluster.elapse(TestCluster.HEARTBEAT);
         cluster.isolate("n3");
@@ -113,10 +118,10 @@ class InstallSnapshotTest {
         assertThat(cluster.raft("n3").roleName()).isEqualTo(Event.RoleName.FOLLOWER);
     }
 
-    /** It had fetched an older one from another leader. */
+    /** The follower may have installed an older snapshot from another leader. */
     @Case("S24")
     @Test
-    void anOlderSnapshotThanTheOneUnderWayIsGoodEnoughIfTheLogReachesItsEnd() {
+    void transferStopsOnceFollowerCanContinueFromLog() {
         Snapshot taken = leaveN3Behind();
         cluster.lose(m -> m instanceof InstallSnapshot);
         cluster.elapse(2 * TestCluster.HEARTBEAT);
@@ -127,7 +132,7 @@ class InstallSnapshotTest {
         assertThat(cluster.raft("n1").snapshotsInUse()).isEmpty();
     }
 
-    /** So much of the snapshot has come to n3 when the link breaks. */
+    /** Breaks the link during the transfer. Returns the number of bytes that n3 has stored. */
     private int breakOff() {
         int[] sent = new int[1];
         cluster.lose(m -> m instanceof InstallSnapshot && ++sent[0] >= 4);
@@ -138,7 +143,7 @@ class InstallSnapshotTest {
         return staged;
     }
 
-    /** From now on nothing is lost; counts the bytes of snapshots that are sent. */
+    /** Heals the network and returns a counter of the snapshot bytes sent from now on. */
     private long[] countBytes() {
         long[] bytes = new long[1];
         cluster.lose(m -> {
@@ -149,7 +154,7 @@ class InstallSnapshotTest {
     }
 
     @Test
-    void aTransferThatBreaksOffGoesOnWhereItStopped() {
+    void interruptedTransferResumes() {
         Snapshot taken = leaveN3Behind();
         int staged = breakOff();
         long[] bytes = countBytes();
@@ -159,7 +164,7 @@ class InstallSnapshotTest {
     }
 
     @Test
-    void aRestartOfTheReceiverLosesNothingThatWasStaged() {
+    void transferResumesAfterReceiverRestarts() {
         Snapshot taken = leaveN3Behind();
         int staged = breakOff();
         cluster.crash("n3");
@@ -170,9 +175,9 @@ class InstallSnapshotTest {
         assertThat(bytes[0]).isEqualTo(taken.bytes() - staged);
     }
 
-    /** Snapshots at one point are equal, whoever took them. */
+    /** This works because all nodes write identical snapshots at the same index. */
     @Test
-    void anotherLeaderGoesOnWithTheTransfer() {
+    void newLeaderResumesTransfer() {
         Snapshot taken = leaveN3Behind();
         int staged = breakOff();
         cluster.crash("n1");
@@ -184,7 +189,7 @@ class InstallSnapshotTest {
     }
 
     @Test
-    void aSnapshotThatIsGoneIsReplacedByTheNewest() {
+    void deletedSnapshotIsReplacedByNewest() {
         Snapshot taken = leaveN3Behind();
         cluster.lose(m -> m instanceof InstallReply);
         cluster.elapse(TestCluster.HEARTBEAT);
@@ -202,7 +207,7 @@ class InstallSnapshotTest {
         assertThat(cluster.at("n3").applied).isEqualTo(cluster.at("n1").applied);
     }
 
-    /** n1 sends n3 a snapshot, and hears nothing of it. */
+    /** Starts a snapshot transfer from n1 to n3, and drops n3's progress reports. */
     private Snapshot beginATransfer() {
         Snapshot taken = leaveN3Behind();
         cluster.lose(m -> m instanceof InstallReply);
@@ -218,9 +223,9 @@ class InstallSnapshotTest {
         }
     }
 
-    /** However many snapshots are taken meanwhile. */
+    /** The entries are kept even if the leader takes newer snapshots meanwhile. */
     @Test
-    void whatFollowsASnapshotThatIsUnderWayIsKept() {
+    void keepsEntriesAfterSnapshotBeingSent() {
         Snapshot taken = beginATransfer();
         for (int i = 0; i < 3; i++) {
             proposeTo("n1", 5);
@@ -234,7 +239,7 @@ class InstallSnapshotTest {
     }
 
     @Test
-    void anAnswerAboutAnotherSnapshotMovesNothing() {
+    void ignoresReplyAboutAnotherSnapshot() {
         Snapshot taken = beginATransfer();
         Ready ready = cluster.turn("n1", raft -> {
             long term = raft.term();
@@ -249,9 +254,9 @@ class InstallSnapshotTest {
         assertThat(ready.chunkReads()).hasSize(1);
     }
 
-    /** Its bytes were being read when another one took its place. */
+    /** A newer snapshot replaces the old one while a chunk of the old one is being read. */
     @Test
-    void bytesOfASnapshotThatIsNoLongerUnderWayAreNotSent() {
+    void dropsChunkOfReplacedSnapshot() {
         Snapshot taken = beginATransfer();
         proposeTo("n1", 1);
         Snapshot newest = cluster.takeSnapshot("n1");
@@ -263,9 +268,11 @@ class InstallSnapshotTest {
                 .allSatisfy(m -> assertThat(m).isNotInstanceOf(InstallSnapshot.class));
     }
 
-    /** They were asked for before, and what stood before them is gone. */
+    /**
+     * The fetch began before compaction, and the entry before the fetched ones no longer exists.
+     */
     @Test
-    void entriesThatComeFromTheDiskBehindASnapshotAreNotSent() {
+    void dropsFetchedEntriesThatWereCompacted() {
         leaveN3Behind();
         cluster.lose(m -> m instanceof InstallSnapshot);
         cluster.elapse(2 * TestCluster.HEARTBEAT);
@@ -281,9 +288,8 @@ class InstallSnapshotTest {
                 .allSatisfy(m -> assertThat(m).isNotInstanceOf(AppendEntries.class));
     }
 
-    /** Heartbeats and votes go on; what is read goes on at the old state. */
     @Test
-    void whileASnapshotComesInTheLeaderIsHeard() {
+    void heartbeatsContinueDuringTransfer() {
         leaveN3Behind();
         cluster.lose(m -> m instanceof InstallSnapshot);
         cluster.elapse(10 * TestCluster.ELECTION_TIMEOUT);
@@ -295,7 +301,7 @@ class InstallSnapshotTest {
                 .satisfies(p -> assertThat(p.active()).isTrue());
     }
 
-    /** n3 of n1, n2 and n3, alone on the bench, in term 2. */
+    /** Returns n3 as a standalone follower in term 2, not connected to the test cluster. */
     private Raft follower(TermLog log) {
         Raft n3 = new Raft(
                 N3,
@@ -313,7 +319,7 @@ class InstallSnapshotTest {
 
     @Case("S22")
     @Test
-    void aSnapshotOfWhatIsCommittedChangesNothing() {
+    void snapshotOfCommittedEntriesChangesNothing() {
         TermLog log = cluster.log(1, 1, 2, 2);
         Raft n3 = follower(log);
         n3.step(append("n1", "n3", 2, 5, log, 4));
@@ -333,7 +339,7 @@ class InstallSnapshotTest {
 
     @Case("S23")
     @Test
-    void entriesBehindASnapshotThatTheLogHoldsStay() {
+    void keepsLogThatMatchesSnapshot() {
         TermLog log = cluster.log(1, 1, 2, 2);
         Raft n3 = follower(log);
         n3.step(append("n1", "n3", 2, 1, 1, log, 1));
@@ -349,7 +355,7 @@ class InstallSnapshotTest {
     }
 
     @Test
-    void aLogThatDoesNotHoldTheSnapshotBeginsAnew() {
+    void discardsLogThatConflictsWithSnapshot() {
         TermLog leaders = cluster.log(1, 1, 2, 2);
         Raft n3 = follower(cluster.log(1, 1, 1, 1, 1));
         n3.step(append("n1", "n3", 2, 1, 1, leaders, 1));
@@ -372,9 +378,9 @@ class InstallSnapshotTest {
         assertThat(n3.termAt(5)).isEqualTo(2);
     }
 
-    /** A configuration of the log that was given up was never committed. */
+    /** The discarded log contains an uncommitted configuration. */
     @Test
-    void soDoesTheHistoryOfConfigurations() {
+    void discardingLogResetsConfiguration() {
         TermLog leaders = cluster.log(1, 2, 2);
         byte[] four =
                 ConfigurationCodec.encode(TestCluster.members(List.of("n1", "n2", "n3", "n4")));
@@ -388,9 +394,9 @@ class InstallSnapshotTest {
                 .contains(new Event.ConfigurationChanged(2, 1, cluster.members()));
     }
 
-    /** It was being written when the newer one came in. */
+    /** The local snapshot was still being written when the newer one arrived. */
     @Test
-    void aSnapshotThatIsTakenIsNotTheNewestWhenANewerOneCameIn() {
+    void olderLocalSnapshotDoesNotReplaceInstalledOne() {
         TermLog log = cluster.log(1, 1, 2, 2);
         Raft n3 = follower(log);
         n3.step(append("n1", "n3", 2, 5, log, 3));
@@ -400,9 +406,9 @@ class InstallSnapshotTest {
         assertThat(n3.snapshot()).isEqualTo(log.snapshot(4));
     }
 
-    /** They are of the log that was given up. */
+    /** Those writes belong to the discarded log. */
     @Test
-    void writesFromBeforeItBeganAnewMakeNothingDurable() {
+    void writesFromBeforeLogResetDoNotAdvanceDurableIndex() {
         TermLog leaders = cluster.log(1, 3, 3);
         TermLog own = cluster.log(1);
         Raft n3 = follower(own);
@@ -419,7 +425,7 @@ class InstallSnapshotTest {
         assertThat(n3.durableIndex()).isEqualTo(6);
     }
 
-    /** Else a crash could leave a snapshot of a term that the hard state does not know. */
+    /** Otherwise a crash could leave a snapshot whose term is higher than the stored term. */
     @Test
     void nothingIsStagedBeforeTheTermIsDurable() {
         Raft n3 = follower(cluster.log(1));
@@ -437,7 +443,7 @@ class InstallSnapshotTest {
     }
 
     @Test
-    void aSnapshotOfAnOldTermIsRefused() {
+    void rejectsSnapshotFromStaleTerm() {
         Raft n3 = follower(cluster.log(1));
         n3.step(install(cluster.log(1, 1, 1).snapshot(4), 1));
         Ready ready = n3.ready();
@@ -464,10 +470,10 @@ class InstallSnapshotTest {
         assertThat(taken.point().configuration()).isEqualTo(cluster.raft("n2").configuration());
     }
 
-    /** The one before it is in the snapshot alone. */
+    /** The previous configuration exists only in the snapshot. */
     @Case("S26/truncation")
     @Test
-    void aConfigurationThatIsCutOffGivesWayToTheSnapshots() {
+    void truncationRevertsToSnapshotConfiguration() {
         cluster.elect("n1");
         cluster.elapse(TestCluster.HEARTBEAT);
         proposeTo("n1", 5);
@@ -489,7 +495,7 @@ class InstallSnapshotTest {
     }
 
     @Test
-    void aLearnerThatComesLateBeginsWithTheSnapshot() {
+    void newLearnerStartsFromSnapshot() {
         cluster.elect("n1");
         cluster.elapse(TestCluster.HEARTBEAT);
         proposeTo("n1", 5);
@@ -506,9 +512,9 @@ class InstallSnapshotTest {
         assertThat(cluster.at("n4").applied).isEqualTo(cluster.at("n1").applied);
     }
 
-    /** Of the entry before its log the leader knows the term, and can go no further back. */
+    /** The leader cannot probe further back than the entry just before its first index. */
     @Test
-    void aConflictWhereTheLogBeginsIsSettledByTheSnapshot() {
+    void snapshotResolvesConflictAtStartOfLog() {
         Settings keepsNothing = new Settings(
                 SMALL.electionTimeout(), SMALL.heartbeat(), 1000, 1000, 100, 1000, 100, 0);
         TestCluster three =
@@ -524,9 +530,9 @@ class InstallSnapshotTest {
         assertThat(three.at("n3").applied).isEqualTo(three.at("n1").applied);
     }
 
-    /** One that answers is waited for, as far as the snapshot before. */
+    /** The leader compacts those entries once the follower stops responding. */
     @Test
-    void whatAFollowerThatAnswersLacksIsKept() {
+    void keepsEntriesThatResponsiveFollowerNeeds() {
         cluster.elect("n1");
         cluster.elapse(TestCluster.HEARTBEAT);
         cluster.takeSnapshot("n1");

@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** How much of its log a leader keeps for peers that lack it. */
+/** Tests how much of its log a leader keeps for lagging peers when it compacts. */
 class KeptLogTest {
     private static final ReplicaId N3 = TestCluster.id("n3");
     private static final int KEPT = 5;
@@ -33,7 +33,7 @@ class KeptLogTest {
         }
     }
 
-    /** n1 has compacted what n3 lacks, and its snapshot is on its way to n3. */
+    /** Compacts the entries that n3 needs, and stalls the resulting snapshot transfer. */
     private void beginATransfer() {
         cluster.elect("n1");
         cluster.elapse(TestCluster.HEARTBEAT);
@@ -48,7 +48,7 @@ class KeptLogTest {
 
     @Case("S47")
     @Test
-    void aPeerThatDiesWhileItIsSentASnapshotHoldsNothing() {
+    void peerThatDiesDuringTransferDoesNotBlockCompaction() {
         beginATransfer();
         cluster.crash("n3");
         cluster.elapse(2 * TestCluster.ELECTION_TIMEOUT);
@@ -65,13 +65,13 @@ class KeptLogTest {
         assertThat(cluster.at("n3").applied).isEqualTo(cluster.at("n1").applied);
     }
 
-    /** Snapshots that are taken while it catches up don't make it begin again. */
+    /** Newer snapshots must not make the peer start over while it catches up. */
     @Case("S47")
     @Test
     void aSlowPeerIsSentOneSnapshotAndThenEntries() {
         beginATransfer();
         Set<Snapshot> sent = new HashSet<>();
-        cluster.tell = (replica, ready) -> ready.messages().forEach(m -> {
+        cluster.onTurn = (replica, ready) -> ready.messages().forEach(m -> {
             if (m instanceof InstallSnapshot s) {
                 sent.add(s.snapshot());
             }
@@ -92,9 +92,9 @@ class KeptLogTest {
         assertThat(cluster.at("n3").applied).isEqualTo(cluster.at("n1").applied);
     }
 
-    /** Then a new snapshot is the shorter way, and the log must not fill the disk. */
+    /** A new snapshot is then cheaper than the entries, and the log must not fill the disk. */
     @Test
-    void aPeerThatAnswersAndLacksTooMuchIsNotWaitedFor() {
+    void peerThatLagsTooFarDoesNotBlockCompaction() {
         cluster.elect("n1");
         cluster.elapse(TestCluster.HEARTBEAT);
         cluster.lose(m -> m instanceof AppendEntries a
@@ -110,7 +110,7 @@ class KeptLogTest {
         assertThat(firstAfterASmallSnapshot()).isEqualTo(cluster.raft("n1").lastIndex() + 1 - KEPT);
     }
 
-    /** The state is small, whatever was written. */
+    /** Takes a snapshot with a faked size of 100 bytes, and returns the leader's first index. */
     private long firstAfterASmallSnapshot() {
         Snapshot taken = cluster.at("n1").takeSnapshot();
         Snapshot small = new Snapshot(taken.point(), 100, taken.digest());

@@ -8,7 +8,10 @@ import io.raftd.raft.Event.RoleName;
 import io.raftd.raft.Message.PreVoteReply;
 import org.junit.jupiter.api.Test;
 
-/** Disks that are slow: the leader writes in parallel with its followers (10.2.1). */
+/**
+ * Tests slow and stalled disks. The leader writes to its disk in parallel with its followers (Raft
+ * dissertation 10.2.1).
+ */
 class LeaderDiskTest {
     private static final long ET = TestCluster.ELECTION_TIMEOUT;
 
@@ -34,7 +37,7 @@ class LeaderDiskTest {
 
     @Case("S18")
     @Test
-    void oneFollowerAloneDoesNot() {
+    void oneFollowerCannotCommitWithoutTheLeadersDisk() {
         TestCluster cluster = led(3);
         cluster.at("n1").disk.stalled = true;
         cluster.at("n2").disk.stalled = true;
@@ -48,7 +51,7 @@ class LeaderDiskTest {
 
     @Case("S18")
     @Test
-    void aSingleNodeCommitsNothingBeforeItsOwnDiskHasIt() {
+    void singleNodeCommitsOnlyDurableEntries() {
         TestCluster cluster = led(1);
         cluster.propose("n1", "x");
         cluster.at("n1").disk.begin();
@@ -61,7 +64,7 @@ class LeaderDiskTest {
     }
 
     @Test
-    void heartbeatsGoOutAndReadsAreServedWhileTheDiskIsAtWork() {
+    void heartbeatsAndReadsContinueDuringSlowWrite() {
         TestCluster cluster = led(3);
         cluster.at("n1").disk.stalled = true;
         cluster.propose("n1", "x");
@@ -73,7 +76,7 @@ class LeaderDiskTest {
     }
 
     @Test
-    void aLeaderWhoseDiskHasStalledHandsOver() {
+    void leaderWithStalledDiskTransfersLeadership() {
         TestCluster cluster = led(3);
         cluster.at("n1").disk.stalled = true;
         cluster.propose("n1", "x");
@@ -90,7 +93,7 @@ class LeaderDiskTest {
     }
 
     @Test
-    void aLeaderWhoseDiskHasStalledStaysWhileNobodyElseCouldLead() {
+    void leaderWithStalledDiskStaysWithoutSuccessor() {
         TestCluster cluster = led(1);
         cluster.at("n1").disk.stalled = true;
         cluster.propose("n1", "x");
@@ -99,9 +102,9 @@ class LeaderDiskTest {
         assertThat(cluster.raft("n1").canPropose()).isTrue();
     }
 
-    /** It could not make its vote durable in time to be of use. */
+    /** The node could not make its vote durable in time. */
     @Test
-    void whoseDiskHasStalledNeitherCampaignsNorIsForACampaign() {
+    void nodeWithStalledDiskNeitherCampaignsNorGrantsPreVotes() {
         TestCluster cluster = led(3);
         cluster.at("n2").disk.stalled = true;
         cluster.propose("n1", "x");
@@ -122,7 +125,7 @@ class LeaderDiskTest {
     }
 
     @Test
-    void aFollowersSlowDiskDelaysNobodyButItself() {
+    void slowFollowerDiskDoesNotDelayCommits() {
         TestCluster cluster = led(3);
         cluster.at("n3").disk.stalled = true;
         for (int i = 0; i < 10; i++) {

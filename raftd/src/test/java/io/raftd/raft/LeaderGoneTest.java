@@ -10,7 +10,10 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A follower whose connection to the leader was reset, and the next one refused. */
+/**
+ * Tests fast failover. A follower campaigns early when its connection to the leader is reset and a
+ * reconnect is refused.
+ */
 class LeaderGoneTest {
     private static final ReplicaId N1 = TestCluster.id("n1");
     private static final long SOON = 2 * TestCluster.HEARTBEAT;
@@ -28,9 +31,9 @@ class LeaderGoneTest {
     }
 
     @Test
-    void whoeverSawItIsElectedLongBeforeAnElectionTimeout() {
+    void electsNewLeaderWellBeforeElectionTimeout() {
         List<ElectionResult> results = new ArrayList<>();
-        cluster.tell = (replica, ready) -> ready.events().forEach(e -> {
+        cluster.onTurn = (replica, ready) -> ready.events().forEach(e -> {
             if (e instanceof Event.LeaderElected elected) {
                 results.add(elected.result());
             }
@@ -49,7 +52,7 @@ class LeaderGoneTest {
     }
 
     @Test
-    void itWaitsAMomentForOthersToSeeTheSame() {
+    void followerWaitsBrieflyBeforeCampaigning() {
         cluster.crash("n1");
         gone("n2", N1);
         cluster.elapse(TestCluster.HEARTBEAT / 5);
@@ -58,9 +61,9 @@ class LeaderGoneTest {
     }
 
     @Test
-    void whoHearsTheLeaderRefusesAndNoTermChanges() {
+    void falseAlarmDoesNotChangeTerm() {
         List<VoteReason> reasons = new ArrayList<>();
-        cluster.tell = (replica, ready) -> ready.messages().forEach(m -> {
+        cluster.onTurn = (replica, ready) -> ready.messages().forEach(m -> {
             if (m instanceof PreVoteReply reply) {
                 reasons.add(reply.reason());
             }
@@ -79,13 +82,13 @@ class LeaderGoneTest {
     }
 
     @Test
-    void whoHearsItsLeaderAgainIsLoyalAsBefore() {
+    void refusesPreVotesAfterHearingLeaderAgain() {
         gone("n2", N1);
         cluster.tick("n1");
         cluster.settle();
         assertThat(cluster.raft("n2").leader()).isEqualTo(N1);
         List<VoteReason> reasons = new ArrayList<>();
-        cluster.tell = (replica, ready) -> ready.messages().forEach(m -> {
+        cluster.onTurn = (replica, ready) -> ready.messages().forEach(m -> {
             if (m instanceof PreVoteReply reply) {
                 reasons.add(reply.reason());
             }
@@ -95,7 +98,7 @@ class LeaderGoneTest {
     }
 
     @Test
-    void anotherFollowersEndIsNoReasonToCampaign() {
+    void exitOfFollowerStartsNoElection() {
         cluster.crash("n3");
         gone("n2", TestCluster.id("n3"));
         gone("n1", TestCluster.id("n3"));

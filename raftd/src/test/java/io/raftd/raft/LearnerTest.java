@@ -13,7 +13,10 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A learner counts nowhere: n1 leads the voters n1 and n2, and the learner n3. */
+/**
+ * Tests that a learner counts towards no quorum and cannot become leader. In each test, n1 is the
+ * leader, n2 is the other voter, and n3 is the learner.
+ */
 class LearnerTest {
     private static final ReplicaId N1 = TestCluster.id("n1");
     private static final ReplicaId N2 = TestCluster.id("n2");
@@ -46,7 +49,7 @@ class LearnerTest {
 
     @Case("S32/quorum")
     @Test
-    void itsAcknowledgementCommitsNothing() {
+    void learnerAcknowledgementDoesNotCommit() {
         n1.step(reply("n3", "n1", 1, 2));
         assertThat(n1.commit()).isEqualTo(1);
         n1.step(reply("n2", "n1", 1, 2));
@@ -55,7 +58,7 @@ class LearnerTest {
 
     @Case("S32/quorum")
     @Test
-    void itsAnswersKeepNoLeaderInOffice() {
+    void leaderStepsDownIfOnlyLearnerResponds() {
         for (int i = 1; i <= 2; i++) {
             n1.step(reply("n2", "n1", 1, 2));
             n1.step(reply("n3", "n1", 1, 2));
@@ -70,7 +73,7 @@ class LearnerTest {
 
     @Case("S32/quorum")
     @Test
-    void itsAnswerConfirmsNoRead() {
+    void learnerReplyDoesNotConfirmRead() {
         n1.step(reply("n2", "n1", 1, 2));
         n1.readIndex(7);
         n1.ready();
@@ -82,7 +85,7 @@ class LearnerTest {
 
     @Case("S34")
     @Test
-    void itIsNeverHandedTheLeadership() {
+    void leadershipIsNeverTransferredToLearner() {
         n1.step(reply("n3", "n1", 1, 2));
         assertThat(n1.transferLeadership(N3)).isEqualTo(TransferOutcome.NOT_A_VOTER);
         assertThat(n1.canPropose()).isTrue();

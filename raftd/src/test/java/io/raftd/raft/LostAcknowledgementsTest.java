@@ -8,8 +8,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * A replica has acknowledged entries that its disk no longer holds, and does not know it: the end
- * of its log was damaged, or its directory was put back from an older copy.
+ * Tests recovery of a replica that has silently lost entries that it acknowledged. This happens
+ * when the end of its log is damaged, or its directory is restored from an older copy.
  */
 class LostAcknowledgementsTest {
     private static final ReplicaId N1 = TestCluster.id("n1");
@@ -17,7 +17,7 @@ class LostAcknowledgementsTest {
     private final TestCluster cluster = TestCluster.of(3);
     private final List<Event> events = new ArrayList<>();
 
-    /** n1 leads term 1, and n1 and n3 alone have the latest committed entries. */
+    /** Elects n1 and commits entries 5 and 6 on n1 and n3 only. */
     private void committedByTwo() {
         cluster.elect("n1");
         cluster.propose("n1", "a", "b");
@@ -27,10 +27,10 @@ class LostAcknowledgementsTest {
         cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n1").commit()).isEqualTo(6);
         assertThat(cluster.raft("n3").durableIndex()).isEqualTo(6);
-        cluster.tell = (replica, ready) -> events.addAll(ready.events());
+        cluster.onTurn = (replica, ready) -> events.addAll(ready.events());
     }
 
-    /** n3 starts again on a copy that ends at {@code last}. */
+    /** Restarts n3 with a log that ends at index {@code last}. */
     private void putBack(long last) {
         ManualDisk disk = cluster.at("n3").disk;
         cluster.putBack("n3", disk.hardState(), new TermLog(disk.log().slice(1, last)));
@@ -38,7 +38,7 @@ class LostAcknowledgementsTest {
 
     @Case("S45")
     @Test
-    void itIsNoticedAndGivenTheEntriesAgain() {
+    void detectsLossAndResendsEntries() {
         committedByTwo();
         putBack(4);
         cluster.elapse(3 * TestCluster.HEARTBEAT);
@@ -52,7 +52,7 @@ class LostAcknowledgementsTest {
     /** Otherwise n2 and n3 would elect a leader without the committed entries. */
     @Case("S45")
     @Test
-    void itDoesNotVoteBeforeItHasThem() {
+    void doesNotVoteUntilEntriesAreRecovered() {
         committedByTwo();
         cluster.lose(m -> m.from().equals(N1)
                 && m instanceof Message.AppendEntries a
@@ -71,9 +71,8 @@ class LostAcknowledgementsTest {
         assertThat(cluster.raft("n3").isRebuilding()).isFalse();
     }
 
-    /** The disk knows it before anything else: a restart does not make it forget. */
     @Test
-    void aRestartDoesNotMakeItAVoterAgain() {
+    void rebuildingFlagSurvivesRestart() {
         committedByTwo();
         cluster.lose(m -> m.from().equals(N1)
                 && m instanceof Message.AppendEntries a
@@ -89,9 +88,8 @@ class LostAcknowledgementsTest {
         assertThat(cluster.leader()).isNull();
     }
 
-    /** What it acknowledged to the same leader in an earlier term is remembered, too. */
     @Test
-    void aLeaderThatIsElectedAgainRemembers() {
+    void reelectedLeaderRemembersAcknowledgements() {
         committedByTwo();
         cluster.crash("n3");
         cluster.elapse(2 * TestCluster.ELECTION_TIMEOUT);
@@ -106,9 +104,9 @@ class LostAcknowledgementsTest {
         assertThat(events).contains(new Event.EntriesLost(cluster.raft("n1").term(), 6, 4));
     }
 
-    /** An older copy may be longer: of what an earlier leader sent, and a later one replaced. */
+    /** An older copy can be longer, if it has uncommitted entries that a later leader replaced. */
     @Test
-    void aCopyWithReplacedEntriesIsNoticed() {
+    void detectsOldCopyWithReplacedEntries() {
         committedByTwo();
         HardState earlier = cluster.at("n3").disk.hardState();
         TermLog copy = cluster.at("n3").disk.log().and(1, 1, 1);
@@ -124,17 +122,17 @@ class LostAcknowledgementsTest {
         assertThat(cluster.at("n3").disk.log()).isEqualTo(cluster.at("n1").disk.log());
     }
 
-    /** A late message says less than it has acknowledged since, never more. */
+    /** A delayed message can only understate how much the replica has acknowledged. */
     @Test
-    void noMessageHoweverLateAccusesASoundReplica() {
+    void delayedMessagesCauseNoFalseAlarm() {
         List<Message> sent = new ArrayList<>();
-        cluster.tell = (replica, ready) -> sent.addAll(ready.messages());
+        cluster.onTurn = (replica, ready) -> sent.addAll(ready.messages());
         cluster.elect("n1");
         for (int i = 0; i < 5; i++) {
             cluster.propose("n1", "x" + i);
             cluster.elapse(TestCluster.HEARTBEAT);
         }
-        cluster.tell = (replica, ready) -> events.addAll(ready.events());
+        cluster.onTurn = (replica, ready) -> events.addAll(ready.events());
         cluster.crash("n3");
         cluster.start("n3");
         sent.forEach(cluster::step);

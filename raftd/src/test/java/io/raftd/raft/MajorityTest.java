@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
+/** Tests the quorum calculations on random simple and joint configurations. */
 class MajorityTest {
     private static final List<Member> ALL = TestCluster.members(
                     IntStream.range(0, 9).mapToObj(i -> "n" + i).toList())
@@ -29,7 +30,7 @@ class MajorityTest {
         return new Half(shuffled.subList(0, voters), shuffled.subList(voters, 9));
     }
 
-    /** Counts one by one, and for each possible index. */
+    /** Returns whether a majority of the half's voters has reached {@code index}, by counting. */
     private static boolean have(Half half, Map<ReplicaId, Long> indexes, long index) {
         long yes = half.voters().stream()
                 .filter(m -> indexes.getOrDefault(m.replica(), 0L) >= index)
@@ -39,7 +40,7 @@ class MajorityTest {
 
     @Case({"S31/quorum", "S32/quorum"})
     @Test
-    void fiftyThousandRandomConfigurationsAgreeWithCounting() {
+    void matchesNaiveCountingOnRandomConfigurations() {
         for (int i = 0; i < 50_000; i++) {
             Half old = random.nextBoolean() ? half() : null;
             Configuration c = new Configuration(half(), old);
@@ -61,9 +62,9 @@ class MajorityTest {
         }
     }
 
-    /** What makes two quorums of one configuration meet. */
+    /** This property guarantees that any two quorums of a configuration intersect. */
     @Test
-    void aSetAndWhatItLeavesOutAreNeverBothQuorums() {
+    void setAndItsComplementAreNeverBothQuorums() {
         for (int i = 0; i < 5_000; i++) {
             Configuration c = new Configuration(half(), random.nextBoolean() ? half() : null);
             Set<ReplicaId> some = new HashSet<>();

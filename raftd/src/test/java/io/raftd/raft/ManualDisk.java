@@ -13,8 +13,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk moved by hand. What it is given gathers until a job {@link #begin}s with all of it, reads
- * first, and lasts until that job {@link #end}s; what is not ended when power is lost is lost.
+ * An in-memory disk for tests of the consensus core. The test decides when its I/O completes.
+ *
+ * <p>Requests queue up until {@link #begin} starts a job with all of them. Reads see the state at
+ * the start of the job, and writes take effect at its {@link #end}. A power loss discards
+ * unfinished writes.
  */
 final class ManualDisk {
     private final ArrayDeque<Write> writes = new ArrayDeque<>();
@@ -33,9 +36,9 @@ final class ManualDisk {
     private TermLog log;
     private boolean busy;
     private boolean rebuilding;
-    /** Takes part in {@link TestCluster#settle} only while false. */
+    /** Whether {@link TestCluster#settle} leaves this disk's requests pending. */
     boolean stalled;
-    /** It has no room for new entries, and yet takes those that it gets. */
+    /** Whether the disk reports itself as full. Writes still succeed. */
     boolean full;
 
     ManualDisk(HardState hardState, TermLog log) {
@@ -51,26 +54,26 @@ final class ManualDisk {
         return log;
     }
 
-    /** {@code hears} when the state of a snapshot has taken the place of the log. */
-    void whenInstalled(Consumer<TermLog> hears) {
-        installed = hears;
+    /** Sets the listener that receives the state of each installed snapshot. */
+    void whenInstalled(Consumer<TermLog> listener) {
+        installed = listener;
     }
 
     StoredState stored() {
         return new StoredState(hardState, snapshot, log.summary(first), rebuilding);
     }
 
-    /** The index at which the log begins. */
+    /** Returns the first index of the log. */
     long first() {
         return first;
     }
 
-    /** Of the snapshot that is coming in. */
+    /** Returns the number of bytes received of the incoming snapshot. */
     int staged() {
         return staged.length;
     }
 
-    /** Keeps the state after {@code index}, durably, and tells of it. */
+    /** Stores and returns a snapshot of the state at {@code index}. */
     Snapshot take(TermLog applied, long index) {
         Snapshot taken = applied.snapshot(index);
         keep(taken, applied.records(index));
@@ -82,7 +85,7 @@ final class ManualDisk {
         snapshot = kept;
     }
 
-    /** The log may begin there now. */
+    /** Makes the entries before index {@code to} unavailable. */
     void compact(long to) {
         first = Math.max(first, to);
     }
@@ -112,7 +115,7 @@ final class ManualDisk {
 
     void begin() {
         if (busy) {
-            throw new IllegalStateException("a job is under way");
+            throw new IllegalStateException("a job is in progress");
         }
         busy = true;
         for (Fetch f : fetches) {
@@ -181,7 +184,7 @@ final class ManualDisk {
         return found;
     }
 
-    /** Finishes the job; what it has to tell the core. */
+    /** Finishes the job and returns an action that reports its results to the core. */
     Consumer<Raft> end() {
         writing.forEach(this::carryOut);
         List<Consumer<Raft>> effects = new ArrayList<>(read);
@@ -210,7 +213,9 @@ final class ManualDisk {
         rebuilding = w.rebuilding() == null ? rebuilding : w.rebuilding();
     }
 
-    /** The first {@code done} writes of the job under way are on the disk, the rest is lost. */
+    /**
+     * Simulates a power loss that only the first {@code done} writes of the current job survive.
+     */
     void losePower(int done) {
         writing.stream().limit(done).forEach(this::carryOut);
         forgetJob();
@@ -223,7 +228,7 @@ final class ManualDisk {
         log = found;
     }
 
-    /** All of the log is lost but what the snapshot holds, and that is known. */
+    /** Discards all entries after the snapshot and sets the rebuilding flag. */
     void loseLog() {
         log = snapshot == null
                 ? new TermLog(List.of())
@@ -232,7 +237,7 @@ final class ManualDisk {
         rebuilding = true;
     }
 
-    /** An older copy of log and hard state takes the place of what is there. */
+    /** Replaces the log and the hard state with an older copy. */
     void putBack(HardState earlier, TermLog copy) {
         hardState = earlier;
         log = copy;
@@ -243,8 +248,8 @@ final class ManualDisk {
     }
 
     /**
-     * What a restart would find now: a log that does not hold the snapshot's last entry is
-     * obsolete.
+     * Returns the log that a restart would find. If the log lacks the snapshot's last entry, the
+     * snapshot replaces it.
      */
     TermLog found() {
         Snapshot s = snapshot;

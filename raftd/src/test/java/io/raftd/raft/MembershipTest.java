@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Changes of the members (dissertation chapter 4), at first of n1, n2 and n3, led by n1. */
+/**
+ * Tests membership changes (Raft dissertation, chapter 4). Most tests start with the voters n1, n2
+ * and n3, led by n1.
+ */
 class MembershipTest {
     private static final List<String> THREE = List.of("n1", "n2", "n3");
     private static final List<String> FOUR = List.of("n1", "n2", "n3", "n4");
@@ -39,7 +42,7 @@ class MembershipTest {
     }
 
     @Test
-    void aLearnerIsAddedByOneEntryAndFedFromTheBeginning() {
+    void learnerIsAddedWithOneEntryAndReceivesWholeLog() {
         TestReplica n4 = cluster.join("n4");
         cluster.change("n1", THREE, List.of("n4"));
         assertThat(cluster.raft("n1").configurationIndex())
@@ -54,7 +57,7 @@ class MembershipTest {
     }
 
     @Test
-    void otherVotersComeByAJointConfigurationThatIsLeftByItself() {
+    void voterChangeEntersAndLeavesJointConfiguration() {
         admit("n4");
         assertThat(cluster.change("n1", FOUR, List.of())).isEqualTo(ChangeOutcome.STARTED);
         assertThat(cluster.raft("n1").configuration().isJoint()).isTrue();
@@ -110,10 +113,10 @@ class MembershipTest {
                 .containsExactly(TestCluster.id("n2"), TestCluster.id("n3"));
     }
 
-    /** The bug of the single-server change, as first published, and its correction. */
+    /** Guards against the known bug in the originally published single-server change algorithm. */
     @Case("S28")
     @Test
-    void noChangeBeforeAnEntryOfTheOwnTermIsCommitted() {
+    void rejectsChangeBeforeFirstCommitOfTerm() {
         cluster.lose(m -> m instanceof AppendEntries && m.from().node().equals("n2"));
         cluster.elect("n2");
         assertThat(cluster.change("n2", THREE, List.of("n9")))
@@ -127,7 +130,7 @@ class MembershipTest {
 
     @Case("S31")
     @Test
-    void oneChangeAtATime() {
+    void allowsOneChangeAtATime() {
         cluster.join("n4");
         cluster.join("n5");
         assertThat(cluster.change("n2", THREE, List.of("n4"))).isEqualTo(ChangeOutcome.NOT_LEADER);
@@ -141,10 +144,10 @@ class MembershipTest {
         assertThat(cluster.change("n1", FOUR, List.of("n5"))).isEqualTo(ChangeOutcome.STARTED);
     }
 
-    /** The joint configuration is committed, and left at the end of the same turn. */
+    /** Tries a change after the joint configuration commits, but before the leader replaces it. */
     @Case("S31")
     @Test
-    void nothingElseIsChangedBeforeAJointConfigurationIsLeft() {
+    void rejectsChangeWhileConfigurationIsJoint() {
         admit("n4");
         cluster.change("n1", FOUR, List.of());
         cluster.lose(m -> m.to().node().equals("n1"));
@@ -166,7 +169,7 @@ class MembershipTest {
 
     @Case("S31")
     @Test
-    void nobodyIsNoClusterAtAll() {
+    void rejectsConfigurationWithoutVoters() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> cluster.change("n1", List.of(), List.of("n1")))
                 .withMessage("a configuration without voters");
@@ -174,7 +177,7 @@ class MembershipTest {
 
     @Case("S31")
     @Test
-    void whoeverComesToLeadInAJointConfigurationLeavesIt() {
+    void newLeaderCompletesJointChange() {
         admit("n4");
         cluster.lose(m -> m.from().node().equals("n1") && m.to().node().equals("n3"));
         cluster.change("n1", FOUR, List.of());
@@ -193,7 +196,7 @@ class MembershipTest {
     }
 
     @Test
-    void whoWasRemovedIsSentNothingMore() {
+    void sendsNothingToRemovedMember() {
         cluster.change("n1", List.of("n1", "n2"), List.of());
         cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.voters("n1")).containsExactly("n1", "n2");
@@ -205,9 +208,9 @@ class MembershipTest {
         assertThat(cluster.raft("n1").peers()).hasSize(1);
     }
 
-    /** Its log is short, and its window is not filled with what cannot follow that. */
+    /** A new member's log is short, so it would reject the newest entries. */
     @Test
-    void theLogOfANewMemberIsLookedAtBeforeItIsFed() {
+    void probesNewMemberBeforeSendingEntries() {
         cluster.join("n4");
         cluster.change("n1", THREE, List.of("n4"));
         cluster.propose("n1", "x");
@@ -218,7 +221,7 @@ class MembershipTest {
 
     @Case("S29")
     @Test
-    void aLeaderThatIsRemovedDoesNotCountItself() {
+    void removedLeaderDoesNotCountItself() {
         cluster.isolate("n3");
         long before = cluster.raft("n1").commit();
         cluster.change("n1", List.of("n2", "n3"), List.of());
@@ -229,7 +232,7 @@ class MembershipTest {
 
     @Case("S29")
     @Test
-    void aLeaderThatIsRemovedGoesAndAnotherLeadsAtOnce() {
+    void removedLeaderIsReplacedImmediately() {
         cluster.change("n1", List.of("n2", "n3"), List.of());
         cluster.settle();
         Raft n1 = cluster.raft("n1");
@@ -247,10 +250,10 @@ class MembershipTest {
         assertThat(cluster.raft("n2").commit()).isEqualTo(cluster.raft("n2").lastIndex());
     }
 
-    /** Whatever becomes of the election that it asks for. */
+    /** The followers must learn of the commit even if the TimeoutNow is lost. */
     @Case("S29")
     @Test
-    void aLeaderThatIsRemovedTellsWhatIsCommittedBeforeItGoes() {
+    void removedLeaderAnnouncesCommitBeforeSteppingDown() {
         cluster.lose(m -> m instanceof Message.TimeoutNow);
         cluster.change("n1", List.of("n2", "n3"), List.of());
         cluster.settle();
@@ -260,10 +263,12 @@ class MembershipTest {
         assertThat(n2.commit()).isEqualTo(n2.configurationIndex());
     }
 
-    /** It alone has the entry by which it is removed; its log keeps the other from leading. */
+    /**
+     * Only n1 has the entry that removes it. n2 cannot win n1's vote, because its log is shorter.
+     */
     @Case("S29")
     @Test
-    void whoIsRemovedLeadsOnceMoreWhenNobodyElseCan() {
+    void removedVoterCanLeadToCommitItsRemoval() {
         TestCluster two = TestCluster.of(2);
         two.elect("n1");
         two.elapse(TestCluster.HEARTBEAT);
@@ -288,10 +293,10 @@ class MembershipTest {
         assertThat(two.raft("n2").commit()).isEqualTo(two.raft("n2").lastIndex());
     }
 
-    /** A restart has made it forget that it ever became a voter by what is committed. */
+    /** After the restart, n2 no longer knows that its promotion to voter was committed. */
     @Case("S29")
     @Test
-    void whoIsRemovedLeadsOnceMoreThoughItKnowsOfNoCommit() {
+    void removedVoterCanLeadAfterForgettingCommitIndex() {
         TestCluster two = TestCluster.of(1);
         two.elect("n1");
         two.elapse(TestCluster.HEARTBEAT);
@@ -321,10 +326,10 @@ class MembershipTest {
         assertThat(two.raft("n1").configuration().isJoint()).isFalse();
     }
 
-    /** What it does not know yet cannot stop it from campaigning; the others do not listen. */
+    /** n3 campaigns because it does not know of its removal. The others must refuse it. */
     @Case("S30")
     @Test
-    void whoWasRemovedWhileItWasCutOffDisturbsNobody() {
+    void nodeRemovedDuringPartitionDoesNotDisruptCluster() {
         cluster.isolate("n3");
         cluster.change("n1", List.of("n1", "n2"), List.of());
         cluster.elapse(TestCluster.HEARTBEAT);
@@ -339,7 +344,7 @@ class MembershipTest {
     }
 
     @Test
-    void aConfigurationThatIsCutOffGivesWayToTheOneBefore() {
+    void truncationRevertsToPreviousConfiguration() {
         cluster.isolate("n1");
         cluster.join("n4");
         cluster.change("n1", THREE, List.of("n4"));
@@ -356,7 +361,7 @@ class MembershipTest {
 
     @Case("S32")
     @Test
-    void aLearnerStaysOneAcrossARestartAndNeverCampaigns() {
+    void restartedLearnerNeverCampaigns() {
         admit("n4");
         cluster.crash("n4");
         cluster.start("n4");
@@ -375,7 +380,7 @@ class MembershipTest {
     }
 
     @Test
-    void aVoterBecomesALearnerAndGoesOnFollowing() {
+    void demotedVoterKeepsReplicating() {
         cluster.change("n1", List.of("n1", "n2"), List.of("n3"));
         cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n3").configuration().removed()).isEmpty();
@@ -385,7 +390,7 @@ class MembershipTest {
     }
 
     @Test
-    void aLeaderThatBecomesALearnerGoes() {
+    void demotedLeaderStepsDown() {
         cluster.change("n1", List.of("n2", "n3"), List.of("n1"));
         cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.leader()).isIn("n2", "n3");
@@ -396,7 +401,7 @@ class MembershipTest {
 
     @Case("S34/members")
     @Test
-    void leadershipIsHandedToNobodyWhoIsLeaving() {
+    void leadershipIsNotTransferredToDepartingVoter() {
         cluster.isolate("n2");
         cluster.change("n1", List.of("n1", "n2"), List.of("n3"));
         assertThat(cluster.raft("n1").configuration().isJoint()).isTrue();
@@ -415,10 +420,10 @@ class MembershipTest {
         assertThat(cluster.leader()).isEqualTo("n2");
     }
 
-    /** So no change can take the target's vote while it is waited for. */
+    /** Otherwise a change could demote the target during the transfer. */
     @Case("S34/members")
     @Test
-    void nothingIsChangedWhileLeadershipIsBeingHandedOver() {
+    void rejectsChangeDuringLeadershipTransfer() {
         cluster.isolate("n2");
         cluster.turn(
                 "n1",
@@ -433,11 +438,11 @@ class MembershipTest {
     }
 
     /**
-     * A voter that does not know that it is one refuses its vote. Without this, a cluster of one
-     * that grows to two is stuck when its leader restarts before the new one has heard of it.
+     * A node refuses to vote until its own log lists it as a member. If it were promoted earlier, a
+     * cluster that grows from one node to two could elect no leader after a restart.
      */
     @Test
-    void nobodyBecomesAVoterBeforeItKnowsThatItIsAMember() {
+    void rejectsPromotionUntilLearnerHasConfiguration() {
         cluster.join("n4");
         cluster.lose(m -> m.to().node().equals("n4"));
         cluster.change("n1", THREE, List.of("n4"));
@@ -452,7 +457,7 @@ class MembershipTest {
     }
 
     @Test
-    void fromOneToFiveAndBack() {
+    void growsFromOneToFiveVotersAndShrinksBack() {
         TestCluster grown = TestCluster.of(1);
         grown.elect("n1");
         for (int size = 2; size <= 5; size++) {

@@ -5,7 +5,7 @@ import io.raftd.raft.Message.AppendReply;
 import io.raftd.raft.Message.PreVote;
 import io.raftd.raft.Message.RequestVote;
 
-/** Messages by the names of the nodes and the logs behind them. */
+/** Builds Raft messages for tests from node names and the sender's log. */
 final class Messages {
     private Messages() {}
 
@@ -14,19 +14,21 @@ final class Messages {
                 TestCluster.id(from), TestCluster.id(to), term, log.last(), log.lastTerm());
     }
 
-    /** A campaign by the wish of the leader, which nobody is too loyal to vote in. */
+    /**
+     * Returns a vote request with the transfer flag, so that a live leader is no reason to refuse.
+     */
     static RequestVote requestVote(String from, String to, long term, TermLog log) {
         return new RequestVote(
                 TestCluster.id(from), TestCluster.id(to), term, log.last(), log.lastTerm(), true);
     }
 
-    /** All of the leader's log behind {@code prev}. */
+    /** Returns an AppendEntries with all entries after index {@code prev}. */
     static AppendEntries append(
             String from, String to, long term, long prev, TermLog log, long commit) {
         return append(from, to, term, prev, log.last(), log, commit);
     }
 
-    /** The entries of the leader's log behind {@code prev}, up to {@code last}. */
+    /** Returns an AppendEntries with the entries after {@code prev}, up to {@code last}. */
     static AppendEntries append(
             String from, String to, long term, long prev, long last, TermLog log, long commit) {
         return new AppendEntries(

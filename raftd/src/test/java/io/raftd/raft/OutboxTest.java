@@ -8,6 +8,10 @@ import io.raftd.raft.Message.TimeoutNow;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests that the outbox holds messages until the term and vote are durable, and that it tracks
+ * pending disk requests.
+ */
 class OutboxTest {
     private static final ReplicaId N1 = TestCluster.id("n1");
 
@@ -24,7 +28,7 @@ class OutboxTest {
     }
 
     @Test
-    void aMessageWaitsForTheNewestHardStateOnly() {
+    void messageWaitsOnlyForPrecedingHardState() {
         outbox.send(message(1));
         outbox.hardState(new HardState(2, null));
         outbox.send(message(2));
@@ -43,7 +47,7 @@ class OutboxTest {
     }
 
     @Test
-    void whatTheLatestTermHasMadeStaleIsDropped() {
+    void dropsHeldMessagesOfStaleTerm() {
         outbox.hardState(new HardState(2, null));
         outbox.send(message(2));
         outbox.hardState(new HardState(3, null));
@@ -54,7 +58,7 @@ class OutboxTest {
     }
 
     @Test
-    void ofAKindOnlyTheNewestToEachPeerIsHeld() {
+    void holdsOnlyNewestMessagePerTypeAndPeer() {
         ReplicaId other = TestCluster.id("n2");
         outbox.hardState(new HardState(2, null));
         outbox.send(new ReadIndexRequest(N1, other, 2, 1));
@@ -73,7 +77,7 @@ class OutboxTest {
     }
 
     @Test
-    void forEachReplicaOneFetchIsUnderWay() {
+    void allowsOnePendingFetchPerReplica() {
         Fetch fetch = new Fetch(N1, 1, 1);
         outbox.fetch(fetch);
         outbox.fetch(new Fetch(N1, 2, 1));
@@ -99,7 +103,7 @@ class OutboxTest {
     }
 
     @Test
-    void aCompletionOfAWriteThatIsNotUnderWayIsABrokenInvariant() {
+    void rejectsCompletionOfWriteThatIsNotPending() {
         assertThatIllegalStateException()
                 .isThrownBy(() -> outbox.persisted(1, 0, 0))
                 .withMessage("write 1 done, not in 1..0");
@@ -110,7 +114,7 @@ class OutboxTest {
     }
 
     @Test
-    void theDiskLagsFromItsLastAnswerOrFromTheFirstWriteAfterARest() {
+    void diskLagCountsFromLastCompletionOrEndOfIdleTime() {
         assertThat(outbox.diskLag(500)).isZero();
         outbox.hardState(new HardState(1, null));
         take(1000);

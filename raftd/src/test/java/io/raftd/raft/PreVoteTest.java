@@ -11,7 +11,10 @@ import io.raftd.raft.Message.RequestVote;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** To ask before a campaign whether it could be won (9.6). */
+/**
+ * Tests the pre-vote phase, in which a node asks whether it could win an election before it
+ * increments its term (Raft dissertation 9.6).
+ */
 class PreVoteTest {
     private static final long ET = TestCluster.ELECTION_TIMEOUT;
     private static final ReplicaId N1 = TestCluster.id("n1");
@@ -28,7 +31,7 @@ class PreVoteTest {
     }
 
     @Test
-    void nothingOfAPreVoteIsWrittenDown() {
+    void preVoteWritesNothing() {
         TestCluster cluster = TestCluster.of(3);
         cluster.skip(ET);
         assertThat(cluster.turn("n1", raft -> {}).write()).isNull();
@@ -39,7 +42,7 @@ class PreVoteTest {
                         preVote("n1", "n3", 1, cluster.log()));
     }
 
-    /** Three nodes of which n1 is not heard, and n2 and n3 have just asked for pre-votes. */
+    /** Returns a cluster in which n1 is isolated, and n2 and n3 have both requested pre-votes. */
     private static TestCluster twoThatAskAtOnce() {
         TestCluster cluster = TestCluster.of(3);
         cluster.lose(m -> m.from().equals(N1) || m.to().equals(N1));
@@ -49,9 +52,9 @@ class PreVoteTest {
         return cluster;
     }
 
-    /** Both would vote for themselves, and wait for a whole election timeout. */
+    /** Without a tie-break, they would split the vote and wait for another election timeout. */
     @Test
-    void ofTwoThatAskAtOnceOneGoesFirst() {
+    void higherIdWinsTieBetweenPreCandidates() {
         TestCluster cluster = twoThatAskAtOnce();
         cluster.settle();
         assertThat(cluster.leader()).isEqualTo("n3");
@@ -60,7 +63,7 @@ class PreVoteTest {
     }
 
     @Test
-    void theNewerLogGoesFirst() {
+    void newerLogWinsTieBetweenPreCandidates() {
         TestCluster cluster = TestCluster.of("n1: 1", "n2: 1", "n3");
         cluster.skip(2 * ET);
         cluster.turn("n2", raft -> {});
@@ -72,9 +75,9 @@ class PreVoteTest {
         assertThat(cluster.raft("n2").roleName()).isEqualTo(RoleName.PRECANDIDATE);
     }
 
-    /** The one that went first is not heard of again. */
+    /** n2 yields to n3, but the messages of n3's campaign are lost. */
     @Test
-    void whoGaveWayAsksAgainInAMoment() {
+    void preCandidateRetriesSoonAfterYielding() {
         TestCluster cluster = twoThatAskAtOnce();
         cluster.take(PreVote.class, m -> m.to().equals(TestCluster.id("n2")))
                 .forEach(cluster::step);
@@ -86,7 +89,7 @@ class PreVoteTest {
 
     @Case("S5")
     @Test
-    void aMajorityOfOpinionsBeginsTheCampaign() {
+    void majorityOfPreVotesStartsElection() {
         TestCluster cluster = preCandidacy(5);
         cluster.step(answer("n2", 1, VoteReason.GRANTED));
         cluster.step(answer("n2", 1, VoteReason.GRANTED));
@@ -104,7 +107,7 @@ class PreVoteTest {
 
     @Case("S6")
     @Test
-    void anOpinionBindsNobody() {
+    void preVoteIsNotBinding() {
         TestCluster cluster = TestCluster.of(3);
         cluster.skip(ET);
         cluster.step(preVote("n2", "n1", 1, cluster.log()));
@@ -117,7 +120,7 @@ class PreVoteTest {
 
     @Case("S6")
     @Test
-    void whoeverHearsALeaderIsAgainstItHoweverNewTheLog() {
+    void refusesPreVoteWhileLeaderIsAlive() {
         TestCluster cluster = TestCluster.of(3);
         cluster.elect("n1");
         for (TermLog log : List.of(cluster.log(), cluster.log(1), cluster.log(1, 1))) {
@@ -131,7 +134,7 @@ class PreVoteTest {
 
     @Case("S6")
     @Test
-    void whoeverHearsNoLeaderIsAgainstALogThatIsBehind() {
+    void refusesPreVoteForOutdatedLog() {
         TestCluster cluster = TestCluster.of(3);
         cluster.elect("n1");
         cluster.skip(ET);
@@ -143,7 +146,7 @@ class PreVoteTest {
     }
 
     @Test
-    void itIsAskedAgainAfterATimeout() {
+    void retriesPreVoteAfterTimeout() {
         TestCluster cluster = preCandidacy(3);
         cluster.network.clear();
         cluster.skip(ET);
@@ -154,7 +157,7 @@ class PreVoteTest {
 
     @Case("S6")
     @Test
-    void aFollowerThatWasCutOffComesBackWithoutAWord() {
+    void isolatedFollowerRejoinsWithoutElection() {
         TestCluster cluster = TestCluster.of(3);
         cluster.elect("n1");
         cluster.isolate("n3");
@@ -173,7 +176,7 @@ class PreVoteTest {
 
     @Case("S6")
     @Test
-    void itIsElectedWhenTheLeaderIsGoneAndItsLogIsGood() {
+    void electsLeaderWhenIsolatedFollowerReturnsAfterLeaderCrash() {
         TestCluster cluster = TestCluster.of(3);
         cluster.elect("n1");
         cluster.isolate("n3");
@@ -184,7 +187,6 @@ class PreVoteTest {
         assertThat(cluster.leader()).isIn("n2", "n3");
     }
 
-    /** A pre-candidate behind by terms must not stand in the way of the others. */
     @Case("S10")
     @Test
     void aPreCandidateOfAnOldTermDoesNotPreventAnElection() {
@@ -199,10 +201,10 @@ class PreVoteTest {
         assertThat(cluster.leader()).isEqualTo("n1");
     }
 
-    /** All others wait for one whose log is better, and that one knows too old a term to win. */
+    /** Only n3's log can win, but n3 must first learn the current term. */
     @Case("S10")
     @Test
-    void aPreCandidateOfAnOldTermLearnsTheNewOneAndIsElectedForItsLog() {
+    void preCandidateWithStaleTermAndBestLogIsElected() {
         TestCluster cluster = TestCluster.of("n1@3: 1", "n2@3: 1", "n3@1: 1 1");
         cluster.crash("n2");
         cluster.isolate("n3");
@@ -217,7 +219,7 @@ class PreVoteTest {
     }
 
     @Test
-    void aRefusalForAStaleTermTellsTheTerm() {
+    void preCandidateLearnsTermFromRefusal() {
         TestCluster cluster = TestCluster.of("n1@0", "n2@7", "n3@7");
         cluster.skip(ET);
         cluster.turn("n1", raft -> {});

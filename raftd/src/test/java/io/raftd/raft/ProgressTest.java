@@ -7,12 +7,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/**
+ * Tests the leader's replication state for one peer: the send window, probing, and the rest between
+ * disk fetches.
+ */
 class ProgressTest {
     private static final int WINDOW = 100;
     private final Progress p = new Progress(5, 0, 0);
 
     @Test
-    void entriesStreamFromTheStartUntilTheWindowIsFull() {
+    void streamsUntilWindowIsFull() {
         assertThat(p.canStream(WINDOW)).isTrue();
         p.sent(5, 60, 0);
         assertThat(p.canStream(WINDOW)).isTrue();
@@ -23,7 +27,7 @@ class ProgressTest {
     }
 
     @Test
-    void anAcknowledgementFreesWhatItCovers() {
+    void acknowledgementFreesWindow() {
         p.sent(5, 60, 0);
         p.sent(7, 60, 0);
         p.matched(4);
@@ -39,7 +43,7 @@ class ProgressTest {
     }
 
     @Test
-    void anAcknowledgementOutOfOrderTakesNothingBack() {
+    void ignoresOutdatedAcknowledgement() {
         p.matched(6);
         p.matched(3);
         assertThat(p.match()).isEqualTo(6);
@@ -47,7 +51,7 @@ class ProgressTest {
     }
 
     @Test
-    void aProbeEmptiesTheWindowAndSendsNothingUntilItIsAnswered() {
+    void probingClearsWindowAndPausesStreaming() {
         p.sent(9, 200, 0);
         p.probe(2);
         assertThat(p.isProbing()).isTrue();
@@ -61,14 +65,14 @@ class ProgressTest {
 
     @Case("S16")
     @Test
-    void aProbeIsNeverAheadOfWhatIsKnownToMatch() {
+    void neverProbesBelowMatchIndex() {
         p.matched(4);
         p.probe(1);
         assertThat(p.next()).isEqualTo(5);
     }
 
     @Test
-    void theAnswerToAProbeFromBeforeStreamsFromWhatIsKnown() {
+    void outdatedReplyEndsProbeAtMatchIndex() {
         p.matched(4);
         p.sent(9, 10, 0);
         p.probe(7);
@@ -77,7 +81,7 @@ class ProgressTest {
         assertThat(p.isProbing()).isFalse();
     }
 
-    /** match 4, next 9; while probing, of 8. */
+    /** In every row, match is 4 and next is 9. A probe therefore asks about index 8. */
     @ParameterizedTest
     @CsvSource({
         "false, 3, false",
@@ -90,13 +94,13 @@ class ProgressTest {
         "true, 8, true",
         "true, 9, false",
     })
-    void aRefusalIsNewsOnlyOfWhatIsOpen(boolean probing, long prevIndex, boolean news) {
+    void distinguishesFreshFromStaleRejections(boolean probing, long prevIndex, boolean fresh) {
         p.matched(4);
         p.sent(8, 10, 0);
         if (probing) {
             p.probe(8);
         }
-        assertThat(p.isFreshRejection(prevIndex)).isEqualTo(news);
+        assertThat(p.isFreshRejection(prevIndex)).isEqualTo(fresh);
     }
 
     @Test
@@ -108,16 +112,16 @@ class ProgressTest {
     }
 
     @Test
-    void betweenTwoFetchesIsARestWhileTheLogGrows() {
+    void restsBetweenFetchesWhileLogGrows() {
         p.fetch(100, 1000);
         p.fetched(400, 110, 1001);
         assertThat(p.isResting(199, 1099)).isTrue();
         assertThat(p.isResting(200, 1099)).isFalse();
     }
 
-    /** However fast the log grows: who lags gets four entries for each that is new. */
+    /** However fast the log grows, a lagging peer gets four entries for each new one. */
     @Test
-    void theRestEndsWhenTheLogHasGrownByAQuarterOfWhatCame() {
+    void restEndsWhenLogGrowsByQuarterOfFetch() {
         p.fetch(100, 1000);
         p.fetched(400, 110, 1099);
         assertThat(p.isResting(110, 1099)).isTrue();
@@ -128,14 +132,14 @@ class ProgressTest {
     }
 
     @Test
-    void thereIsNoRestWhileNobodyWrites() {
+    void doesNotRestWhileLogIsIdle() {
         p.fetch(100, 1000);
         p.fetched(400, 110, 1000);
         assertThat(p.isResting(110, 1000)).isFalse();
     }
 
     @Test
-    void contactIsTheLatestAnswerAndRoundTheHighest() {
+    void tracksLatestContactAndHighestRound() {
         p.heard(7, 3);
         p.heard(9, 2);
         assertThat(p.contact()).isEqualTo(9);

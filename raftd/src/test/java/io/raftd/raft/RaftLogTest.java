@@ -10,6 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/**
+ * Tests the core's in-memory view of the log: term lookup, truncation, the durable index and the
+ * entry cache.
+ */
 class RaftLogTest {
     private static final Configuration MEMBERS = TestCluster.members(List.of("n1"));
 
@@ -17,12 +21,12 @@ class RaftLogTest {
         return TermLog.of(MEMBERS, terms);
     }
 
-    /** All on the disk, nothing in memory. */
+    /** Returns a log whose entries are all on disk and not in memory. */
     private static RaftLog stored(TermLog log) {
         return new RaftLog(log.summary(), 1 << 20);
     }
 
-    /** Genesis on the disk, the rest appended since. */
+    /** Returns a log with only its first entry on disk, and the others in memory. */
     private static RaftLog appended(TermLog log) {
         RaftLog raftLog = stored(terms());
         log.from(2).forEach(raftLog::append);
@@ -57,7 +61,7 @@ class RaftLogTest {
     }
 
     @Test
-    void aLogThatBeginsLaterKnowsItsTerms() {
+    void compactedLogKnowsItsTerms() {
         RaftLog log = new RaftLog(
                 new LogSummary(
                         11,
@@ -76,7 +80,7 @@ class RaftLogTest {
     }
 
     @Test
-    void onlyWhatFollowsIsAppended() {
+    void rejectsEntryWithWrongIndexChecksumOrTerm() {
         RaftLog log = stored(terms(2));
         assertThatIllegalStateException()
                 .isThrownBy(() -> log.append(terms(2, 2, 2).entries().get(3)))
@@ -91,19 +95,19 @@ class RaftLogTest {
 
     @ParameterizedTest
     @CsvSource({"6,9,6", "6,8,5", "6,4,5", "6,3,3", "5,4,5", "4,1,3", "6,0,1", "99,9,6", "0,9,0"})
-    void theNewestEntryOfATermAtMost(long index, long term, long expected) {
+    void findsLastIndexWithTermAtMost(long index, long term, long expected) {
         RaftLog log = stored(terms(1, 1, 4, 4, 9));
         assertThat(log.newestOfTermAtMost(index, term)).isEqualTo(expected);
     }
 
     @ParameterizedTest
     @CsvSource({"3,4,true", "4,4,true", "9,3,false", "2,4,false", "1,5,true", "3,3,false"})
-    void newerIsTheHigherLastTermAndThenTheLongerLog(long index, long term, boolean newer) {
+    void comparesLogsByLastTermThenLength(long index, long term, boolean newer) {
         assertThat(stored(terms(1, 4)).isUpToDate(index, term)).isEqualTo(newer);
     }
 
     @Test
-    void whatIsSubmittedIsDurableOnceItsWriteIsDone() {
+    void entriesBecomeDurableWhenTheirWriteCompletes() {
         TermLog written = terms(1, 1, 2);
         RaftLog log = appended(written);
         assertThat(log.hasUnsubmitted()).isTrue();
@@ -122,9 +126,9 @@ class RaftLogTest {
         assertThat(log.undurableBytes()).isZero();
     }
 
-    /** Trap 11. */
+    /** The pending write holds the old entries, so it must not count for their replacements. */
     @Test
-    void aWriteThatWasOvertakenByATruncationMakesOnlyTheRestDurable() {
+    void pendingWriteCountsOnlyUpToTruncation() {
         TermLog old = terms(1, 1, 1, 1);
         RaftLog log = appended(old);
         log.submit(1);
@@ -141,7 +145,7 @@ class RaftLogTest {
     }
 
     @Test
-    void aTruncationOfWhatIsDurableTakesItBack() {
+    void truncationLowersDurableIndex() {
         RaftLog log = stored(terms(1, 1, 3, 3));
         TermLog cut = terms(1, 2, 2);
         log.replaceFrom(cut.entries().get(2));
@@ -156,14 +160,14 @@ class RaftLogTest {
     }
 
     @Test
-    void aTruncationBeforeItWasSubmittedLeavesNothingToWrite() {
+    void entriesTruncatedBeforeSubmissionAreNotWritten() {
         RaftLog log = appended(terms(1, 1, 1));
         TermLog cut = terms(1, 2);
         log.replaceFrom(cut.entries().get(2));
         assertThat(log.submit(1)).isEqualTo(cut.from(2));
     }
 
-    /** Contiguous, from the first on, and never none. */
+    /** Each batch must be non-empty, contiguous, and as full as the limit allows. */
     @Case("S17")
     @ParameterizedTest
     @CsvSource({
@@ -174,7 +178,7 @@ class RaftLogTest {
         "500 500 10 10",
         "10 10 10 10",
     })
-    void entriesArePackedByTheirBytes(String sizes) {
+    void batchesEntriesBySize(String sizes) {
         TermLog log = terms();
         for (String size : sizes.split(" ", -1)) {
             log = log.and(EntryType.COMMAND, 1, new byte[Integer.parseInt(size)]);
@@ -195,7 +199,7 @@ class RaftLogTest {
     }
 
     @Test
-    void onlyWhatIsDurableAndReleasedLeavesTheMemory() {
+    void evictsOnlyDurableAppliedEntries() {
         TermLog written = terms(1, 1, 1, 1, 1, 1);
         RaftLog log = new RaftLog(terms().summary(), 0);
         written.from(2).forEach(log::append);
@@ -214,7 +218,7 @@ class RaftLogTest {
     }
 
     @Test
-    void theCapIsKeptInBytes() {
+    void limitsCacheByBytes() {
         RaftLog log = new RaftLog(terms().summary(), 500);
         TermLog written = terms();
         for (int i = 0; i < 20; i++) {

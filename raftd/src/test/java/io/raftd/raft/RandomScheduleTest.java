@@ -11,9 +11,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Cores alone under any order of events: messages lost, repeated and overtaken, disks that dawdle,
- * crashes between the writes of a job, time that leaps. {@link SafetyChecker} judges every turn;
- * once all is well again, the cluster must be too.
+ * Runs clusters of consensus cores under random faults: lost, duplicated and reordered messages,
+ * slow disks, crashes between writes, and clock jumps. {@link SafetyChecker} checks every step.
+ * After the faults stop, the cluster must commit again.
  */
 class RandomScheduleTest {
     private static final Settings TIGHT =
@@ -25,7 +25,7 @@ class RandomScheduleTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 5})
-    void safetyAlwaysHoldsAndProgressReturns(int size) {
+    void staysSafeUnderFaultsAndRecovers(int size) {
         for (int seed = 0; seed < 50; seed++) {
             try {
                 new Run(size, seed).run();
@@ -39,7 +39,7 @@ class RandomScheduleTest {
         private final Random random;
         private final TestCluster cluster;
         private final List<TestReplica> replicas = new ArrayList<>();
-        private final List<Runnable> owed = new ArrayList<>();
+        private final List<Runnable> readChecks = new ArrayList<>();
         private final boolean leases;
         private Set<ReplicaId> cutOff = Set.of();
 
@@ -96,7 +96,10 @@ class RandomScheduleTest {
             }
         }
 
-        /** It trusts that nobody campaigns unless a leader asks for that, or is not heard. */
+        /**
+         * Turns the read lease on or off. Runs with leases inject no TimeoutNow, because a lease
+         * assumes that only the leader sends that message.
+         */
         private void lease(TestReplica r) {
             ReadLease lease = random.nextInt(3) == 0 ? null : LEASE;
             cluster.turn(r.id.node(), raft -> {
@@ -106,7 +109,9 @@ class RandomScheduleTest {
             });
         }
 
-        /** So few at a time that the others are a quorum. */
+        /**
+         * Crashes the replica. Also discards its log if the intact replicas still form a quorum.
+         */
         private void loseLog(TestReplica r) {
             r.crash(random.nextInt(3));
             long without = replicas.stream()
@@ -123,15 +128,15 @@ class RandomScheduleTest {
             }
             int nearFront = Math.min(cluster.network.size(), 1 + random.nextInt(30));
             int at = random.nextInt(nearFront);
-            int fate = random.nextInt(20);
-            Message m = fate == 0 ? cluster.network.get(at) : cluster.network.remove(at);
-            boolean lost = fate == 1 || cutOff.contains(m.from()) || cutOff.contains(m.to());
+            int roll = random.nextInt(20);
+            Message m = roll == 0 ? cluster.network.get(at) : cluster.network.remove(at);
+            boolean lost = roll == 1 || cutOff.contains(m.from()) || cutOff.contains(m.to());
             if (!lost && cluster.at(m.to().node()).isUp()) {
                 cluster.step(m);
             }
         }
 
-        /** The leader, which then goes on with what nobody else gets; or nobody any more. */
+        /** Either isolates the leader or heals the network, at random. */
         private void cutOff() {
             String leader = cluster.leader();
             boolean heals = random.nextBoolean();
@@ -158,7 +163,7 @@ class RandomScheduleTest {
         private void read(TestReplica r) {
             long read = cluster.read(r.id.node());
             Raft incarnation = r.raft();
-            owed.add(() -> {
+            readChecks.add(() -> {
                 if (r.isUp() && r.raft() == incarnation) {
                     assertThat(r.reads).as("%s", r.id).containsKey(read);
                 }
@@ -175,7 +180,7 @@ class RandomScheduleTest {
             assertThat(replicas)
                     .extracting(r -> r.applied.get(r.applied.size() - 1).index())
                     .allMatch(last -> last == index);
-            owed.forEach(Runnable::run);
+            readChecks.forEach(Runnable::run);
         }
     }
 }

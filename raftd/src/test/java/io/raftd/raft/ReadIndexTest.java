@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Linearizable reads without a log entry (6.4). */
+/**
+ * Tests linearizable reads that need no log entry (Raft dissertation 6.4). The leader confirms them
+ * with a round, which is a numbered heartbeat that a quorum must answer.
+ */
 class ReadIndexTest {
     private static TestCluster ledBy(String leader, int size) {
         TestCluster cluster = TestCluster.of(size);
@@ -24,7 +27,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void theLeaderReadsAtItsCommitIndexOnceAQuorumHasAnsweredARoundOfTheReadsOwn() {
+    void grantsReadAtCommitIndexAfterQuorumAnswersRound() {
         TestCluster cluster = ledBy("n1", 3);
         long read = cluster.read("n1");
         assertThat(cluster.answer("n1", read)).isNull();
@@ -38,7 +41,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void anAnswerToAnEarlierRoundConfirmsNothing() {
+    void replyToEarlierRoundDoesNotConfirmRead() {
         TestCluster cluster = ledBy("n1", 3);
         cluster.skip(TestCluster.HEARTBEAT);
         cluster.turn("n1", raft -> {});
@@ -50,10 +53,12 @@ class ReadIndexTest {
         assertThat(cluster.answer("n1", read)).isNull();
     }
 
-    /** It led before, with more rounds than it has now, and a message of then comes late. */
+    /**
+     * The delayed message from n1's earlier term has a round number that would confirm the read.
+     */
     @Case("S35")
     @Test
-    void aRefusalOfWhatItSaidInAnEarlierTermConfirmsNothing() {
+    void rejectionOfMessageFromEarlierTermDoesNotConfirmRead() {
         TestCluster cluster = ledBy("n1", 3);
         cluster.read("n1");
         cluster.settle();
@@ -76,7 +81,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void aLostRoundIsMadeGoodByTheNextHeartbeat() {
+    void nextHeartbeatRepeatsLostRound() {
         TestCluster cluster = ledBy("n1", 3);
         long read = cluster.read("n1");
         cluster.network.clear();
@@ -100,7 +105,7 @@ class ReadIndexTest {
 
     @Case("S35")
     @Test
-    void aNewLeaderAnswersNoReadBeforeAnEntryOfItsOwnTermIsCommitted() {
+    void newLeaderDelaysReadsUntilFirstCommitOfTerm() {
         TestCluster cluster = TestCluster.of("n1: 1 1", "n2: 1 1", "n3");
         cluster.lose(m -> m instanceof AppendReply);
         cluster.elect("n1");
@@ -121,7 +126,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void aFollowerAsksTheLeaderAtOnce() {
+    void followerRequestsReadIndexImmediately() {
         TestCluster cluster = ledBy("n1", 3);
         long read = cluster.read("n2");
         cluster.settle();
@@ -132,7 +137,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void readsThatComeWhileTheLeaderIsAskedAreAskedForTogetherOnceItHasAnswered() {
+    void followerBatchesReadsWhileRequestIsPending() {
         TestCluster cluster = ledBy("n1", 3);
         long first = cluster.read("n2");
         long second = cluster.read("n2");
@@ -145,7 +150,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void aQuestionThatIsLostIsAskedAgainAfterAHeartbeat() {
+    void retriesLostRequestAfterHeartbeat() {
         TestCluster cluster = ledBy("n1", 3);
         cluster.lose(m -> m instanceof ReadIndexRequest);
         long read = cluster.read("n2");
@@ -157,7 +162,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void theAnswerToAnEarlierQuestionSettlesNoLaterRead() {
+    void replyToEarlierRequestDoesNotGrantLaterRead() {
         TestCluster cluster = ledBy("n1", 3);
         cluster.read("n2");
         ReadIndexRequest asked = cluster.take(ReadIndexRequest.class).get(0);
@@ -170,7 +175,7 @@ class ReadIndexTest {
 
     @ParameterizedTest
     @ValueSource(ints = {-1, 1})
-    void theAnswerToAnEarlierIncarnationSettlesNothing(int step) {
+    void ignoresReplyToRequestFromBeforeRestart(int step) {
         long[] drawn = {1000};
         TestCluster cluster = new TestCluster(
                 TestCluster.SETTINGS, List.of("n1", "n2"), i -> bound -> drawn[0] += step);
@@ -186,7 +191,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void anAnswerOfAnotherTermOrOfAnotherNodeSettlesNothing() {
+    void ignoresReplyFromOtherTermOrNode() {
         TestCluster cluster = ledBy("n1", 3);
         long read = cluster.read("n2");
         ReadIndexRequest asked = cluster.take(ReadIndexRequest.class).get(0);
@@ -197,14 +202,14 @@ class ReadIndexTest {
     }
 
     @Test
-    void aReadFailsWhereNoLeaderIsKnown() {
+    void readFailsWithoutKnownLeader() {
         TestCluster cluster = TestCluster.of(3);
         long read = cluster.read("n2");
         assertThat(cluster.answer("n2", read)).isEqualTo(new ReadGrant(read, null));
     }
 
     @Test
-    void aQuestionToWhomDoesNotLeadIsAnsweredInTheNegative() {
+    void nonLeaderRefusesReadIndexRequest() {
         TestCluster cluster = ledBy("n1", 3);
         cluster.step(new ReadIndexRequest(TestCluster.id("n3"), TestCluster.id("n2"), 1, 5));
         assertThat(cluster.take(ReadIndexReply.class))
@@ -214,7 +219,7 @@ class ReadIndexTest {
 
     @Case("S8")
     @Test
-    void readsFailWithTheLeadership() {
+    void readsFailWhenLeaderStepsDown() {
         TestCluster cluster = ledBy("n1", 3);
         cluster.isolate("n1");
         long own = cluster.read("n1");
@@ -232,7 +237,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void aFollowerMayReadBeforeTheLeaderTellsItOfTheCommit() {
+    void readIndexAdvancesFollowerCommitIndex() {
         TestCluster cluster = ledBy("n1", 3);
         cluster.propose("n1", "x");
         cluster.settle();
@@ -245,13 +250,12 @@ class ReadIndexTest {
     }
 
     /**
-     * What the follower has not verified it does not commit, whatever index it may read at: neither
-     * what it lacks nor what it has of an earlier leader.
+     * The entry at the read index may be missing on the follower, or come from an earlier leader.
      */
     @Case("S15")
     @ParameterizedTest
     @ValueSource(strings = {"n2@5: 1", "n2@5: 1 2"})
-    void aReadIndexCommitsOnlyWhatIsKnownToAgree(String follower) {
+    void readIndexCommitsOnlyVerifiedEntries(String follower) {
         TestCluster cluster = TestCluster.of(follower, "n1", "n3");
         ReplicaId leader = TestCluster.id("n1");
         ReplicaId self = TestCluster.id("n2");

@@ -23,17 +23,22 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Reads that a leader answers by its clock (6.4.1). */
+/**
+ * Tests the read lease, with which a leader serves reads without contacting a quorum each time
+ * (Raft dissertation 6.4.1).
+ */
 class ReadLeaseTest {
-    /** In ms; longer than an election timeout, and the leader may count on 2,400 of them. */
+    /** The lease duration in ms. It is longer than an election timeout. */
     private static final long PROMISED = 3_000;
 
     private static final ReadLease LEASE = new ReadLease(PROMISED, 250_000);
+
+    /** How long the leader may rely on the lease, in ms, allowing for 25% clock drift. */
     private static final long TRUSTED = 2_400;
 
     private final TestCluster cluster = TestCluster.of(3);
 
-    /** n1 leads, all have the lease on their disks, and a heartbeat just now has renewed it. */
+    /** Elects n1, commits the lease on all nodes, and lets a heartbeat renew it. */
     private void leased(TestCluster some) {
         some.elect("n1");
         some.elapse(HEARTBEAT);
@@ -53,7 +58,7 @@ class ReadLeaseTest {
     }
 
     @Test
-    void onALeaseNobodyIsAsked() {
+    void leasedReadSendsNoMessages() {
         leased(cluster);
         cluster.network.clear();
         long read = cluster.read("n1");
@@ -63,7 +68,7 @@ class ReadLeaseTest {
     }
 
     @Test
-    void withoutOneAQuorumIs() {
+    void readNeedsQuorumAfterLeaseIsDisabled() {
         leased(cluster);
         cluster.lease("n1", null);
         assertThat(answersAtOnce("n1")).isFalse();
@@ -73,7 +78,7 @@ class ReadLeaseTest {
     }
 
     @Test
-    void aFollowersReadTakesOneQuestionAndOneAnswer() {
+    void followerReadNeedsOneRoundTrip() {
         leased(cluster);
         cluster.network.clear();
         long read = cluster.read("n2");
@@ -85,14 +90,14 @@ class ReadLeaseTest {
     }
 
     @Test
-    void theOnlyVoterIsAlwaysLeased() {
+    void singleVoterAlwaysHoldsLease() {
         TestCluster one = TestCluster.of(1);
         leased(one);
         assertThat(answersAtOnce(one, "n1")).isTrue();
     }
 
     @Test
-    void itBeginsWithARoundUnderTheCommittedConfiguration() {
+    void leaseStartsWithHeartbeatAfterCommit() {
         cluster.elect("n1");
         cluster.elapse(HEARTBEAT);
         cluster.lease("n1", LEASE);
@@ -106,16 +111,16 @@ class ReadLeaseTest {
     }
 
     @Test
-    void anUncommittedChangeSuspendsIt() {
+    void uncommittedChangeSuspendsLease() {
         leased(cluster);
         cluster.lose(m -> true);
         cluster.change("n1", List.of("n1", "n2", "n3"), List.of("n4"));
         assertThat(answersAtOnce("n1")).isFalse();
     }
 
-    /** The answers to what was asked before the change are not those of the new quorum. */
+    /** Replies to heartbeats from before the change do not count for the new configuration. */
     @Test
-    void aChangeOfMembersEndsItUntilTheNewQuorumHasAnswered() {
+    void membershipChangeSuspendsLeaseUntilRenewed() {
         leased(cluster);
         cluster.join("n4");
         cluster.change("n1", List.of("n1", "n2", "n3"), List.of("n4"));
@@ -130,10 +135,10 @@ class ReadLeaseTest {
         assertThat(answersAtOnce("n1")).isTrue();
     }
 
-    /** It is counted from when the round began, whenever it is answered. */
+    /** The lease runs from the time the heartbeat was sent, however late the replies arrive. */
     @Case("S8/lease")
     @Test
-    void itEndsByTheSlowerClock() {
+    void leaseExpiresEarlyToAllowForDrift() {
         leased(cluster);
         cluster.network.clear();
         cluster.tick("n1");
@@ -147,7 +152,9 @@ class ReadLeaseTest {
         assertThat(answersAtOnce("n1")).isFalse();
     }
 
-    /** So many ms pass; whatever n1 hears in every turn, it sends nothing. */
+    /**
+     * Advances time in heartbeat intervals. Each step runs {@code hears} and drops n1's messages.
+     */
     private void pass(long ms, Runnable hears) {
         for (long left = ms; left > 0; left -= HEARTBEAT) {
             cluster.skip(Math.min(HEARTBEAT, left));
@@ -157,13 +164,13 @@ class ReadLeaseTest {
         }
     }
 
-    /** n1 hears an answer to an AppendEntries of long ago. */
+    /** Delivers to n1 a reply to an old heartbeat, which cannot renew the lease. */
     private void hears(String peer, long match) {
         hears(peer, match, 0);
     }
 
-    /** n1 hears an answer to the latest that it has sent the peer. */
-    private void hearsNews(String peer, long match) {
+    /** Delivers to n1 a reply to its latest message to the peer. */
+    private void hearsFreshReply(String peer, long match) {
         List<AppendEntries> sent = cluster.take(AppendEntries.class, m -> m.to().equals(id(peer)));
         hears(peer, match, sent.get(sent.size() - 1).round());
     }
@@ -173,10 +180,10 @@ class ReadLeaseTest {
         cluster.step(new AppendReply(id(peer), n1.self(), n1.term(), match, round));
     }
 
-    /** An election timeout is shorter here than the lease. */
+    /** The lease outlasts the election timeout here. */
     @Case("S7")
     @Test
-    void whoHeardALeaderElectsNobodyWhileTheLeaseLasts() {
+    void followersElectNoLeaderDuringLease() {
         leased(cluster);
         cluster.crash("n1");
         long until = cluster.now() + PROMISED * TestCluster.MS;
@@ -200,9 +207,9 @@ class ReadLeaseTest {
         assertThat(cluster.now()).isGreaterThan(until);
     }
 
-    /** What it learns by the very message that it counts its patience from. */
+    /** The message that carries the lease must already extend the follower's election timer. */
     @Test
-    void theFirstThatItHearsOfALeaseBindsItAtOnce() {
+    void followerHonorsNewLeaseImmediately() {
         cluster.elect("n1");
         cluster.elapse(HEARTBEAT);
         cluster.lease("n1", LEASE);
@@ -215,7 +222,7 @@ class ReadLeaseTest {
 
     @Case("S7")
     @Test
-    void aRestartDoesNotFreeAVoter() {
+    void restartedVoterHonorsLease() {
         leased(cluster);
         cluster.crash("n1");
         cluster.crash("n3");
@@ -231,7 +238,7 @@ class ReadLeaseTest {
 
     @Case("S7")
     @Test
-    void aLeaderThatIsGoneIsNotGivenUpBefore() {
+    void leaseDisablesFastFailover() {
         leased(cluster);
         cluster.crash("n1");
         cluster.turn("n2", raft -> raft.gone(id("n1")));
@@ -242,10 +249,10 @@ class ReadLeaseTest {
         assertThat(cluster.raft("n2").roleName()).isEqualTo(RoleName.FOLLOWER);
     }
 
-    /** Who was urged may be elected at any time, and it may be long before that is heard. */
+    /** A delayed TimeoutNow can get the target elected at any time, without the leader knowing. */
     @Case("S34")
     @Test
-    void whoeverAskedAPeerToCampaignHasNoneForTheRestOfItsTerm() {
+    void timeoutNowDisablesLeaseForRestOfTerm() {
         leased(cluster);
         cluster.lose(m -> m instanceof TimeoutNow);
         cluster.turn("n1", raft -> raft.transferLeadership(id("n2")));
@@ -257,10 +264,10 @@ class ReadLeaseTest {
         assertThat(answersAtOnce("n1")).isFalse();
     }
 
-    /** A learner elects nobody, so it promises nothing. */
+    /** A learner's reply cannot prevent an election. */
     @Case("S32")
     @Test
-    void learnersDoNotRenewIt() {
+    void learnersDoNotRenewLease() {
         leased(cluster);
         cluster.join("n4");
         cluster.change("n1", List.of("n1", "n2", "n3"), List.of("n4"));
@@ -270,48 +277,51 @@ class ReadLeaseTest {
         long last = cluster.raft("n1").lastIndex();
         pass(TRUSTED, () -> {
             hears("n2", 1);
-            hearsNews("n4", last);
+            hearsFreshReply("n4", last);
         });
         assertThat(answersAtOnce("n1")).isFalse();
     }
 
-    /** After a restart it would not know what it promised. */
+    /** After a restart, that follower would not know about the lease. */
     @Case("S32")
     @Test
-    void whoDoesNotHaveItOnDiskDoesNotRenewIt() {
+    void followerRenewsLeaseOnlyOnceItIsDurable() {
         leased(cluster);
         long before = cluster.raft("n1").lastIndex();
         cluster.lease("n1", new ReadLease(PROMISED, 1));
         cluster.persist("n1");
         hears("n3", before + 1);
         assertThat(cluster.raft("n1").commit()).isEqualTo(before + 1);
-        pass(HEARTBEAT, () -> hearsNews("n2", before));
+        pass(HEARTBEAT, () -> hearsFreshReply("n2", before));
         assertThat(answersAtOnce("n1")).isFalse();
-        pass(HEARTBEAT, () -> hearsNews("n2", before + 1));
+        pass(HEARTBEAT, () -> hearsFreshReply("n2", before + 1));
         assertThat(answersAtOnce("n1")).isTrue();
     }
 
-    /** The leader counts itself without its disk, so a quorum may answer before the commit. */
+    /**
+     * A quorum can answer before the commit, because the leader counts itself before its own write
+     * completes.
+     */
     @Case("S32")
     @Test
-    void whatIsNotCommittedIsNotRenewed() {
+    void uncommittedLeaseIsNotRenewed() {
         leased(cluster);
         long last = cluster.raft("n1").lastIndex() + 1;
         cluster.lease("n1", new ReadLease(PROMISED, 1));
-        pass(HEARTBEAT, () -> hearsNews("n2", last));
+        pass(HEARTBEAT, () -> hearsFreshReply("n2", last));
         assertThat(cluster.raft("n1").commit()).isEqualTo(last - 1);
         assertThat(answersAtOnce("n1")).isFalse();
         cluster.persist("n1");
         assertThat(cluster.raft("n1").commit()).isEqualTo(last);
         assertThat(answersAtOnce("n1")).isFalse();
-        pass(HEARTBEAT, () -> hearsNews("n2", last));
+        pass(HEARTBEAT, () -> hearsFreshReply("n2", last));
         assertThat(answersAtOnce("n1")).isTrue();
     }
 
-    /** n2 holds an end of the lease that an earlier leader told nobody else, and goes by it. */
+    /** An earlier leader sent only n2 a configuration that disables the lease. n2 still uses it. */
     @Case("S32")
     @Test
-    void whoHoldsALaterConfigurationDoesNotRenew() {
+    void followerWithLaterConfigurationDoesNotRenewLease() {
         TestCluster five = TestCluster.of(5);
         leased(five);
         five.lose(m -> !m.to().node().equals("n2") && !m.to().node().equals("n1"));
@@ -339,7 +349,7 @@ class ReadLeaseTest {
     }
 
     @Test
-    void termsThatCannotBeKeptAreRefused() {
+    void rejectsDurationOrDriftOutOfRange() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new ReadLease(9, 1))
                 .withMessage("a lease of 9 ms is not within 10 ms to 600000 ms");
@@ -350,11 +360,14 @@ class ReadLeaseTest {
         assertThatIllegalArgumentException().isThrownBy(() -> new ReadLease(10, 10_000_001));
     }
 
-    /** By a clock that runs by a quarter faster a voter's promise is over after 2,400 ms here. */
+    /**
+     * For example, if a voter's clock runs 25% faster, its 3,000 ms last only 2,400 ms on the
+     * leader.
+     */
     @ParameterizedTest
     @CsvSource({"3000, 250000, 2400", "1000, 1, 999", "1000, 10000, 990", "600000, 10000000, 54545"
     })
-    void theLeaderCountsOnLessThanVotersPromise(long ms, long drift, long trusted) {
+    void leaderSubtractsDriftFromDuration(long ms, long drift, long trusted) {
         ReadLease lease = new ReadLease(ms, drift);
         assertThat(lease.promised()).isEqualTo(ms * TestCluster.MS);
         assertThat(lease.trusted()).isEqualTo(trusted * TestCluster.MS);

@@ -7,6 +7,7 @@ import io.raftd.raft.LeaderReads.Round;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** Tests the leader's queue of reads that wait for a heartbeat round to confirm them. */
 class ReadsQueueTest {
     private static final Reader A = new Reader(null, 1);
     private static final Reader B = new Reader(TestCluster.id("n2"), 2);
@@ -15,7 +16,7 @@ class ReadsQueueTest {
     private final LeaderReads.Queue queue = new LeaderReads.Queue();
 
     @Test
-    void allThatWaitTakePartInTheNextRound() {
+    void waitingReadsJoinNextRound() {
         queue.add(A);
         queue.add(B);
         assertThat(queue.hasWaiting()).isTrue();
@@ -29,7 +30,7 @@ class ReadsQueueTest {
     }
 
     @Test
-    void ofAFollowerTheNewestQuestionStandsForAll() {
+    void followersNewRequestReplacesItsWaitingOne() {
         Reader again = new Reader(TestCluster.id("n2"), 3);
         Reader other = new Reader(TestCluster.id("n3"), 2);
         queue.add(A);
@@ -55,7 +56,7 @@ class ReadsQueueTest {
     }
 
     @Test
-    void whoeverHasNoAnswerIsAbandonedOnce() {
+    void abandonReturnsEachPendingReadOnce() {
         queue.add(A);
         queue.begin(1, 70, 10);
         queue.add(B);

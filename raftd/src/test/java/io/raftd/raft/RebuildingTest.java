@@ -20,7 +20,10 @@ import io.raftd.raft.Message.VoteReply;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A replica that has lost its log and kept its term and vote, until it has its log again. */
+/**
+ * Tests how a replica recovers after it has lost its log but kept its term and vote. It must
+ * neither vote nor campaign until it has rebuilt the log from the leader.
+ */
 class RebuildingTest {
     private static final ReplicaId N1 = TestCluster.id("n1");
     private static final ReplicaId N2 = TestCluster.id("n2");
@@ -28,7 +31,7 @@ class RebuildingTest {
 
     private final TestCluster cluster = TestCluster.of(3);
 
-    /** n1 leads term 1, and all have its first entries. */
+    /** Elects n1 and commits five entries on all nodes. */
     private void led() {
         cluster.elect("n1");
         cluster.propose("n1", "a", "b", "c");
@@ -36,7 +39,7 @@ class RebuildingTest {
         assertThat(cluster.raft("n3").commit()).isEqualTo(5);
     }
 
-    /** n3 has lost its log, and hears of n1; what it says to that is on its way. */
+    /** Discards n3's log and delivers a heartbeat to n3. Its replies stay in the network queue. */
     private void lost() {
         led();
         cluster.rebuild("n3");
@@ -56,7 +59,7 @@ class RebuildingTest {
 
     @Case("S43")
     @Test
-    void itComesBackAndVotesAgain() {
+    void rebuildsLogAndVotesAgain() {
         led();
         cluster.rebuild("n3");
         assertThat(isRebuilding()).isTrue();
@@ -73,7 +76,7 @@ class RebuildingTest {
     }
 
     @Test
-    void itDoesNotCampaignWithoutItsLog() {
+    void doesNotCampaignWhileRebuilding() {
         lost();
         cluster.step(append("n1", "n3", 1, 0, cluster.at("n1").disk.log(), 5));
         cluster.persist("n3");
@@ -85,9 +88,9 @@ class RebuildingTest {
         assertThat(cluster.raft("n3").term()).isEqualTo(1);
     }
 
-    /** Nor does it vote once more for whom it voted for before. */
+    /** It does not even repeat the vote that it granted before the loss. */
     @Test
-    void itGrantsNoVote() {
+    void refusesVotesWhileRebuilding() {
         led();
         assertThat(cluster.raft("n3").vote()).isEqualTo(N1);
         cluster.rebuild("n3");
@@ -100,7 +103,7 @@ class RebuildingTest {
     }
 
     @Test
-    void itGrantsNoPreVote() {
+    void refusesPreVotesWhileRebuilding() {
         led();
         cluster.rebuild("n3");
         cluster.skip(2 * TestCluster.ELECTION_TIMEOUT);
@@ -111,7 +114,7 @@ class RebuildingTest {
     }
 
     @Test
-    void itDoesNotCampaignForALeaderThatHandsOver() {
+    void ignoresTimeoutNowWhileRebuilding() {
         lost();
         cluster.step(append("n1", "n3", 1, 0, cluster.at("n1").disk.log(), 5));
         cluster.persist("n3");
@@ -121,9 +124,9 @@ class RebuildingTest {
         assertThat(cluster.raft("n3").term()).isEqualTo(1);
     }
 
-    /** Though it is the only one that answers. */
+    /** This holds even if no other follower responds. */
     @Test
-    void theLeaderHandsOverToNobodyWithoutItsLog() {
+    void rebuildingReplicaIsNotChosenAsSuccessor() {
         lost();
         cluster.lose(m -> m.from().equals(N2) || m instanceof AppendEntries a && hasEntries(a));
         cluster.elapse(2 * TestCluster.ELECTION_TIMEOUT);
@@ -139,7 +142,7 @@ class RebuildingTest {
     }
 
     @Test
-    void itTellsEachLeaderOfTheLossUntilThatAnswers() {
+    void reportsLossToEachLeaderUntilAnswered() {
         lost();
         LogLost first = cluster.take(LogLost.class).get(0);
         assertThat(first).isEqualTo(new LogLost(N3, N1, 1, first.nonce()));
@@ -160,11 +163,11 @@ class RebuildingTest {
     }
 
     /**
-     * The commit index is not enough: what n3 acknowledged of entry 6 before the loss is still on
-     * its way, and with that n1 commits it.
+     * Reaching the commit index is not enough. n3 acknowledged entry 6 before the loss, and that
+     * delayed message later lets n1 commit the entry.
      */
     @Test
-    void itIsDoneOnlyWhenItHasAllThatTheLeaderHadWhenItWasTold() {
+    void rebuildMustReachLeadersLastIndex() {
         led();
         cluster.isolate("n2");
         cluster.propose("n1", "d");
@@ -194,7 +197,7 @@ class RebuildingTest {
     }
 
     @Test
-    void anAnswerToAnotherIncarnationOrOfAnotherTermSettlesNothing() {
+    void ignoresLogEndWithWrongNonceTermOrSender() {
         lost();
         LogLost asked = cluster.take(LogLost.class).get(0);
         TermLog all = cluster.at("n1").disk.log();
@@ -211,9 +214,9 @@ class RebuildingTest {
         assertThat(isRebuilding()).isFalse();
     }
 
-    /** The next leader may have what the first one never heard of. */
+    /** The new leader may have entries that the previous leader never had. */
     @Test
-    void aChangeOfLeaderVoidsWhatWasToldBefore() {
+    void leaderChangeDiscardsTargetIndex() {
         lost();
         LogLost asked = cluster.take(LogLost.class).get(0);
         cluster.step(new LogEnd(N1, N3, 1, asked.nonce(), 5));
@@ -229,7 +232,7 @@ class RebuildingTest {
     }
 
     @Test
-    void itVotesOnlyWhenItsDiskKnowsThatItIsDone() {
+    void votesOnlyAfterCompletionIsDurable() {
         lost();
         LogLost asked = cluster.take(LogLost.class).get(0);
         TermLog all = cluster.at("n1").disk.log();
@@ -249,9 +252,8 @@ class RebuildingTest {
                 .containsExactly(VoteReason.GRANTED);
     }
 
-    /** It is on the disk in no other order than this. */
     @Test
-    void itIsDoneOnlyByWhatItsDiskHas() {
+    void recordsCompletionOnlyAfterEntriesAreDurable() {
         lost();
         LogLost asked = cluster.take(LogLost.class).get(0);
         cluster.step(new LogEnd(N1, N3, 1, asked.nonce(), 5));
@@ -265,9 +267,8 @@ class RebuildingTest {
         assertThat(durable.write().rebuilt()).isTrue();
     }
 
-    /** The leader believes in what was acknowledged before, until it hears of the loss. */
     @Test
-    void theLeaderFallsBackToWhatIsThere() {
+    void leaderLowersMatchIndexOnlyForRebuildingReplica() {
         lost();
         assertThat(match()).isEqualTo(5);
         AppendRejected refusal = cluster.take(AppendRejected.class).get(0);
@@ -281,9 +282,9 @@ class RebuildingTest {
                 .containsExactly(0L);
     }
 
-    /** An acknowledgement from before the loss may come behind the refusal. */
+    /** An acknowledgement from before the loss may arrive after the rejection. */
     @Test
-    void theLeaderFallsBackAgain() {
+    void rebuildsDespiteDelayedAcknowledgement() {
         lost();
         cluster.network.clear();
         cluster.step(reply("n3", "n1", 1, 5));
@@ -302,7 +303,7 @@ class RebuildingTest {
     }
 
     @Test
-    void whatTheLeadersLogNoLongerHoldsComesAsASnapshot() {
+    void rebuildsFromSnapshotIfLeaderHasCompacted() {
         Settings kept = new Settings(
                 TestCluster.SETTINGS.electionTimeout(),
                 TestCluster.SETTINGS.heartbeat(),
@@ -334,9 +335,8 @@ class RebuildingTest {
         assertThat(cluster.at("n3").applied).isEqualTo(cluster.at("n1").applied);
     }
 
-    /** It goes on behind a snapshot that was sound, and says so. */
     @Test
-    void itKeepsItsSnapshot() {
+    void rebuildStartsFromLocalSnapshot() {
         led();
         cluster.takeSnapshot("n3");
         cluster.propose("n1", "d");
@@ -350,7 +350,7 @@ class RebuildingTest {
     }
 
     @Test
-    void anotherCrashBeginsItAnew() {
+    void rebuildRestartsAfterCrash() {
         lost();
         LogLost first = cluster.take(LogLost.class).get(0);
         cluster.step(new LogEnd(N1, N3, 1, first.nonce(), 5));

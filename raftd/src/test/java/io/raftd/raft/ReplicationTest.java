@@ -17,7 +17,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Log replication (paper 5.3; 3.5). */
+/**
+ * Tests log replication: pipelining, conflict resolution, flow control and acknowledgements (Raft
+ * paper 5.3, dissertation 3.5).
+ */
 class ReplicationTest {
     private static final ReplicaId N1 = TestCluster.id("n1");
     private static final ReplicaId N2 = TestCluster.id("n2");
@@ -30,7 +33,7 @@ class ReplicationTest {
         return cluster;
     }
 
-    /** Where the leader n1 thinks n2 is. */
+    /** Returns the replication state that the leader n1 has for n2. */
     private static Progress n2(TestCluster cluster) {
         Progress p = cluster.at("n1").role(Leader.class).progress(N2);
         assertThat(p).isNotNull();
@@ -38,7 +41,7 @@ class ReplicationTest {
     }
 
     @Test
-    void aProposalGoesToAllFollowersAndToTheDiskAtOnce() {
+    void proposalIsSentAndWrittenInParallel() {
         TestCluster cluster = led("n1", "n2", "n3");
         Ready ready = cluster.turn(
                 "n1",
@@ -55,14 +58,14 @@ class ReplicationTest {
     }
 
     @Test
-    void onlyALeaderTakesProposals() {
+    void onlyLeaderAcceptsProposals() {
         TestCluster cluster = led("n1", "n2", "n3");
         assertThat(cluster.raft("n2").canPropose()).isFalse();
         assertThatIllegalStateException().isThrownBy(() -> cluster.propose("n2", "x"));
     }
 
     @Test
-    void theNextEntriesDoNotWaitForTheAnswerToTheLast() {
+    void pipelinesAppends() {
         TestCluster cluster = led("n1", "n2", "n3");
         cluster.propose("n1", "x");
         cluster.propose("n1", "y");
@@ -72,7 +75,7 @@ class ReplicationTest {
                 .containsExactly(2L, 3L);
     }
 
-    /** The follower's terms, prevIndex, prevTerm, and the hint; none when it agrees. */
+    /** The columns are the follower's terms, prevIndex, prevTerm, and the hint if it rejects. */
     @ParameterizedTest
     @CsvSource({
         "1 2, 1, 0,",
@@ -85,8 +88,7 @@ class ReplicationTest {
         "2 2, 3, 1, '(1,0)'",
         "1 4, 9, 3, '(2,1)'",
     })
-    void entriesThatDoNotFollowTheLogAreRefusedWithAHint(
-            String terms, long prevIndex, long prevTerm, String hint) {
+    void rejectsMismatchWithHint(String terms, long prevIndex, long prevTerm, String hint) {
         TestCluster cluster = TestCluster.of("n1@5: " + terms, "n2", "n3");
         cluster.step(new AppendEntries(N2, N1, 5, prevIndex, prevTerm, 1, 0, 0, List.of()));
         cluster.persist("n1");
@@ -103,7 +105,9 @@ class ReplicationTest {
         }
     }
 
-    /** The follower's terms and the leader's, what is sent behind prev, and what comes of it. */
+    /**
+     * The columns are the follower's terms, the leader's terms, prevIndex, and the resulting terms.
+     */
     @Case("S14")
     @ParameterizedTest
     @CsvSource({
@@ -114,7 +118,7 @@ class ReplicationTest {
         "1 2, 1 2,   1, '0 1 2'",
         "1 2, 1 2 3, 1, '0 1 2 3'",
     })
-    void onlyWhatConflictsIsReplaced(String terms, String leaders, long prev, String expected) {
+    void replacesOnlyConflictingEntries(String terms, String leaders, long prev, String expected) {
         TermLog log = TestCluster.of("n2: " + leaders, "n1", "n3").at("n2").disk.log();
         TestCluster cluster = TestCluster.of("n1@5: " + terms, "n2", "n3");
         cluster.step(
@@ -129,7 +133,7 @@ class ReplicationTest {
     @Case("S14")
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 5})
-    void aDelayedMessageShortensNothing(long commit) {
+    void delayedAppendDoesNotTruncateLog(long commit) {
         TestCluster cluster = TestCluster.of("n1", "n2", "n3");
         TermLog log = cluster.log(1, 1, 1, 1);
         cluster.step(append("n2", "n1", 1, 1, log, commit));
@@ -141,7 +145,7 @@ class ReplicationTest {
         assertThat(cluster.at("n1").disk.log()).isEqualTo(log);
     }
 
-    /** Figure 7: whatever a follower's log is, it becomes the leader's. */
+    /** The follower logs are those of figure 7 in the paper. */
     @Case("S13")
     @ParameterizedTest
     @ValueSource(
@@ -154,7 +158,7 @@ class ReplicationTest {
                 "1 1 1 2 2 2 3 3 3 3 3",
                 "",
             })
-    void everyLogBecomesTheLeaders(String follower) {
+    void followerLogConvergesToLeaders(String follower) {
         String name = "n2@7" + (follower.isEmpty() ? "" : ": " + follower);
         TestCluster cluster = TestCluster.of("n1@7: 1 1 1 4 4 5 5 6 6 6", name, "n3@7");
         List<AppendRejected> refusals = new ArrayList<>();
@@ -176,10 +180,9 @@ class ReplicationTest {
         assertThat(refusals).hasSizeLessThanOrEqualTo((int) distinctTerms + 2);
     }
 
-    /** A term a round, not an index a round. */
     @Case("S13")
     @Test
-    void longConflictsAreSteppedOverATermAtATime() {
+    void backtracksOneTermPerRoundTrip() {
         TestCluster cluster = TestCluster.of(
                 "n1@9:" + " 1".repeat(3) + " 4".repeat(50) + " 9",
                 "n2@9:" + " 1".repeat(3) + " 2".repeat(50) + " 3".repeat(50),
@@ -198,7 +201,7 @@ class ReplicationTest {
 
     @Case("S16")
     @Test
-    void aRefusalThatComesLateIsIgnored() {
+    void ignoresStaleRejection() {
         TestCluster cluster = led("n1", "n2", "n3");
         cluster.propose("n1", "x");
         cluster.propose("n1", "y");
@@ -218,7 +221,7 @@ class ReplicationTest {
     }
 
     @Test
-    void messagesThatOvertakeEachOtherDoNoHarm() {
+    void toleratesReorderedAppends() {
         TestCluster cluster = led("n1", "n2", "n3");
         for (String command : List.of("a", "b", "c", "d")) {
             cluster.propose("n1", command);
@@ -232,7 +235,7 @@ class ReplicationTest {
     }
 
     @Test
-    void entriesThatAreLostAreSentAgainAfterAHeartbeat() {
+    void resendsLostEntriesAfterHeartbeat() {
         TestCluster cluster = led("n1", "n2", "n3");
         cluster.lose(m -> m instanceof AppendEntries && m.to().equals(N2));
         cluster.propose("n1", "x");
@@ -245,7 +248,7 @@ class ReplicationTest {
 
     @Case("S19")
     @Test
-    void aProbedFollowerStreamsAgainAfterAHeartbeat() {
+    void heartbeatRepeatsLostProbe() {
         TestCluster cluster = led("n1", "n2", "n3");
         cluster.propose("n1", "x");
         cluster.take(AppendEntries.class);
@@ -259,13 +262,10 @@ class ReplicationTest {
         assertThat(n2(cluster).match()).isEqualTo(4);
     }
 
-    /**
-     * A follower that lost what it acknowledged can't be helped, but it is not argued with at the
-     * speed of the network either.
-     */
+    /** Answering each of these rejections at once would cause an endless exchange of messages. */
     @Case("S16")
     @Test
-    void aFollowerThatDeniesWhatItAcknowledgedIsProbedWithHeartbeatsOnly() {
+    void rejectionOfAcknowledgedIndexTriggersNoProbe() {
         TestCluster cluster = led("n1", "n2", "n3");
         cluster.step(new AppendRejected(N2, N1, 1, 2, 1, 0, 0));
         assertThat(cluster.network).isEmpty();
@@ -281,7 +281,7 @@ class ReplicationTest {
 
     @Case("S20")
     @Test
-    void noMoreThanAWindowIsOnItsWayToAFollower() {
+    void windowLimitsUnacknowledgedBytes() {
         Settings narrow = new Settings(
                 TestCluster.SETTINGS.electionTimeout(),
                 TestCluster.SETTINGS.heartbeat(),
@@ -312,7 +312,7 @@ class ReplicationTest {
         assertThat(cluster.at("n2").applied).hasSize(12);
     }
 
-    /** From memory and, when none is kept there, from the disk. */
+    /** The rows with a cache size of 0 make the leader read the entries from disk. */
     @Case("S17")
     @ParameterizedTest
     @CsvSource({
@@ -325,7 +325,7 @@ class ReplicationTest {
         "10 10 500 10, 0",
         "10 10 10 500, 0",
     })
-    void entriesAreSentInRunsWithoutAGapBySize(String sizes, int tailBytes) {
+    void sendsContiguousBatchesWithinSizeLimit(String sizes, int tailBytes) {
         int atOnce = 2 * (Entry.HEADER + 10);
         Settings settings = new Settings(
                 TestCluster.SETTINGS.electionTimeout(),
@@ -362,7 +362,7 @@ class ReplicationTest {
     }
 
     @Test
-    void whatIsNoLongerInMemoryIsFetched() {
+    void fetchesEvictedEntriesFromDisk() {
         Settings forgetful = new Settings(
                 TestCluster.SETTINGS.electionTimeout(),
                 TestCluster.SETTINGS.heartbeat(),
@@ -387,9 +387,9 @@ class ReplicationTest {
         assertThat(cluster.at("n2").disk.log()).isEqualTo(cluster.at("n1").disk.log());
     }
 
-    /** Read for an earlier leadership, and since then the log has changed. */
+    /** The fetch started in an earlier term, and the log has changed since. */
     @Test
-    void entriesThatTheLogNoLongerHoldsAreNotSent() {
+    void dropsFetchedEntriesThatWereReplaced() {
         TestCluster cluster = TestCluster.of("n1@4: 1 4 4", "n2@4: 1", "n3@4: 1 4 4");
         cluster.isolate("n2");
         cluster.elect("n1");
@@ -409,9 +409,9 @@ class ReplicationTest {
         assertThat(((AppendEntries) ready.messages().get(0)).entries()).isEqualTo(good);
     }
 
-    /** So that it does not take from those who write all that the disk and the loops can do. */
+    /** Catching up must leave disk and CPU time for client writes. */
     @Test
-    void whoIsFarBehindIsFedInStepsWhileTheLogGrows() {
+    void throttlesCatchUpWhileLogGrows() {
         String all = ": 1" + " 4".repeat(20);
         TestCluster cluster = TestCluster.of("n1@4" + all, "n2@4: 1", "n3@4" + all);
         cluster.isolate("n2");
@@ -437,9 +437,9 @@ class ReplicationTest {
         assertThat(ready.fetches()).extracting(Fetch::from).containsExactly(19L);
     }
 
-    /** An answer to older messages has moved the follower on while the disk was at work. */
+    /** A delayed reply advances the follower's position while the fetch is pending. */
     @Test
-    void entriesThatTheFollowerNoLongerWaitsForAreNotSent() {
+    void dropsFetchedEntriesIfFollowerHasAdvanced() {
         TestCluster cluster = TestCluster.of("n1@4: 1 4 4", "n2@4: 1", "n3@4: 1 4 4");
         cluster.isolate("n2");
         cluster.elect("n1");
@@ -455,7 +455,7 @@ class ReplicationTest {
 
     @Case("S26/truncation")
     @Test
-    void aTruncatedConfigurationIsOutOfForceAndSaysSo() {
+    void truncationRevertsConfigurationAndEmitsEvent() {
         TestCluster cluster = TestCluster.of("n1", "n2", "n3");
         Configuration four = TestCluster.members(List.of("n1", "n2", "n3", "n4"));
         TermLog log =
@@ -473,7 +473,7 @@ class ReplicationTest {
     }
 
     @Test
-    void whatTheDiskHasNotEndedIsNotAcknowledged() {
+    void acknowledgesOnlyDurableEntries() {
         TestCluster cluster = TestCluster.of("n1@1", "n2", "n3");
         TermLog log = cluster.log(1, 1, 1);
         cluster.step(append("n2", "n1", 1, 1, 3, log, 1));
@@ -487,7 +487,7 @@ class ReplicationTest {
     }
 
     @Test
-    void whatIsHeldForASlowDiskIsOneAcknowledgementAndTheNewest() {
+    void sendsOnlyNewestAcknowledgementAfterSlowWrite() {
         TestCluster cluster = TestCluster.of("n1", "n2", "n3");
         for (long round = 1; round <= 100; round++) {
             cluster.step(new AppendEntries(N2, N1, 1, 1, 0, 1, round, 0, List.of()));
@@ -498,9 +498,9 @@ class ReplicationTest {
                 .containsExactly(new AppendReply(N1, N2, 1, 1, 100));
     }
 
-    /** Trap 11: the write that is under way made another entry of that index durable. */
+    /** The first write to complete holds the old entries at those indexes. */
     @Test
-    void theEndOfAWriteAcknowledgesNothingThatWasReplacedMeanwhile() {
+    void doesNotAcknowledgeEntriesReplacedDuringWrite() {
         TestCluster cluster = TestCluster.of("n1@1", "n2", "n3");
         cluster.step(append("n2", "n1", 1, 1, cluster.log(1, 1), 1));
         cluster.at("n1").disk.begin();

@@ -14,7 +14,10 @@ import io.raftd.raft.Message.VoteReply;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What outlives a crash, and what a restarted replica makes of it (paper 5.1, 5.2; 3.8). */
+/**
+ * Tests which state survives a crash, and how a replica restarts from it (Raft paper 5.1 and 5.2,
+ * dissertation 3.8).
+ */
 class RestartTest {
     private final TestCluster cluster = TestCluster.of(3);
 
@@ -26,7 +29,7 @@ class RestartTest {
 
     @Case("S1")
     @Test
-    void theVoteOutlivesACrash() {
+    void voteSurvivesCrash() {
         cluster.step(requestVote("n2", "n1", 5, cluster.log()));
         cluster.persist("n1");
         assertThat(cluster.take(VoteReply.class)).hasSize(1);
@@ -43,7 +46,7 @@ class RestartTest {
 
     @Case("S2")
     @Test
-    void aVoteThatIsNotDurableIsNotTold() {
+    void voteIsSentOnlyOnceDurable() {
         cluster.step(requestVote("n2", "n1", 5, cluster.log()));
         assertThat(cluster.network).isEmpty();
         cluster.at("n1").disk.begin();
@@ -60,7 +63,7 @@ class RestartTest {
 
     @Case("S2")
     @Test
-    void aCandidacyThatIsNotDurableIsNotTold() {
+    void voteRequestsAreSentOnlyOnceTermIsDurable() {
         cluster.turn(
                 "n1",
                 raft -> raft.step(
@@ -72,7 +75,7 @@ class RestartTest {
     }
 
     @Test
-    void whatWasHeldForATermThatHasPassedIsDropped() {
+    void dropsHeldReplyWhenTermAdvances() {
         cluster.step(requestVote("n2", "n1", 5, cluster.log()));
         cluster.at("n1").disk.begin();
         cluster.step(requestVote("n3", "n1", 6, cluster.log()));
@@ -85,7 +88,7 @@ class RestartTest {
     }
 
     @Test
-    void aTermLearntFromAMessageIsDurableBeforeItIsTold() {
+    void adoptedTermIsDurableBeforeReplying() {
         cluster.step(append("n2", "n1", 3, 1, cluster.log(3), 1));
         assertThat(cluster.network).isEmpty();
         cluster.persist("n1");
@@ -94,7 +97,7 @@ class RestartTest {
     }
 
     @Test
-    void aRestartedReplicaFollowsAndKnowsOnlyTheGenesisEntryCommitted() {
+    void restartsAsFollowerWithOnlyFirstEntryCommitted() {
         TestCluster cluster = TestCluster.of("n1@4: 1 1 3", "n2");
         Raft n1 = cluster.raft("n1");
         assertThat(n1.roleName()).isEqualTo(Event.RoleName.FOLLOWER);
@@ -108,7 +111,7 @@ class RestartTest {
     }
 
     @Test
-    void whatItsDiskKnowsToBeCommittedIsAppliedAtOnce() {
+    void appliesUpToStoredCommitIndexWithoutLeader() {
         TermLog log = cluster.log(1, 1, 3);
         LogSummary all = log.summary();
         Raft raft = new Raft(
@@ -129,7 +132,7 @@ class RestartTest {
     }
 
     @Test
-    void nothingIsCommittedThatIsNotThere() {
+    void rejectsCommitIndexBeyondLog() {
         LogSummary all = cluster.log(1, 1).summary();
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new LogSummary(
@@ -137,7 +140,7 @@ class RestartTest {
                 .withMessage("committed up to 4 > lastIndex 3");
     }
 
-    /** 4.2.3: for it may have forgotten that it heard one a moment ago. */
+    /** The replica may have heard from a leader just before the crash (dissertation 4.2.3). */
     @Test
     void aRestartedReplicaActsAsIfItHadJustHeardALeader() {
         cluster.elapse(TestCluster.ELECTION_TIMEOUT - 1);
@@ -148,7 +151,7 @@ class RestartTest {
     }
 
     @Test
-    void anEmptyLogKnowsNothingCommitted() {
+    void emptyLogHasCommitIndexZero() {
         Raft raft = new Raft(
                 TestCluster.id("n1"),
                 TestCluster.SETTINGS,
@@ -163,14 +166,14 @@ class RestartTest {
     }
 
     @Test
-    void aLogOfATermThatTheHardStateDoesNotKnowIsRefused() {
+    void rejectsLogWithTermAboveStoredTerm() {
         assertThatIllegalStateException()
                 .isThrownBy(() -> TestCluster.of("n1@2: 1 3"))
                 .withMessage("lastTerm 3 > term 2");
     }
 
     @Test
-    void allIsAppliedAgainFromTheDiskInPieces() {
+    void reappliesLogFromDiskInBatches() {
         Settings small = new Settings(
                 TestCluster.SETTINGS.electionTimeout(),
                 TestCluster.SETTINGS.heartbeat(),
@@ -188,9 +191,9 @@ class RestartTest {
         }
     }
 
-    /** What came before its first entry was committed, so it agrees with any leader's. */
+    /** Compacted entries are committed, so they match the log of every leader. */
     @Test
-    void aLogThatBeginsLaterTakesInWhatBeginsBefore() {
+    void acceptsAppendThatStartsBeforeFirstIndex() {
         TermLog log = cluster.log(1, 1, 1, 1);
         LogSummary whole = log.summary();
         LogSummary stored = new LogSummary(

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What no turn of any replica may break (paper, figure 3), and what must be on the disk before a
- * message leaves (3.8). It remembers the whole run: who led which term, who voted for whom, which
- * entries were committed.
+ * Checks Raft's safety properties (paper, figure 3) after every turn of every replica in a
+ * {@link TestCluster}. It also checks that state is durable before a message that depends on it is
+ * sent (dissertation 3.8). It remembers the leaders, votes and committed entries of the whole run.
  */
 final class SafetyChecker {
     private final Map<Long, ReplicaId> leaders = new HashMap<>();
@@ -23,25 +23,24 @@ final class SafetyChecker {
     private record Vote(ReplicaId voter, long term) {}
 
     /**
-     * A replica is put back to before a vote. From now on two leaders of one term are possible, and
-     * two committed entries of one index: this no longer judges them, and it is up to the replicas
-     * to notice.
+     * Disables the cluster-wide checks, because the test makes a replica forget a vote. Two leaders
+     * in one term and conflicting commits then become possible.
      */
     void voteForgotten() {
         voteForgotten = true;
     }
 
-    /** A read is being asked for. */
+    /** Records the commit index at the start of a read. The read must not return older state. */
     void asked(long read) {
         commitWhenAsked.put(read, committed());
     }
 
-    /** The highest index that any replica has seen committed. */
+    /** Returns the highest commit index that any replica has reached. */
     long committed() {
         return committedTerms.size() - 1L;
     }
 
-    void judge(TestReplica replica, Ready ready) {
+    void check(TestReplica replica, Ready ready) {
         Raft raft = replica.raft();
         durableIsOnDisk(raft, replica.disk.found());
         assertThat(raft.commit()).isLessThanOrEqualTo(raft.lastIndex());
@@ -69,7 +68,7 @@ final class SafetyChecker {
                 .noneMatch(e -> e instanceof Event.EntriesLost && !replica.wasPutBack());
     }
 
-    /** The core may think less durable than what is, never more. */
+    /** Checks that the disk has the entries that the core considers durable. */
     private static void durableIsOnDisk(Raft raft, TermLog stored) {
         assertThat(raft.durableIndex()).isLessThanOrEqualTo(stored.last());
         for (long i = known(raft, raft.durableIndex() - 4); i <= raft.durableIndex(); i++) {
@@ -116,7 +115,7 @@ final class SafetyChecker {
         }
     }
 
-    /** {@code index}, or the first behind it whose term a compacted log still tells. */
+    /** Returns the first index at or after {@code index} whose term the log still knows. */
     private static long known(Raft raft, long index) {
         return Math.max(Math.max(1, raft.firstIndex() - 1), index);
     }
@@ -143,7 +142,7 @@ final class SafetyChecker {
     private static boolean helpsToElect(Message m) {
         return m instanceof Message.PreVote
                 || m instanceof Message.RequestVote
-                || m instanceof Message.PreVoteReply opinion && opinion.reason().granted()
+                || m instanceof Message.PreVoteReply preVote && preVote.reason().granted()
                 || m instanceof Message.VoteReply vote && vote.reason().granted();
     }
 

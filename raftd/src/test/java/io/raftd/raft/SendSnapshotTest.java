@@ -8,11 +8,14 @@ import io.raftd.raft.Message.InstallSnapshot;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A snapshot that an operator wants a peer to have, although the log would do as well. */
+/**
+ * Tests snapshot transfers that an operator requests for a peer that could also catch up from the
+ * log.
+ */
 class SendSnapshotTest {
     private static final ReplicaId N3 = TestCluster.id("n3");
 
-    /** Chunks of 100 bytes, one entry kept behind a snapshot, hardly any in memory. */
+    /** Uses 100-byte chunks, keeps one entry at compaction, and caches almost no entries. */
     private static final Settings SMALL = new Settings(
             TestCluster.SETTINGS.electionTimeout(),
             TestCluster.SETTINGS.heartbeat(),
@@ -49,7 +52,9 @@ class SendSnapshotTest {
         cluster.elapse(2 * TestCluster.HEARTBEAT);
     }
 
-    /** n3 answers, and lacks ten entries, which the log of n1 still has. */
+    /**
+     * Makes n3 miss ten entries while it still answers heartbeats. Returns a new snapshot of n1.
+     */
     private Snapshot leaveN3Behind() {
         cluster.lose(SendSnapshotTest::bringsN3Entries);
         propose(10);
@@ -60,7 +65,7 @@ class SendSnapshotTest {
     }
 
     @Test
-    void itGoesToAPeerThatLacksSomethingInIt() {
+    void sendsSnapshotToLaggingPeer() {
         Snapshot taken = leaveN3Behind();
         cluster.lose(m -> bringsN3Entries(m) || m instanceof InstallReply);
         assertThat(send("n3")).isEqualTo(SnapshotSendOutcome.IN_PROGRESS);
@@ -78,9 +83,9 @@ class SendSnapshotTest {
         assertThat(cluster.at("n3").applied).isEqualTo(cluster.at("n1").applied);
     }
 
-    /** Entries are not held back for it. */
+    /** Normal replication continues during the transfer. */
     @Test
-    void itIsOverWhenTheLogWasQuicker() {
+    void transferStopsIfPeerCatchesUpFromLog() {
         leaveN3Behind();
         assertThat(send("n3")).isEqualTo(SnapshotSendOutcome.IN_PROGRESS);
         cluster.lose(m -> m instanceof InstallSnapshot);
@@ -92,7 +97,7 @@ class SendSnapshotTest {
     }
 
     @Test
-    void whoHasAllOfItIsSentNothing() {
+    void sendsNothingToUpToDatePeer() {
         propose(3);
         cluster.takeSnapshot("n1");
         cluster.lose(m -> {
@@ -104,7 +109,7 @@ class SendSnapshotTest {
     }
 
     @Test
-    void whoDoesNotAnswerIsNotWaitedFor() {
+    void refusesUnresponsivePeer() {
         cluster.isolate("n3");
         propose(3);
         cluster.elapse(2 * TestCluster.ELECTION_TIMEOUT);
@@ -117,7 +122,7 @@ class SendSnapshotTest {
     }
 
     @Test
-    void onlyALeaderSendsWhatItHasToAPeer() {
+    void requiresLeaderSnapshotAndKnownPeer() {
         assertThat(send("n3")).isEqualTo(SnapshotSendOutcome.NO_SNAPSHOT);
         propose(3);
         cluster.takeSnapshot("n1");

@@ -5,13 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftd.acceptance.Case;
 import org.junit.jupiter.api.Test;
 
-/** One large message fills a slow link for longer than an election timeout. */
+/**
+ * Tests that a partly received message counts as contact with the leader. On a slow link, one large
+ * message can delay heartbeats for longer than an election timeout.
+ */
 class SlowLinkTest {
     private static final ReplicaId N1 = TestCluster.id("n1");
 
     private final TestCluster cluster = TestCluster.of(3);
 
-    /** For ten election timeouts nothing of n1 arrives whole; its bytes do at n2, if told so. */
+    /**
+     * Drops all of n1's messages for ten election timeouts.
+     *
+     * @param bytesArrive whether n2 keeps receiving parts of a message from n1 meanwhile
+     */
     private void hideTheLeader(boolean bytesArrive) {
         cluster.elect("n1");
         cluster.elapse(TestCluster.HEARTBEAT);
@@ -26,7 +33,7 @@ class SlowLinkTest {
 
     @Case("S48")
     @Test
-    void bytesThatArriveKeepTheLeaderInOffice() {
+    void partialMessagePreservesLeadership() {
         hideTheLeader(true);
         assertThat(cluster.leader()).isEqualTo("n1");
         assertThat(cluster.raft("n2").term()).isEqualTo(1);
@@ -39,9 +46,9 @@ class SlowLinkTest {
         assertThat(cluster.leader()).isNotEqualTo("n1");
     }
 
-    /** An answer to bytes claims no round, so that it confirms no read. */
+    /** The follower's replies do not echo the heartbeat round that the read waits for. */
     @Test
-    void bytesThatArriveConfirmNoRead() {
+    void partialMessageDoesNotConfirmRead() {
         cluster.elect("n1");
         cluster.elapse(TestCluster.HEARTBEAT);
         cluster.lose(m -> m.from().equals(N1));
@@ -56,7 +63,7 @@ class SlowLinkTest {
     }
 
     @Test
-    void bytesOfAnotherAreNoSignOfTheLeader() {
+    void partialMessageFromNonLeaderIsIgnored() {
         cluster.elect("n1");
         cluster.elapse(TestCluster.HEARTBEAT);
         cluster.lose(m -> m.from().equals(N1));

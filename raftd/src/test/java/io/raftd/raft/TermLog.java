@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * A log by its terms: the genesis entry at index 1, then an entry for each term given. Entries of
- * equal (index, term) that follow equal ones are equal to the byte, as in any Raft log.
+ * An immutable log for tests, built from a list of terms. It has the bootstrap entry at index 1,
+ * followed by one entry per listed term. Logs that start with the same terms start with identical
+ * entries, as real Raft logs do.
  */
 record TermLog(List<Entry> entries) {
     static final UUID CLUSTER = new UUID(7, 7);
@@ -23,7 +24,7 @@ record TermLog(List<Entry> entries) {
         return log.and(terms);
     }
 
-    /** This log with an entry more for each term. */
+    /** Returns a copy with one more entry for each given term. */
     TermLog and(long... terms) {
         TermLog log = this;
         for (long term : terms) {
@@ -52,7 +53,7 @@ record TermLog(List<Entry> entries) {
         return index == 0 ? 0 : entries.get((int) index - 1).term();
     }
 
-    /** The entries from {@code from} to {@code to}. */
+    /** Returns the entries from index {@code from} through {@code to}. */
     List<Entry> slice(long from, long to) {
         return entries.subList((int) from - 1, (int) to);
     }
@@ -65,7 +66,9 @@ record TermLog(List<Entry> entries) {
         return summary(1);
     }
 
-    /** As a disk would tell it that holds this log from index {@code first} on. */
+    /**
+     * Returns the summary that this log would have if it were compacted to start at {@code first}.
+     */
     LogSummary summary(long first) {
         List<TermStart> starts = new ArrayList<>();
         List<Entry> configurations = new ArrayList<>();
@@ -91,7 +94,7 @@ record TermLog(List<Entry> entries) {
                 configurations);
     }
 
-    /** A snapshot whose state is the log itself up to {@code index}, record by record. */
+    /** Returns a snapshot at {@code index}. Its content is {@link #records}. */
     Snapshot snapshot(long index) {
         Entry last = entries.get((int) index - 1);
         Entry configuration = slice(1, index).stream()
@@ -109,14 +112,14 @@ record TermLog(List<Entry> entries) {
         return new Snapshot(point, records(index).length, "%064x".formatted(last.crc()));
     }
 
-    /** The bytes of that snapshot. */
+    /** Returns the concatenated records up to {@code index}. */
     byte[] records(long index) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         slice(1, index).forEach(e -> out.write(e.buffer(), e.offset(), e.length()));
         return out.toByteArray();
     }
 
-    /** The log that a snapshot's bytes hold. */
+    /** Parses the output of {@link #records}. */
     static TermLog of(byte[] records) {
         List<Entry> entries = new ArrayList<>();
         for (int at = 0;

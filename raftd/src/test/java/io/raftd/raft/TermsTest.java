@@ -22,12 +22,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Terms as a logical clock (paper 5.1; 3.3). */
+/**
+ * Tests how each role handles messages with a higher or a stale term (Raft paper 5.1, dissertation
+ * 3.3).
+ */
 class TermsTest {
     private static final ReplicaId N1 = TestCluster.id("n1");
     private static final ReplicaId N2 = TestCluster.id("n2");
 
-    /** Of every kind but those that a pre-vote is made of, from n2 to n1 in the term given. */
+    /** Returns messages of various types from n2 to n1. Pre-vote requests are tested separately. */
     private static Stream<Message> messages(long term) {
         TermLog log = TestCluster.of(3).log(1);
         return Stream.of(
@@ -50,7 +53,7 @@ class TermsTest {
         return messages(1).toList();
     }
 
-    /** A cluster of three whose n1 has this role in term 3. */
+    /** Returns a cluster of three in which n1 has the given role in term 3. */
     private static TestCluster with(RoleName role) {
         TestCluster cluster = TestCluster.of("n1@2: 1", "n2@2: 1", "n3@2: 1");
         if (role == RoleName.LEADER) {
@@ -105,7 +108,7 @@ class TermsTest {
     }
 
     @Test
-    void whoIsBehindIsToldSo() {
+    void repliesToStaleRequestsWithCurrentTerm() {
         TestCluster cluster = with(RoleName.FOLLOWER);
         cluster.step(requestVote("n3", "n1", 2, cluster.log(1)));
         cluster.step(append("n3", "n1", 2, 2, cluster.log(1), 1));
@@ -117,10 +120,10 @@ class TermsTest {
                         new PreVoteReply(N1, TestCluster.id("n3"), 3, 3, VoteReason.STALE_TERM));
     }
 
-    /** 9.6. Only who asks for opinions itself may give way to another that does. */
+    /** The role stays too, except that a pre-candidate yields to the sender. */
     @ParameterizedTest
     @EnumSource(RoleName.class)
-    void aPreVoteRaisesNoTerm(RoleName role) {
+    void preVoteDoesNotRaiseTerm(RoleName role) {
         TestCluster cluster = with(role);
         cluster.step(preVote("n2", "n1", 99, cluster.log(1, 1)));
         assertThat(cluster.raft("n1").term()).isEqualTo(3);
@@ -130,10 +133,10 @@ class TermsTest {
 
     @Case("S30/strangers")
     @Test
-    void aStrangersWordBeginsNoCampaign() {
-        ReplicaId stranger = new ReplicaId("n2", new java.util.UUID(0, 99));
+    void ignoresTimeoutNowFromNonMember() {
+        ReplicaId nonMember = new ReplicaId("n2", new java.util.UUID(0, 99));
         TestCluster cluster = with(RoleName.FOLLOWER);
-        cluster.step(new TimeoutNow(stranger, N1, 3));
+        cluster.step(new TimeoutNow(nonMember, N1, 3));
         assertThat(cluster.raft("n1").term()).isEqualTo(3);
         assertThat(cluster.network).isEmpty();
     }
@@ -141,26 +144,26 @@ class TermsTest {
     @Case("S30/strangers")
     @ParameterizedTest
     @EnumSource(RoleName.class)
-    void aStrangersRepliesRaiseNoTerm(RoleName role) {
-        ReplicaId stranger = new ReplicaId("n2", new java.util.UUID(0, 99));
+    void nonMemberRepliesDoNotRaiseTerm(RoleName role) {
+        ReplicaId nonMember = new ReplicaId("n2", new java.util.UUID(0, 99));
         TestCluster cluster = with(role);
         List.of(
-                        new VoteReply(stranger, N1, 9, VoteReason.GRANTED),
-                        new PreVoteReply(stranger, N1, 9, 4, VoteReason.GRANTED),
-                        new Message.AppendReply(stranger, N1, 9, 1, 0),
-                        new AppendRejected(stranger, N1, 9, 1, 0, 0, 0),
-                        new TimeoutNow(stranger, N1, 9),
-                        new ReadIndexRequest(stranger, N1, 9, 1),
-                        new ReadIndexReply(stranger, N1, 9, 1, 1L))
+                        new VoteReply(nonMember, N1, 9, VoteReason.GRANTED),
+                        new PreVoteReply(nonMember, N1, 9, 4, VoteReason.GRANTED),
+                        new Message.AppendReply(nonMember, N1, 9, 1, 0),
+                        new AppendRejected(nonMember, N1, 9, 1, 0, 0, 0),
+                        new TimeoutNow(nonMember, N1, 9),
+                        new ReadIndexRequest(nonMember, N1, 9, 1),
+                        new ReadIndexReply(nonMember, N1, 9, 1, 1L))
                 .forEach(cluster::step);
         assertThat(cluster.raft("n1").term()).isEqualTo(3);
         assertThat(cluster.raft("n1").roleName()).isEqualTo(role);
         assertThat(cluster.network).isEmpty();
     }
 
-    /** It was elected by those who know it, though this replica does not yet. */
+    /** The leader was elected under a configuration that this replica has not received yet. */
     @Test
-    void aStrangerThatLeadsIsFollowed() {
+    void followsLeaderThatIsNotKnownMember() {
         TestCluster cluster = with(RoleName.LEADER);
         cluster.step(append("n9", "n1", 4, 2, cluster.log(1), 1));
         assertThat(cluster.raft("n1").leader()).isEqualTo(TestCluster.id("n9"));
@@ -168,7 +171,7 @@ class TermsTest {
     }
 
     @Test
-    void aMessageForAnotherDiskOfTheSameNodeIsNotTaken() {
+    void ignoresMessageAddressedToOtherDisk() {
         TestCluster cluster = with(RoleName.FOLLOWER);
         ReplicaId lostDisk = new ReplicaId("n1", new java.util.UUID(0, 99));
         cluster.turn(
@@ -179,7 +182,7 @@ class TermsTest {
     }
 
     @Test
-    void aHigherTermDoesNotPutOffTheNextElection() {
+    void higherTermDoesNotResetElectionTimer() {
         TestCluster cluster = with(RoleName.FOLLOWER);
         long due = cluster.raft("n1").nextTick();
         cluster.skip(TestCluster.HEARTBEAT);
@@ -189,7 +192,7 @@ class TermsTest {
     }
 
     @Test
-    void timeDoesNotRunBackwards() {
+    void rejectsTimeGoingBackwards() {
         Raft n1 = TestCluster.of(1).raft("n1");
         n1.advance(10, 0);
         assertThatIllegalArgumentException()

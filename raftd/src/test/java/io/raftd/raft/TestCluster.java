@@ -19,10 +19,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Several cores joined by hand: messages wait in one queue until they are delivered or lost, disks
- * work when told to, time passes when told to. {@link #settle} does all that can be done at this
- * moment, {@link #elapse} does so while time passes. What every turn does is judged by
- * {@link SafetyChecker}.
+ * A cluster of consensus cores whose network, disks and clock the test controls. Messages wait in
+ * one queue until the test delivers or drops them.
+ *
+ * <p>{@link #settle} runs all pending work without advancing time, and {@link #elapse} also
+ * advances time. A turn gives one core its input and collects its output. {@link SafetyChecker}
+ * checks every turn.
  */
 final class TestCluster {
     static final long MS = 1_000_000;
@@ -34,14 +36,14 @@ final class TestCluster {
     final SafetyChecker safety = new SafetyChecker();
     private final Settings settings;
     private final Map<String, TestReplica> replicas = new LinkedHashMap<>();
-    /** Hears of every turn. */
-    BiConsumer<TestReplica, Ready> tell = (replica, ready) -> {};
+    /** Receives the output of every turn. */
+    BiConsumer<TestReplica, Ready> onTurn = (replica, ready) -> {};
 
     private Predicate<Message> lost = m -> false;
     private long nextRead = 1;
     private long now = -5_000_000 * MS;
 
-    /** n1 to n(size), all just born. */
+    /** Returns a freshly bootstrapped cluster of nodes named n1, n2 and so on. */
     static TestCluster of(int size) {
         return new TestCluster(
                 SETTINGS,
@@ -53,9 +55,10 @@ final class TestCluster {
     }
 
     /**
-     * A replica for each of {@code nodes}, described as {@code name[@term]: terms of the entries
-     * after genesis}, the term being that of the last entry unless it is given. The earlier a node
-     * is named, the earlier it times out.
+     * Creates one replica per description of the form {@code name[@term][: entry terms]}. For
+     * example, {@code "n1@4: 1 3"} is in term 4 and has entries of terms 1 and 3 after the
+     * bootstrap entry. The term defaults to that of the last entry. Nodes listed earlier time out
+     * first.
      */
     TestCluster(Settings settings, String... nodes) {
         this(settings, List.of(nodes), i -> bound -> bound / nodes.length * i);
@@ -82,7 +85,7 @@ final class TestCluster {
         }
     }
 
-    /** A replica that no configuration names yet, with an empty log. */
+    /** Starts a replica that has an empty log and is not yet a member. */
     TestReplica join(String name) {
         TestReplica replica = new TestReplica(
                 id(name),
@@ -94,7 +97,7 @@ final class TestCluster {
         return replica;
     }
 
-    /** The leader is asked for these voters and learners, by their names. */
+    /** Asks the leader to change the membership to these voters and learners. */
     ChangeOutcome change(String leader, List<String> voters, List<String> learners) {
         Configuration.Half next = new Configuration.Half(
                 members(voters).current().voters(), members(learners).current().voters());
@@ -106,7 +109,7 @@ final class TestCluster {
         return outcome[0];
     }
 
-    /** The leader is asked to answer reads on this lease, null for none. */
+    /** Asks the leader to set the read lease. Null disables it. */
     ChangeOutcome lease(String leader, @Nullable ReadLease lease) {
         ChangeOutcome[] outcome = new ChangeOutcome[1];
         turn(
@@ -116,21 +119,21 @@ final class TestCluster {
         return outcome[0];
     }
 
-    /** Those that vote in the configuration in force at a node, by their names. */
+    /** Returns the names of the voters in the node's current configuration. */
     List<String> voters(String node) {
         return raft(node).configuration().current().voters().stream()
                 .map(m -> m.replica().node())
                 .toList();
     }
 
-    /** A node takes a snapshot of all that it has applied, and tells its core. */
+    /** Takes a snapshot of the node's applied state and reports it to the core. */
     Snapshot takeSnapshot(String node) {
         Snapshot taken = at(node).takeSnapshot();
         turn(node, raft -> raft.snapshotTaken(taken));
         return taken;
     }
 
-    /** The source of chance of the i-th node. */
+    /** Supplies the random number source of the i-th node. */
     interface RandomnessOf {
         LongUnaryOperator of(int i);
     }
@@ -144,12 +147,12 @@ final class TestCluster {
                 names.stream().sorted().map(n -> new Member(id(n), n + ":7000")).toList());
     }
 
-    /** The genesis configuration. */
+    /** Returns a configuration in which all replicas are voters. */
     Configuration members() {
         return members(List.copyOf(replicas.keySet()));
     }
 
-    /** Genesis and an entry for each term, as this cluster's members would have them. */
+    /** Returns a log with this cluster's bootstrap entry and one entry per given term. */
     TermLog log(long... terms) {
         return TermLog.of(members(), terms);
     }
@@ -170,20 +173,20 @@ final class TestCluster {
         return at(node).raft();
     }
 
-    /** A turn of a node that is given this input. */
+    /** Runs one turn of a node with the given input. */
     Ready turn(String node, Consumer<Raft> input) {
         return turn(at(node), input);
     }
 
     private Ready turn(TestReplica replica, Consumer<Raft> input) {
         Ready ready = replica.turn(now, input);
-        safety.judge(replica, ready);
+        safety.check(replica, ready);
         network.addAll(ready.messages());
-        tell.accept(replica, ready);
+        onTurn.accept(replica, ready);
         return ready;
     }
 
-    /** Delivers a message that is not in the queue, or no longer, in a turn of its own. */
+    /** Delivers a message directly, bypassing the queue. */
     Ready step(Message m) {
         return turn(m.to().node(), raft -> raft.step(m));
     }
@@ -198,7 +201,7 @@ final class TestCluster {
         return first[0];
     }
 
-    /** Asks a node for a linearizable read; its number. */
+    /** Starts a linearizable read on a node and returns its id. */
     long read(String node) {
         long read = nextRead++;
         safety.asked(read);
@@ -206,13 +209,13 @@ final class TestCluster {
         return read;
     }
 
-    /** The answer to a read; null while there is none. */
+    /** Returns the result of a read, or null if it is still pending. */
     @Nullable
     ReadGrant answer(String node, long read) {
         return at(node).reads.get(read);
     }
 
-    /** Takes the messages of this type out of the queue. */
+    /** Removes and returns the queued messages of this type. */
     <M extends Message> List<M> take(Class<M> type) {
         return take(type, m -> true);
     }
@@ -240,12 +243,12 @@ final class TestCluster {
         turn(replica, replica.disk.end());
     }
 
-    /** From now on messages of which this holds are lost; replaces what was said before. */
+    /** Drops matching messages from now on. Replaces the previous filter. */
     void lose(Predicate<Message> which) {
         lost = which;
     }
 
-    /** Loses all messages to and from a node. */
+    /** Drops all messages to and from a node. */
     void isolate(String node) {
         lose(m -> m.from().node().equals(node) || m.to().node().equals(node));
     }
@@ -254,18 +257,18 @@ final class TestCluster {
         lose(m -> false);
     }
 
-    /** A node stops and forgets what its disk has not ended writing. */
+    /** Stops a node and discards its unfinished writes. */
     void crash(String node) {
         at(node).crash(0);
     }
 
-    /** A node stops, and starts again without its log. */
+    /** Restarts a node without its log. */
     void rebuild(String node) {
         at(node).loseLog();
         start(node);
     }
 
-    /** A node stops, and starts again on an older copy of its directory. */
+    /** Restarts a node from an older copy of its state. */
     void putBack(String node, HardState earlier, TermLog copy) {
         at(node).putBack(earlier, copy);
         start(node);
@@ -275,7 +278,7 @@ final class TestCluster {
         at(node).start(now);
     }
 
-    /** Delivers all messages and lets the disks work until nothing is left to do at this moment. */
+    /** Delivers messages and completes disk requests until none are left. No time passes. */
     void settle() {
         int left = 20_000;
         while (work()) {
@@ -304,7 +307,9 @@ final class TestCluster {
         return false;
     }
 
-    /** Lets time pass, in ms; messages and disks take none. */
+    /**
+     * Advances time, firing timers as they expire. Messages and disk requests are instantaneous.
+     */
     void elapse(long ms) {
         long end = now + ms * MS;
         settle();
@@ -317,7 +322,7 @@ final class TestCluster {
         now = end;
     }
 
-    /** Whose turn is due next, and no later than {@code end}. */
+    /** Returns the replica whose timer expires next, or null if none expires by {@code end}. */
     private @Nullable TestReplica due(long end) {
         TestReplica first = null;
         for (TestReplica r : replicas.values()) {
@@ -330,18 +335,18 @@ final class TestCluster {
         return first;
     }
 
-    /** A turn of this node, as soon as it is due. */
+    /** Advances time to the node's next timer and runs one turn of that node. */
     void tick(String node) {
         now = Math.max(now, raft(node).nextTick());
         turn(node, raft -> {});
     }
 
-    /** Time passes, in ms, and nobody gets a turn. */
+    /** Advances time without running any node. */
     void skip(long ms) {
         now += ms * MS;
     }
 
-    /** Makes a node lead at this very moment, by the vote of all that can be reached. */
+    /** Makes a node campaign immediately, and asserts that it wins. */
     void elect(String node) {
         TestReplica r = at(node);
         turn(r, raft -> raft.step(new Message.TimeoutNow(r.id, r.id, raft.term())));
@@ -349,7 +354,7 @@ final class TestCluster {
         assertThat(leader()).isEqualTo(node);
     }
 
-    /** Who leads the newest term that is led; null when nobody leads. */
+    /** Returns the name of the leader with the highest term, or null if there is no leader. */
     @Nullable
     String leader() {
         TestReplica newest = null;

@@ -9,12 +9,15 @@ import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** A replica on the bench: its core, its disk, and what came out of it since it was started. */
+/**
+ * One node of a {@link TestCluster}. It connects a consensus core to a fake disk, and records the
+ * entries applied and the reads answered since the last start.
+ */
 final class TestReplica {
     final ReplicaId id;
     final ManualDisk disk;
     final List<Entry> applied = new ArrayList<>();
-    /** The answers to reads, by their numbers. */
+    /** The results of reads, by read id. */
     final TreeMap<Long, ReadGrant> reads = new TreeMap<>();
 
     private final Settings settings;
@@ -49,13 +52,13 @@ final class TestReplica {
         reads.clear();
     }
 
-    /** It is down, and gives its log up. */
+    /** Crashes the replica and discards its log. */
     void loseLog() {
         crash(0);
         disk.loseLog();
     }
 
-    /** Its directory is put back from an older copy. */
+    /** Crashes the replica and replaces its stored state with an older copy. */
     void putBack(HardState earlier, TermLog copy) {
         crash(0);
         disk.putBack(earlier, copy);
@@ -74,12 +77,12 @@ final class TestReplica {
         return Objects.requireNonNull(raft, "it is down");
     }
 
-    /** The present role, which must be of this type. */
+    /** Returns the current role, which must have the given type. */
     <R extends Role> R role(Class<R> type) {
         return type.cast(raft().role());
     }
 
-    /** Takes a snapshot of all that is applied. */
+    /** Takes a snapshot of the applied state. */
     Snapshot takeSnapshot() {
         return disk.take(new TermLog(applied), applied.size());
     }

@@ -13,7 +13,10 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Timing and availability (paper 5.6; 6.2, 4.2.3): who leads while who can talk to whom. */
+/**
+ * Tests leader stability, failover and cluster time under partitions and pauses (Raft paper 5.6,
+ * dissertation 4.2.3 and 6.2).
+ */
 class TimingTest {
     private static final long ET = TestCluster.ELECTION_TIMEOUT;
 
@@ -35,7 +38,7 @@ class TimingTest {
     }
 
     @Test
-    void aLeaderThatIsHeardStays() {
+    void healthyLeaderKeepsLeadership() {
         TestCluster cluster = led("n2", 3);
         cluster.elapse(1000 * ET);
         assertThat(cluster.leader()).isEqualTo("n2");
@@ -43,7 +46,7 @@ class TimingTest {
     }
 
     @Test
-    void anIdleClusterSendsAHeartbeatAndAnAnswerForEachFollowerAndInterval() {
+    void idleClusterSendsOnlyHeartbeatsAndReplies() {
         TestCluster cluster = led("n1", 3);
         int[] sent = new int[1];
         cluster.lose(m -> {
@@ -67,7 +70,7 @@ class TimingTest {
 
     @Case("S8")
     @Test
-    void aLeaderThatHearsNoQuorumStepsDownWithinTwoTimeouts() {
+    void leaderStepsDownWithoutQuorum() {
         TestCluster cluster = led("n1", 5);
         cluster.lose(m -> Set.of("n2", "n3", "n4").contains(m.from().node()));
         cluster.elapse(ET - 1);
@@ -78,14 +81,14 @@ class TimingTest {
     }
 
     @Test
-    void aLeaderThatHearsABareQuorumStays() {
+    void leaderStaysWithMinimalQuorum() {
         TestCluster cluster = led("n1", 5);
         cluster.lose(m -> Set.of("n2", "n3").contains(m.from().node()));
         cluster.elapse(10 * ET);
         assertThat(cluster.leader()).isEqualTo("n1");
     }
 
-    /** Trap 5: what it believes after a pause, it believes of the time before. */
+    /** Another leader may have been elected during the pause. */
     @Test
     void aPausedLeaderStepsDownBeforeItDoesAnythingElse() {
         TestCluster cluster = led("n1", 3);
@@ -95,7 +98,7 @@ class TimingTest {
     }
 
     @Test
-    void aFollowerThatWasPausedTakesInWhatWaitsBeforeItGivesItsLeaderUp() {
+    void pausedFollowerHandlesQueuedMessagesBeforeTimingOut() {
         TestCluster cluster = led("n1", 3);
         cluster.skip(5 * ET);
         AppendEntries waiting = append("n1", "n2", 1, 2, cluster.at("n1").disk.log(), 2);
@@ -104,10 +107,10 @@ class TimingTest {
         assertThat(cluster.raft("n2").leader()).isEqualTo(TestCluster.id("n1"));
     }
 
-    /** 4.2.3: a candidate that was cut off can't depose a leader that others hear. */
+    /** An isolated candidate cannot depose a leader that the others still hear from (4.2.3). */
     @Case("S7")
     @Test
-    void noVoteIsGivenWhileALeaderIsHeard() {
+    void refusesVotesWhileLeaderIsAlive() {
         TestCluster cluster = led("n1", 3);
         cluster.step(new RequestVote(TestCluster.id("n3"), TestCluster.id("n2"), 9, 9, 9, false));
         cluster.step(new RequestVote(TestCluster.id("n3"), TestCluster.id("n1"), 9, 9, 9, false));
@@ -121,10 +124,10 @@ class TimingTest {
         assertThat(cluster.raft("n2").term()).isEqualTo(9);
     }
 
-    /** The two that hear the leader keep it, the link between the others is not missed. */
+    /** Breaks first the link between the followers, then one of the leader's links instead. */
     @Case("S7")
     @Test
-    void aBrokenLinkThatLeavesTheLeaderAQuorumChangesNothing() {
+    void leaderSurvivesOneBrokenLink() {
         TestCluster cluster = led("n3", 3);
         cluster.lose(m -> isLink(m, "n1", "n2"));
         cluster.elapse(100 * ET);
@@ -139,7 +142,7 @@ class TimingTest {
 
     @Case("S7")
     @Test
-    void aFollowerThatReachesOnlyAnotherFollowerDisturbsNobody() {
+    void partlyConnectedFollowerDoesNotDisruptLeader() {
         TestCluster cluster = led("n3", 5);
         cluster.lose(m -> m.from().node().equals("n4") && !m.to().node().equals("n2")
                 || m.to().node().equals("n4") && !m.from().node().equals("n2")
@@ -151,10 +154,10 @@ class TimingTest {
         writes(cluster, "n3");
     }
 
-    /** In a star only its centre can lead. */
+    /** Only the links to and from n2 work, so only n2 can reach a quorum. */
     @Case("S7")
     @Test
-    void theCentreOfAStarComesToLead() {
+    void centreOfStarTopologyBecomesLeader() {
         TestCluster cluster = led("n1", 5);
         cluster.lose(m -> !m.from().node().equals("n2") && !m.to().node().equals("n2"));
         cluster.elapse(2 * ET);
@@ -204,10 +207,10 @@ class TimingTest {
         writes(cluster, leader);
     }
 
-    /** Loyalty to the leader must not shut a member out that has a higher term for good. */
+    /** Refusing votes while a leader is alive must not exclude such a member forever. */
     @Case("S9")
     @Test
-    void aMemberStuckInAHigherTermIsTakenBack() {
+    void memberWithHigherTermRejoins() {
         TestCluster cluster = TestCluster.of("n1@1", "n2@1", "n3@5");
         cluster.isolate("n3");
         cluster.elect("n1");
@@ -222,9 +225,9 @@ class TimingTest {
         writes(cluster, leader);
     }
 
-    /** Rounds of elections end, for every wait is drawn anew. */
+    /** Each retry uses a new random timeout. */
     @Test
-    void equalTimeoutsDoNotSplitTheVoteForEver() {
+    void simultaneousCandidatesEventuallyElectLeader() {
         for (int seed = 0; seed < 20; seed++) {
             Random random = new Random(seed);
             TestCluster cluster = new TestCluster(
@@ -240,7 +243,7 @@ class TimingTest {
     }
 
     @Test
-    void clusterTimeGoesOnFromTheLeadersAndNeverBack() {
+    void clusterTimeContinuesAcrossLeaderChange() {
         TestCluster cluster = led("n1", 3);
         cluster.elapse(5 * ET);
         long time = cluster.raft("n1").clusterTimeMs();
@@ -256,10 +259,13 @@ class TimingTest {
         assertThat(own.get(1).clusterTimeMs()).isBetween(time + ET + 1, time + 2 * ET);
     }
 
-    /** But for as long as a leader may be there unheard, and as the last one takes to give up. */
+    /**
+     * Time still advances for up to two election timeouts: one until the leader steps down, and one
+     * more until its estimate stops.
+     */
     @Case("S37")
     @Test
-    void clusterTimeStandsStillWhileNobodyLeads() {
+    void clusterTimeStopsWithoutLeader() {
         TestCluster cluster = led("n1", 3);
         long time = cluster.raft("n1").clusterTimeMs();
         cluster.lose(m -> true);

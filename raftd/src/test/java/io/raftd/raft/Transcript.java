@@ -4,48 +4,53 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A story of a few replicas: lines at the margin say what happens, the indented lines behind each
- * what came of it. Empty lines and those that begin with # are for the reader.
+ * Runs a script against a {@link TestCluster} and records what the replicas do. In a transcript,
+ * unindented lines are commands and indented lines are their output. Empty lines and lines that
+ * start with # are comments.
  *
  * <pre>
- *   nodes n1: 1 2 | n2@3       as {@link TestCluster} describes them; genesis is applied
- *   wait 50                    the clock moves by so many ms, and nobody takes a turn
- *   tick n1                    the clock moves to when n1 is due, if it is not yet; n1 takes a turn
- *   deliver n1 n2              all that is on its way from n1 to n2, * being anybody
- *   lose n1 n2                 that is lost
- *   disk n1                    n1's disk does all it has been given; begin and end are its halves
- *   propose n1 x y             two commands in one turn
- *   read n1    transfer n1 n2    crash n1    start n1
- *   forget n1                  n1 crashes, and gives its log up
- *   cut n1    heal             from now on, in settle and run, messages to and from n1 are lost
- *   settle    run 1000         all happens that can, now or within so many ms; ends with the state
+ *   nodes n1: 1 2 | n2@3   creates the cluster, in the notation of {@link TestCluster}
+ *   wait 50                advances the clock by 50 ms without running any node
+ *   tick n1                advances the clock to n1's next timer and runs n1
+ *   deliver n1 n2          delivers the queued messages from n1 to n2 (* matches any node)
+ *   lose n1 n2             drops those messages
+ *   disk n1                completes all of n1's disk requests
+ *   begin n1, end n1       does the same in two steps
+ *   propose n1 x y         proposes two commands together
+ *   read n1                starts a linearizable read
+ *   transfer n1 n2         transfers leadership from n1 to n2
+ *   crash n1, start n1     stops or starts n1
+ *   forget n1              crashes n1 and discards its log
+ *   cut n1, heal           starts or stops isolating n1 during settle and run
+ *   settle                 runs all pending work and prints only the final state
+ *   run 1000               does the same for 1000 ms
  * </pre>
  */
 final class Transcript {
-    private final TurnPrinter narrator = new TurnPrinter();
-    private final List<String> told = new ArrayList<>();
+    private final TurnPrinter printer = new TurnPrinter();
+    private final List<String> output = new ArrayList<>();
     private TestCluster cluster = TestCluster.of();
 
-    /** The story again, told by what the replicas do now. */
-    static List<String> retell(List<String> story) {
+    /** Runs the commands of a transcript and returns the transcript with fresh output. */
+    static List<String> replay(List<String> script) {
         Transcript t = new Transcript();
-        for (String line : story) {
+        for (String line : script) {
             if (!line.startsWith(" ")) {
-                t.told.add(line);
-                t.happen(line);
+                t.output.add(line);
+                t.execute(line);
             }
         }
-        return t.told;
+        return t.output;
     }
 
-    private void happen(String line) {
+    private void execute(String line) {
         if (line.isEmpty() || line.startsWith("#")) {
             return;
         }
         if (line.startsWith("nodes ")) {
             cluster = TestCluster.of(line.substring(6).split(" *\\| *", -1));
             cluster.settle();
-            cluster.tell = this::tell;
+            cluster.onTurn = this::print;
             return;
         }
         String[] words = line.split(" +", -1);
@@ -54,8 +59,8 @@ final class Transcript {
         switch (words[0]) {
             case "wait" -> cluster.skip(Long.parseLong(first));
             case "tick" -> cluster.tick(first);
-            case "deliver" -> onTheWay(first, second).forEach(cluster::step);
-            case "lose" -> onTheWay(first, second);
+            case "deliver" -> takeQueued(first, second).forEach(cluster::step);
+            case "lose" -> takeQueued(first, second);
             case "disk" -> cluster.persist(first);
             case "begin" -> cluster.at(first).disk.begin();
             case "end" -> cluster.persist(first);
@@ -73,15 +78,15 @@ final class Transcript {
             case "heal" -> cluster.heal();
             case "settle" -> quietly(0);
             case "run" -> quietly(Long.parseLong(first));
-            default -> throw new IllegalArgumentException("not a line of a story: " + line);
+            default -> throw new IllegalArgumentException("unknown command: " + line);
         }
     }
 
-    private void tell(TestReplica replica, Ready ready) {
-        narrator.tell(replica, ready).forEach(line -> told.add("  " + line));
+    private void print(TestReplica replica, Ready ready) {
+        printer.format(replica, ready).forEach(line -> output.add("  " + line));
     }
 
-    private List<Message> onTheWay(String from, String to) {
+    private List<Message> takeQueued(String from, String to) {
         return cluster.take(Message.class, m -> is(m.from(), from) && is(m.to(), to));
     }
 
@@ -90,9 +95,9 @@ final class Transcript {
     }
 
     private void quietly(long ms) {
-        cluster.tell = (replica, ready) -> {};
+        cluster.onTurn = (replica, ready) -> {};
         cluster.elapse(ms);
-        cluster.tell = this::tell;
-        narrator.state(cluster).forEach(line -> told.add("  " + line));
+        cluster.onTurn = this::print;
+        printer.state(cluster).forEach(line -> output.add("  " + line));
     }
 }

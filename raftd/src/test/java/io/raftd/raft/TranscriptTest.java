@@ -11,27 +11,28 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The core does what it was seen to do: the stories in {@code src/test/resources/transcripts}. With
- * {@code -Dtranscripts.update=true} they are written anew, to be read before they are kept.
+ * Replays the golden transcripts in {@code src/test/resources/transcripts} against the consensus
+ * core and compares the output. Run with {@code -Dtranscripts.update=true} to regenerate them, and
+ * review the diff before you commit it.
  */
 class TranscriptTest {
-    private static final Path STORIES = Path.of("src/test/resources/transcripts");
+    private static final Path DIRECTORY = Path.of("src/test/resources/transcripts");
 
-    static List<Path> stories() throws IOException {
-        try (Stream<Path> files = Files.list(STORIES)) {
+    static List<Path> transcripts() throws IOException {
+        try (Stream<Path> files = Files.list(DIRECTORY)) {
             return files.sorted().toList();
         }
     }
 
     @ParameterizedTest
-    @MethodSource("stories")
-    void isStillTrue(Path story) throws IOException {
-        List<String> lines = Files.readAllLines(story);
-        List<String> retold = Transcript.retell(lines);
+    @MethodSource("transcripts")
+    void outputMatchesTranscript(Path transcript) throws IOException {
+        List<String> lines = Files.readAllLines(transcript);
+        List<String> replayed = Transcript.replay(lines);
         if (Boolean.getBoolean("transcripts.update")) {
-            Files.write(story, retold);
+            Files.write(transcript, replayed);
         } else {
-            assertThat(retold).isEqualTo(lines);
+            assertThat(replayed).isEqualTo(lines);
         }
     }
 }

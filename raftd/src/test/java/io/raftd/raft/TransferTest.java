@@ -10,7 +10,7 @@ import io.raftd.raft.Message.TimeoutNow;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Leadership handed over by wish (3.10). */
+/** Tests leadership transfer (Raft dissertation 3.10). */
 class TransferTest {
     private static final ReplicaId N1 = TestCluster.id("n1");
     private static final ReplicaId N2 = TestCluster.id("n2");
@@ -31,7 +31,7 @@ class TransferTest {
     }
 
     @Test
-    void theTargetCampaignsAtOnceAndIsElectedThoughTheLeaderIsHeard() {
+    void targetIsElectedImmediately() {
         TestCluster cluster = led();
         assertThat(transfer(cluster, "n1", N3)).isEqualTo(TransferOutcome.STARTED);
         assertThat(cluster.network).containsExactly(new TimeoutNow(N1, N3, 1));
@@ -42,7 +42,7 @@ class TransferTest {
     }
 
     @Test
-    void withoutATargetTheFurthestFollowerIsChosen() {
+    void defaultTargetIsMostUpToDateFollower() {
         TestCluster cluster = led();
         cluster.lose(m -> m instanceof AppendEntries && m.to().equals(N2));
         cluster.propose("n1", "x");
@@ -52,7 +52,7 @@ class TransferTest {
     }
 
     @Test
-    void withoutATargetNobodyIsChosenWhoHasNotAnsweredLately() {
+    void defaultTargetExcludesUnresponsiveFollowers() {
         TestCluster cluster = led();
         cluster.lose(m -> m.from().equals(N2));
         cluster.elapse(2 * TestCluster.ELECTION_TIMEOUT);
@@ -63,7 +63,7 @@ class TransferTest {
 
     @Case("S34")
     @Test
-    void whatCannotBeIsRefused() {
+    void rejectsInvalidTransfers() {
         TestCluster cluster = led();
         assertThat(transfer(cluster, "n2", N3)).isEqualTo(TransferOutcome.NOT_LEADER);
         assertThat(transfer(cluster, "n1", N1)).isEqualTo(TransferOutcome.ALREADY_LEADER);
@@ -78,7 +78,7 @@ class TransferTest {
 
     @Case("S34")
     @Test
-    void aTargetThatIsBehindCatchesUpFirst() {
+    void laggingTargetCatchesUpFirst() {
         TestCluster cluster = led();
         cluster.lose(m -> m instanceof AppendEntries && m.to().equals(N3));
         cluster.propose("n1", "x");
@@ -93,7 +93,7 @@ class TransferTest {
 
     @Case("S34")
     @Test
-    void nothingCanBeProposedMeanwhileAndNoOtherTransferBegins() {
+    void transferBlocksProposalsAndOtherTransfers() {
         TestCluster cluster = led();
         transfer(cluster, "n1", N3);
         assertThat(cluster.raft("n1").canPropose()).isFalse();
@@ -102,7 +102,7 @@ class TransferTest {
 
     @Case("S34")
     @Test
-    void aTransferToADeadTargetIsGivenUpAfterATimeout() {
+    void transferToDeadTargetTimesOut() {
         TestCluster cluster = led();
         cluster.crash("n3");
         cluster.elapse(TestCluster.HEARTBEAT / 3);
@@ -118,7 +118,7 @@ class TransferTest {
     }
 
     @Test
-    void aTimeoutNowThatIsLostIsSentAgain() {
+    void resendsLostTimeoutNow() {
         TestCluster cluster = led();
         transfer(cluster, "n1", N3);
         cluster.network.clear();
@@ -127,7 +127,7 @@ class TransferTest {
     }
 
     @Test
-    void aTimeoutNowOfAnotherTermIsIgnored() {
+    void ignoresTimeoutNowFromStaleTerm() {
         TestCluster cluster = led();
         cluster.step(new TimeoutNow(N1, N2, 0));
         assertThat(cluster.raft("n2").roleName()).isEqualTo(RoleName.FOLLOWER);
@@ -135,7 +135,7 @@ class TransferTest {
     }
 
     @Test
-    void theSuccessorStillNeedsAMajorityAndAGoodLog() {
+    void targetWithOutdatedLogIsNotElected() {
         TestCluster cluster = led();
         cluster.lose(m -> m instanceof AppendEntries && m.to().equals(N3));
         cluster.propose("n1", "x");
@@ -151,7 +151,7 @@ class TransferTest {
     }
 
     @Test
-    void readsGoOnWhileLeadershipIsHandedOver() {
+    void readsContinueDuringTransfer() {
         TestCluster cluster = led();
         cluster.crash("n3");
         transfer(cluster, "n1", N3);
@@ -161,7 +161,7 @@ class TransferTest {
     }
 
     @Test
-    void aTargetThatHasTheLogOnlyInMemoryIsNotUrged() {
+    void timeoutNowWaitsUntilTargetsLogIsDurable() {
         TestCluster cluster = led();
         cluster.at("n3").disk.stalled = true;
         cluster.propose("n1", "x");

@@ -6,10 +6,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Tells what came out of a turn in lines for engineers to read, an entry being (index,term). */
+/**
+ * Formats the output of a consensus core as the text lines of a golden transcript. Log entries
+ * appear as (index,term).
+ */
 final class TurnPrinter implements Message.Handler<String> {
-    /** All of a {@link Ready}, a line each: decisions, disk, what to apply, reads, messages. */
-    List<String> tell(TestReplica replica, Ready ready) {
+    /** Returns one line per event, disk request, applied batch, read result and message. */
+    List<String> format(TestReplica replica, Ready ready) {
         String self = replica.id.node();
         List<String> lines = new ArrayList<>();
         ready.events().forEach(e -> lines.add(self + " " + event(e)));
@@ -174,7 +177,7 @@ final class TurnPrinter implements Message.Handler<String> {
         return "";
     }
 
-    /** Of a context, its place in its incarnation. */
+    /** Prints only the low 32 bits of the context, because the high bits are random. */
     @Override
     public String readIndexRequest(Message.ReadIndexRequest m) {
         return " context " + (int) m.context();
@@ -196,7 +199,7 @@ final class TurnPrinter implements Message.Handler<String> {
         return " last " + m.lastIndex();
     }
 
-    /** A line for each replica: where it is. */
+    /** Returns one line per replica with its role, term and log position. */
     List<String> state(TestCluster cluster) {
         List<String> lines = new ArrayList<>();
         for (TestReplica r : cluster.replicas()) {
