@@ -20,7 +20,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
-    <!-- Fixed, so that equal sources make equal jars. -->
+    <!-- A fixed timestamp makes the jars reproducible. -->
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
 
     <archunit.version>1.5.0</archunit.version>
@@ -42,18 +42,19 @@
     <slf4j.version>2.0.20</slf4j.version>
     <tomlj.version>2.2.0</tomlj.version>
 
-    <!-- Several of these JVMs leave no core for a collector that works beside them. -->
+    <!-- Several test JVMs run at once and leave no core for a concurrent collector. -->
     <test.jvm.flags>-ea -XX:+UseSerialGC -Dio.netty.leakDetection.level=paranoid --enable-native-access=ALL-UNNAMED</test.jvm.flags>
     <test.forks>2</test.forks>
-    <!-- Which compilers; all of them where not said otherwise. -->
+    <!-- Flags that restrict the JIT compilers in tests. By default, all compilers run. -->
     <test.jvm.compilers/>
-    <!-- A test that hangs fails with its stack. -->
+    <!-- A test that hangs fails with a stack trace. -->
     <test.parameters>junit.jupiter.execution.timeout.default=5m</test.parameters>
-    <!-- The tags of long proofs, which profiles of raftd run. -->
+    <!-- The tags of long-running tests, which run only in their own profiles. -->
     <long.proofs>gate,soak,upgrade</long.proofs>
-    <!-- OperatorPrecedence: && binds before ||, as every reader knows.
-         ArrayRecordComponent: bytes on their way are handed on as they are and never compared.
-         FutureReturnValueIgnored: Netty tells a channel's handlers of what fails, not its callers. -->
+    <!-- Reasons for the disabled checks:
+         OperatorPrecedence: every reader knows that && binds more tightly than ||.
+         ArrayRecordComponent: records only pass byte arrays along, and never compare them.
+         FutureReturnValueIgnored: Netty reports failures to the channel's handlers. -->
     <errorprone.flags>
       -XepExcludedPaths:.*/generated-sources/.*
       -Xep:NullAway:ERROR
@@ -66,7 +67,7 @@
       -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup
       -XepOpt:NullAway:ExcludedFieldAnnotations=${injected.fields}
     </errorprone.flags>
-    <!-- Set before use by JUnit. -->
+    <!-- JUnit initializes the fields that have this annotation. -->
     <injected.fields>org.junit.jupiter.api.io.TempDir</injected.fields>
   </properties>
 
@@ -96,7 +97,7 @@
         <artifactId>gson</artifactId>
         <version>${gson.version}</version>
         <exclusions>
-          <!-- Annotations for the compiler only. -->
+          <!-- Only the compiler needs these annotations. -->
           <exclusion>
             <groupId>com.google.errorprone</groupId>
             <artifactId>error_prone_annotations</artifactId>
@@ -229,7 +230,8 @@
             <parameters>true</parameters>
             <proc>none</proc>
             <compilerArgs>
-              <!-- Else the first "a" + b of a run costs 20 ms, and each new form some more. -->
+              <!-- Without this, the first string concatenation costs 20 ms at run time, and each new form adds
+                   more. -->
               <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
           </configuration>
@@ -261,7 +263,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <!-- These tests mostly wait for processes of their own. -->
+            <!-- These tests mostly wait for their child processes. -->
             <forkCount>${test.forks}</forkCount>
             <excludedGroups>${long.proofs}</excludedGroups>
             <argLine>${test.jvm.flags} ${test.jvm.compilers}</argLine>
@@ -269,7 +271,7 @@
               <configurationParameters>${test.parameters}</configurationParameters>
             </properties>
             <environmentVariables>
-              <!-- Daemons that live for seconds: the second compiler would cost more than it saves. -->
+              <!-- Test daemons run for only seconds, so the C2 compiler would cost more than it saves. -->
               <RAFTD_JAVA_OPTS>-XX:TieredStopAtLevel=1</RAFTD_JAVA_OPTS>
             </environmentVariables>
           </configuration>
@@ -299,8 +301,8 @@
       </properties>
     </profile>
     <profile>
-      <!-- mvn verify -Pupgrade: this version beside one that was released, see DESIGN.md. Other tests have been, or will
-           be, run without this profile. -->
+      <!-- mvn verify -Pupgrade tests this version together with a released version, and skips all other tests. See
+           raftd/docs/testing.md. -->
       <id>upgrade</id>
       <properties>
         <upgrade.commit>dac5d5c</upgrade.commit>
@@ -335,7 +337,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Everything that judges the code; -DskipChecks leaves only what makes the programs. -->
+      <!-- All checks of the code. With -DskipChecks, the build only compiles and packages. -->
       <id>checks</id>
       <activation>
         <property>
@@ -343,7 +345,7 @@
         </property>
       </activation>
       <properties>
-        <!-- The first warning ends the compilation; with false on the command line, all are listed. -->
+        <!-- A warning fails the compilation. Set this to false on the command line to list all warnings. -->
         <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
       </properties>
       <build>
@@ -353,7 +355,7 @@
             <configuration>
               <showWarnings>true</showWarnings>
               <compilerArgs combine.children="append">
-                <!-- serial: nothing here is ever Java-serialized. -->
+                <!-- The "serial" warnings are off, because the project does not use Java serialization. -->
                 <arg>-Xlint:all,-serial</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
@@ -391,7 +393,7 @@
                     </requireJavaVersion>
                     <dependencyConvergence/>
                     <requirePluginVersions>
-                      <!-- Never run, but named by Maven's own lifecycle. -->
+                      <!-- Maven's default lifecycles name these plugins, but the project never runs them. -->
                       <unCheckedPluginList>org.apache.maven.plugins:maven-site-plugin,org.apache.maven.plugins:maven-deploy-plugin</unCheckedPluginList>
                     </requirePluginVersions>
                     <banDuplicatePomDependencyVersions/>
@@ -411,7 +413,7 @@
                 </includes>
                 <palantirJavaFormat>
                   <version>${palantir.version}</version>
-                  <!-- This formatter's style of 100 columns. -->
+                  <!-- This style wraps at 100 columns. -->
                   <style>AOSP</style>
                   <formatJavadoc>true</formatJavadoc>
                 </palantirJavaFormat>

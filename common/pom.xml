@@ -30,7 +30,7 @@
 
   <profiles>
     <profile>
-      <!-- Programs that were made for a released client go on to compile and to run. -->
+      <!-- Checks that programs written for the released client library still compile and run. -->
       <id>upgrade</id>
       <build>
         <plugins>
@@ -77,7 +77,8 @@
                 </configuration>
               </execution>
               <execution>
-                <!-- Generated. Each new field is a method more in an interface that only generated classes implement. -->
+                <!-- In the generated messages, each new field adds a method to an interface. That is compatible,
+                     because only generated classes implement those interfaces. -->
                 <id>messages</id>
                 <phase>verify</phase>
                 <goals>

@@ -1,8 +1,8 @@
 # bash completion of raftctl, generated from its commands: see raftctl(1).
 # shellcheck shell=bash
 
-# Sets words to those before the cursor and, at the end, the beginning of the one that it is in;
-# bash itself splits at = and :.
+# Sets $words to the words up to the cursor, including the partly typed last word. Bash's own list
+# is not usable as it is, because bash also splits at = and :.
 _raftctl_words() {
     local line=${COMP_LINE:0:COMP_POINT} i word
     for ((i = 0; i <= COMP_CWORD; i++)); do
@@ -17,7 +17,7 @@ _raftctl_words() {
     done
 }
 
-# Sets values to what the option $2 takes at the place $1; fails if it takes none.
+# Sets $values to the values of option $2 of verb $1. Fails if the option takes no value.
 _raftctl_takes() {
     case $1:$2 in
     'status:--interval') values='' ;;
@@ -182,8 +182,7 @@ _raftctl_takes() {
     esac
 }
 
-# Sets what there is at the place $1: verbs, options, and the values of arguments, rest being those
-# of all further ones.
+# Sets $verbs, $options and $arguments for verb $1. $rest holds the values of any further arguments.
 _raftctl_place() {
     verbs='' options='-e --endpoints --cluster -o --output --timeout --dial-timeout --no-headers --color -q --quiet -y --yes -h --help -w --write-out' arguments=() rest=''
     case $1 in
@@ -502,15 +501,15 @@ _raftctl_place() {
     esac
 }
 
-# Keeps the option $1 with its value $2 for whoever is asked for values.
+# Saves option $1 and its value $2 if the __complete verb needs them.
 _raftctl_keep() {
     case $1 in
     -e | --endpoints | --dir) kept+=("$1" "${2/#'~/'/$HOME/}") ;;
     esac
 }
 
-# Adds to COMPREPLY what there is of the values $1 that begins with $2, behind $3. Words are not
-# expanded, for some come from a cluster.
+# Adds those of the values $1 that start with $2 to COMPREPLY, each prefixed with $3. Words are not
+# expanded, because some come from a cluster.
 _raftctl_reply() {
     local word
     case $1 in
@@ -575,7 +574,7 @@ _raftctl() {
         ((given)) || _raftctl_reply "$verbs" "$current" ''
         _raftctl_reply "${arguments[given]-$rest}" "$current" ''
     fi
-    # Readline replaces only what is behind the last = or : of the word.
+    # Readline replaces only the text after the last = or : of the word.
     breaks=${COMP_WORDBREAKS//[^=:]/}
     if [[ $breaks && $current == *["$breaks"]* ]]; then
         COMPREPLY=("${COMPREPLY[@]#"${current%"${current##*["$breaks"]}"}"}")

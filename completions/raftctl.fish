@@ -1,6 +1,6 @@
 # fish completion of raftctl, generated from its commands: see raftctl(1).
 
-# Prints what the option $argv[2] takes at the place $argv[1]; fails if it takes none.
+# Prints the values of option $argv[2] of verb $argv[1]. Fails if the option takes no value.
 function __raftctl_takes
     switch "$argv[1]:$argv[2]"
         case 'status:--interval'
@@ -324,7 +324,7 @@ function __raftctl_takes
     end
 end
 
-# Prints the verbs below the place $argv[1].
+# Prints the subcommands of verb $argv[1].
 function __raftctl_verbs
     switch "$argv[1]"
         case ''
@@ -539,7 +539,7 @@ function __raftctl_verbs
     end
 end
 
-# Prints the options at the place $argv[1].
+# Prints the options of verb $argv[1].
 function __raftctl_options
     switch "$argv[1]"
         case 'status'
@@ -855,7 +855,7 @@ function __raftctl_options
     printf '%s\t%s\n' --write-out 'the same as --output, for hands used to etcdctl'
 end
 
-# Prints what argument number $argv[2], from 0, is at the place $argv[1].
+# Prints the values of argument number $argv[2], counted from 0, of verb $argv[1].
 function __raftctl_argument
     switch "$argv[1]:$argv[2]"
         case 'wait:*'
@@ -911,7 +911,7 @@ function __raftctl_argument
     end
 end
 
-# Prints the option $argv[1] with its value $argv[2], if whoever is asked for values needs it.
+# Prints option $argv[1] and its value $argv[2] if the __complete verb needs them.
 function __raftctl_keep
     switch "$argv[1]"
         case -e --endpoints --dir
@@ -919,8 +919,8 @@ function __raftctl_keep
     end
 end
 
-# Prints what there is of the values $argv[1]; $argv[2] is what has been typed of one, and the
-# others are for whoever is asked.
+# Prints the completions for the values $argv[1]. $argv[2] is the text typed so far. Any further
+# arguments are options for fetching values from a cluster.
 function __raftctl_values
     switch "$argv[1]"
         case ''

@@ -1,8 +1,8 @@
 # bash completion of raftd, generated from its commands: see raftd(8).
 # shellcheck shell=bash
 
-# Sets words to those before the cursor and, at the end, the beginning of the one that it is in;
-# bash itself splits at = and :.
+# Sets $words to the words up to the cursor, including the partly typed last word. Bash's own list
+# is not usable as it is, because bash also splits at = and :.
 _raftd_words() {
     local line=${COMP_LINE:0:COMP_POINT} i word
     for ((i = 0; i <= COMP_CWORD; i++)); do
@@ -17,7 +17,7 @@ _raftd_words() {
     done
 }
 
-# Sets values to what the option $2 takes at the place $1; fails if it takes none.
+# Sets $values to the values of option $2 of verb $1. Fails if the option takes no value.
 _raftd_takes() {
     case $1:$2 in
     *:--config) values='@files' ;;
@@ -42,8 +42,7 @@ _raftd_takes() {
     esac
 }
 
-# Sets what there is at the place $1: verbs, options, and the values of arguments, rest being those
-# of all further ones.
+# Sets $verbs, $options and $arguments for verb $1. $rest holds the values of any further arguments.
 _raftd_place() {
     verbs='' options='-h --help -V --version --config --id --listen --advertise --data --bootstrap --join --insecure --election-timeout --heartbeat --segment-size --snapshot-log-size --snapshot-entries --max-request --max-state --log-level --log-format --pid-file --ready-file --enable-fault-injection' arguments=() rest=''
     case $1 in
@@ -53,8 +52,8 @@ _raftd_place() {
     esac
 }
 
-# Adds to COMPREPLY what there is of the values $1 that begins with $2, behind $3. Words are not
-# expanded, for some come from a cluster.
+# Adds those of the values $1 that start with $2 to COMPREPLY, each prefixed with $3. Words are not
+# expanded, because some come from a cluster.
 _raftd_reply() {
     local word
     case $1 in
@@ -107,7 +106,7 @@ _raftd() {
         ((given)) || _raftd_reply "$verbs" "$current" ''
         _raftd_reply "${arguments[given]-$rest}" "$current" ''
     fi
-    # Readline replaces only what is behind the last = or : of the word.
+    # Readline replaces only the text after the last = or : of the word.
     breaks=${COMP_WORDBREAKS//[^=:]/}
     if [[ $breaks && $current == *["$breaks"]* ]]; then
         COMPREPLY=("${COMPREPLY[@]#"${current%"${current##*["$breaks"]}"}"}")

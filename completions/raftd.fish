@@ -1,6 +1,6 @@
 # fish completion of raftd, generated from its commands: see raftd(8).
 
-# Prints what the option $argv[2] takes at the place $argv[1]; fails if it takes none.
+# Prints the values of option $argv[2] of verb $argv[1]. Fails if the option takes no value.
 function __raftd_takes
     switch "$argv[1]:$argv[2]"
         case '*:--config'
@@ -44,7 +44,7 @@ function __raftd_takes
     end
 end
 
-# Prints the verbs below the place $argv[1].
+# Prints the subcommands of verb $argv[1].
 function __raftd_verbs
     switch "$argv[1]"
         case ''
@@ -52,7 +52,7 @@ function __raftd_verbs
     end
 end
 
-# Prints the options at the place $argv[1].
+# Prints the options of verb $argv[1].
 function __raftd_options
     switch "$argv[1]"
     end
@@ -82,14 +82,14 @@ function __raftd_options
     printf '%s\t%s\n' --enable-fault-injection 'Let faults be put into this node, for playgrounds and drills; on the loopback interface only'
 end
 
-# Prints what argument number $argv[2], from 0, is at the place $argv[1].
+# Prints the values of argument number $argv[2], counted from 0, of verb $argv[1].
 function __raftd_argument
     switch "$argv[1]:$argv[2]"
     end
 end
 
-# Prints what there is of the values $argv[1]; $argv[2] is what has been typed of one, and the
-# others are for whoever is asked.
+# Prints the completions for the values $argv[1]. $argv[2] is the text typed so far. Any further
+# arguments are options for fetching values from a cluster.
 function __raftd_values
     switch "$argv[1]"
         case ''

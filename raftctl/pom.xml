@@ -13,7 +13,7 @@
   <description>The command line: talks to a cluster, or to a stopped node&apos;s data directory</description>
 
   <properties>
-    <!-- Many short tests, not a few long ones; and most of them wait for something. -->
+    <!-- This module has many short tests that spend most of their time waiting. -->
     <test.forks>3</test.forks>
     <test.jvm.compilers>-XX:TieredStopAtLevel=1</test.jvm.compilers>
   </properties>
@@ -38,7 +38,7 @@
       <artifactId>gson</artifactId>
     </dependency>
     <dependency>
-      <!-- The compiler reads them on gson's parser; programs do without. -->
+      <!-- The compiler needs these annotations to read gson's classes. They are not needed at run time. -->
       <groupId>com.google.errorprone</groupId>
       <artifactId>error_prone_annotations</artifactId>
       <version>${errorprone.version}</version>
@@ -49,12 +49,12 @@
       <artifactId>HdrHistogram</artifactId>
     </dependency>
     <dependency>
-      <!-- For the shell and the dashboard alone; nothing else may load it. -->
+      <!-- Only the shell and the dashboard may load JLine. -->
       <groupId>org.jline</groupId>
       <artifactId>jline</artifactId>
     </dependency>
     <dependency>
-      <!-- For the dashboard alone. LGPL: it stays a jar of its own that anybody may replace. -->
+      <!-- Only the dashboard uses Lanterna. It is under the LGPL, so it stays a separate, replaceable jar. -->
       <groupId>com.googlecode.lanterna</groupId>
       <artifactId>lanterna</artifactId>
     </dependency>
@@ -68,7 +68,7 @@
   <build>
     <resources>
       <resource>
-        <!-- For raftctl completion. -->
+        <!-- The scripts that "raftctl completion" prints. -->
         <directory>../completions</directory>
         <targetPath>io/raftctl/shell</targetPath>
         <includes>
@@ -78,7 +78,8 @@
     </resources>
     <plugins>
       <plugin>
-        <!-- Running programs keep their copy, and a clean tree has no build. -->
+        <!-- Cleaning keeps the published jars, which running programs may use, but removes the link that marks a
+             complete build. -->
         <artifactId>maven-clean-plugin</artifactId>
         <configuration>
           <excludeDefaultDirectories>true</excludeDefaultDirectories>
@@ -95,8 +96,8 @@
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
-          <!-- What each program runs on, and no more: protobuf looks at each start for a class that is in no jar, for
-               which all of them are opened. -->
+          <!-- Each program gets only the jars that it needs. At every start, protobuf searches for a class that
+               does not exist, and the JVM opens every jar for that search. -->
           <execution>
             <id>raftd-classpath</id>
             <phase>package</phase>
@@ -147,7 +148,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <!-- As raftctl's launcher says it, for verbs that tests run in their own process. -->
+            <!-- The launcher normally sets this property. Tests need it for verbs that they run in their own JVM. -->
             <raftctl.daemon>${project.basedir}/../raftd/bin/raftd</raftctl.daemon>
           </systemPropertyVariables>
         </configuration>
@@ -159,7 +160,7 @@
     <profile>
       <id>upgrade</id>
       <properties>
-        <!-- Each has up to nine daemons. -->
+        <!-- Each test starts up to nine daemons. -->
         <test.forks>1</test.forks>
       </properties>
       <build>

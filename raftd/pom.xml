@@ -79,7 +79,7 @@
 
   <profiles>
     <profile>
-      <!-- mvn verify -Psim-gate: what a release must have passed, in target/gate/summary.md -->
+      <!-- mvn verify -Psim-gate runs the long tests that a release must pass. The report is target/gate/summary.md. -->
       <id>sim-gate</id>
       <build>
         <plugins>
@@ -113,7 +113,7 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn verify -Psim-soak -Dsim.hours=N -->
+      <!-- mvn verify -Psim-soak -Dsim.hours=N runs the simulator for N hours. -->
       <id>sim-soak</id>
       <build>
         <plugins>
@@ -138,14 +138,14 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn verify -Pjmh -pl raftd -am -DskipTests: what the parts cost, see DESIGN.md. The one place
-           that knows JMH (GPLv2 with the class path exception): nothing of it is packaged. -->
+      <!-- mvn verify -Pjmh -pl raftd -am -DskipTests runs the microbenchmarks; see raftd/docs/performance.md. Only
+           this profile uses JMH (GPLv2 with the class path exception), and JMH is never packaged. -->
       <id>jmh</id>
       <properties>
         <jmh.version>1.37</jmh.version>
-        <!-- Which benches, and options of JMH; none: all of them. -->
+        <!-- The benchmarks to run, and options for JMH. By default, all benchmarks run. -->
         <jmh.args/>
-        <!-- Tests have been, or will be, run without this profile. -->
+        <!-- This profile runs no tests. -->
         <maven.test.skip>true</maven.test.skip>
       </properties>
       <dependencies>
@@ -172,7 +172,7 @@
                     <compileSourceRoot>${project.basedir}/src/jmh/java</compileSourceRoot>
                   </compileSourceRoots>
                   <outputDirectory>${project.build.directory}/jmh-classes</outputDirectory>
-                  <!-- Named so, Error Prone leaves it alone. -->
+                  <!-- Error Prone skips paths that contain "generated-sources". -->
                   <generatedSourcesDirectory>${project.build.directory}/generated-sources/jmh</generatedSourcesDirectory>
                   <proc combine.self="override"/>
                   <annotationProcessors>
@@ -186,7 +186,7 @@
                     </path>
                   </annotationProcessorPaths>
                   <compilerArgs combine.children="append">
-                    <!-- Other annotations than JMH's have no processor. -->
+                    <!-- Only JMH's annotations have a processor. Do not warn about the others. -->
                     <arg>-Xlint:-processing</arg>
                   </compilerArgs>
                 </configuration>
@@ -206,7 +206,7 @@
                 <configuration>
                   <executable>${java.home}/bin/java</executable>
                   <classpathScope>compile</classpathScope>
-                  <!-- The collector of the daemon; the JVMs that JMH starts inherit these flags. A bench that fails
+                  <!-- Use the daemon's collector. The JVMs that JMH forks inherit these flags. A failed benchmark
                        fails the build. -->
                   <commandlineArgs>-XX:+UseSerialGC -Xms2g -Xmx2g "-Dlogback.configurationFile=${project.basedir}/src/test/resources/logback-test.xml" -classpath "${project.build.directory}/jmh-classes${path.separator}%classpath" org.openjdk.jmh.Main -foe true ${jmh.args}</commandlineArgs>
                 </configuration>

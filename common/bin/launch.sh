@@ -1,19 +1,23 @@
 # shellcheck shell=sh
-# Sourced by raftd/bin/raftd, raftctl/bin/raftctl and the build.
+# Shared code of the launchers raftd/bin/raftd and raftctl/bin/raftctl, and of the build. It finds a
+# JVM, chooses its flags, and builds the project on first use.
 #
-# Expects: program, the name to speak as; root, the checkout with links resolved; operator_flags, the
-# JVM flags that the operator has given for this program.
-# A build leaves one complete, never rewritten copy of both programs in
-# raftctl/target/run/<digest of the jars>; raftctl/target/stage is a link to the newest,
-# put there last and by rename: it is the stamp of a complete build. Sources changed since then are
-# not looked at; `mvn package` builds them.
+# The script that sources this file must set:
+#   program         the program's name, also the prefix of messages
+#   root            the checkout, with symbolic links resolved
+#   operator_flags  the JVM flags that the operator set for this program
+#
+# A build puts an immutable copy of both programs in raftctl/target/run/<digest of the jars>. Its
+# last step atomically points the link raftctl/target/stage at that copy, so the link marks a
+# complete build. The launchers do not detect changed sources. Run `mvn package` to rebuild.
 
 : "${program:?}" "${root:?}" "${operator_flags?}"
 target=$root/raftctl/target
 build_command="mvn -B -DskipChecks package"
 
-# If a standard stream is closed, the next file that the program opens takes its number. These take it
-# first. Each is open the wrong way round, so that using the stream is still an error.
+# If a standard stream is closed, the next file that the program opens would get its descriptor.
+# This function fills such descriptors with /dev/null. It opens each in the wrong direction, so that
+# using the stream is still an error.
 open_streams() {
     { true 3<&0; } 2>/dev/null || exec 0>/dev/null
     { true 3>&1; } 2>/dev/null || exec 1</dev/null
@@ -23,9 +27,9 @@ if ! [ -e /proc/self/fd/0 ] || ! [ -e /proc/self/fd/1 ] || ! [ -e /proc/self/fd/
     open_streams
 fi
 
-# The JVM encodes file names as the locale says, and turns what that lacks into question marks: in the
-# C locale it would take another directory than the one that was named. So the JVM always gets UTF-8.
-# The dashboard needs the user's own locale, to know what the terminal can show.
+# Gives the JVM a UTF-8 locale. The JVM replaces characters that the locale lacks with question
+# marks, so in the C locale it could open the wrong directory. RAFTCTL_LOCALE keeps the user's
+# locale, from which the dashboard learns what the terminal can display.
 use_utf8() {
     RAFTCTL_LOCALE=${LC_ALL:-${LC_CTYPE:-${LANG-}}}
     LC_ALL=C.UTF-8
@@ -38,7 +42,7 @@ use_utf8() {
             esac
         done
     fi
-    # The system's messages stay English: there are errors that the JVM tells by them alone.
+    # Keep system messages in English, because Java can recognize some errors only by their text.
     LANGUAGE=C
     export LC_ALL LANGUAGE RAFTCTL_LOCALE
 }
@@ -57,9 +61,9 @@ cannot_build() {
     exit 2
 }
 
-# Sets version to that of the Java in directory $1, such as 17.0.15, and major to its first number;
-# fails if there is none. The shell reads byte by byte, with a call of the system for each, so no
-# further than it must.
+# Sets $version (such as 17.0.15) and $major (such as 17) for the Java in directory $1. Fails if the
+# directory holds no Java. It stops reading the release file at the version, because the shell makes
+# one system call per byte.
 java_version() {
     [ -x "$1/bin/java" ] || return 1
     version=
@@ -74,8 +78,8 @@ java_version() {
     [ -n "$major" ]
 }
 
-# Sets java_home to the newest Java >= 17 that has bin/$1, JAVA_HOME first, and version and major as
-# java_version does; fails if there is none.
+# Finds a Java >= 17 that has bin/$1, and sets $java_home, $version and $major. It prefers
+# JAVA_HOME, and otherwise takes the newest. Fails if there is none.
 find_java() {
     java_home=
     if [ -n "${JAVA_HOME-}" ] && [ -x "$JAVA_HOME/bin/$1" ] && java_version "$JAVA_HOME" \
@@ -95,18 +99,18 @@ find_java() {
     [ -n "$java_home" ]
 }
 
-# find_java for a program about to become the JVM.
+# Finds a Java to run the program, or exits with an error.
 require_java() {
     find_java java && return
     say "no Java >= 17 found: set JAVA_HOME, or put java on the PATH"
     exit 2
 }
 
-# Sets run to the newest complete build; fails if there is none.
+# Sets $run to the directory of the newest complete build. Fails if there is none.
 find_build() { run=$(cd -P "$target/stage" 2>/dev/null && pwd); }
 
-# Sets CLASSPATH to the jars that program $1 of the build needs, in their order. It is not among the
-# arguments, so that those can be read in a list of processes.
+# Exports CLASSPATH with the jars of program $1. A variable is used instead of -cp to keep the
+# command line readable in ps.
 class_path() {
     CLASSPATH=
     read -r names <"$run/lib/$1.jars" || return 1
@@ -116,17 +120,19 @@ class_path() {
     export CLASSPATH
 }
 
-# Sets name to that of the JVM flag $1: NewRatio for -XX:NewRatio=4.
+# Sets $name to the name of the JVM flag $1, such as NewRatio for -XX:NewRatio=4.
 name_of() { name=${1%%=*} && name=${name#-XX:} && name=${name#[+-]}; }
 
-# The operator's choice of a collector, a heap or a class archive replaces ours. To name both is no way:
-# the JVM does not start with two collectors, nor with two kinds of archive, and it heeds no
-# -XX:MaxRAMPercentage beside an -Xmx.
-# The young generation is a fifth of the heap from the start, whatever the machine's memory: with a
-# small one, values that live for a moment pass into the old one, which then grows to the limit.
+# The serial collector needs no background threads. G1 and the parallel collector were no faster.
 collector=-XX:+UseSerialGC
+# Make the young generation a fifth of the heap. In a small one, short-lived values are promoted,
+# and the old generation then grows to its limit.
 generations="-XX:NewRatio=4 -XX:SurvivorRatio=6"
+# The whole key-value state lives in the heap, so this also limits the size of the state.
 heap=-Xmx512m
+# If the operator chooses a collector, heap size or class archive, drop our own choice. The JVM
+# refuses to start with two collectors or two kinds of archive, and -Xmx would override
+# -XX:MaxRAMPercentage.
 use_archive=1
 operator_names=' '
 for flag in ${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-} ${_JAVA_OPTIONS-} $operator_flags; do
@@ -138,41 +144,70 @@ for flag in ${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-} ${_JAVA_OPTIONS-} $operat
     name_of "$flag"
     operator_names="$operator_names$name "
 done
-# The JVM's flags for each program; an ahead-of-time cache is good only under those it was made with.
-# Standard output holds the program's own words alone; the operator may log to a file.
-# To describe its buffers to the flight recorder Netty starts that, for 4 MiB. Its chunks are of
-# 2 MiB, not 4, and hold an AppendEntries of the usual size; the allocator that is not used is not
-# set up.
-raftd_flags="-Xlog:all=off:stdout $collector $heap -XX:InitialRAMPercentage=50 $generations \
-    -XX:+ExitOnOutOfMemoryError -XX:-UsePerfData --enable-native-access=ALL-UNNAMED \
-    -Dio.netty.jfr.enabled=false -Dio.netty.allocator.maxOrder=8 -Dio.netty.allocator.type=pooled"
-# picocli need not look for Groovy in all jars, nor up 19 types to read values by, which raftctl has
-# its own means for, with each command on the way to the verb. Most verbs are over before code that
-# is compiled early has paid for it. An archive stays where it was made for, if there is room: to move
-# it, the JVM changes all addresses in it. And a shell or a dashboard finds a node that has moved.
-# shellcheck disable=SC2034
-raftctl_flags="-Xlog:all=off:stdout $collector -XX:TieredStopAtLevel=1 -XX:-UsePerfData \
-    -XX:Tier3InvocationThreshold=2000 -XX:Tier3MinInvocationThreshold=1000 \
-    -XX:Tier3CompileThreshold=10000 -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 \
-    --enable-native-access=ALL-UNNAMED -Dpicocli.disable.closures=true \
-    -Dpicocli.converters.excludes=java.+ -Dsun.net.inetaddr.ttl=1"
-# Without them Netty frees memory by means that take long to prepare from Java 24 on. Only for a
-# Java that is known to know them: one that made a cache with them.
+
+# The flags of raftd. The build uses the flags in this file too, because an ahead-of-time cache is
+# valid only with the flags that it was created with.
+#
+# Keep JVM log messages off standard output. The operator can still log to a file.
+raftd_flags="-Xlog:all=off:stdout"
+# Reserve the whole heap at start, so that the young generation has its full size even on a small
+# machine. Untouched pages use no memory.
+raftd_flags="$raftd_flags $collector $heap -XX:InitialRAMPercentage=50 $generations"
+# A node that runs out of memory must exit instead of continuing in an unknown state.
+raftd_flags="$raftd_flags -XX:+ExitOnOutOfMemoryError"
+# Do not create the memory-mapped statistics file in /tmp.
+raftd_flags="$raftd_flags -XX:-UsePerfData"
+# Let libraries load native code without a warning.
+raftd_flags="$raftd_flags --enable-native-access=ALL-UNNAMED"
+# Netty's events make the JVM load the flight recorder's metadata, which takes 4.5 MiB.
+raftd_flags="$raftd_flags -Dio.netty.jfr.enabled=false"
+# Use buffer chunks of 2 MiB instead of 4. A typical AppendEntries fits in 2 MiB but not in 1.
+raftd_flags="$raftd_flags -Dio.netty.allocator.maxOrder=8"
+# Name the allocator that raftd uses, so that Netty does not also set up its default allocator.
+raftd_flags="$raftd_flags -Dio.netty.allocator.type=pooled"
+
+# The flags of raftctl, which are tuned for start-up time.
+#
+# Keep JVM log messages off standard output. The operator can still log to a file.
+raftctl_flags="-Xlog:all=off:stdout $collector"
+# Most verbs finish before the optimizing compiler (C2) could help.
+raftctl_flags="$raftctl_flags -XX:TieredStopAtLevel=1"
+# Do not create the memory-mapped statistics file in /tmp.
+raftctl_flags="$raftctl_flags -XX:-UsePerfData"
+# Compile late. At the default thresholds, the compiler takes 18% of the CPU time of a `kv get`.
+raftctl_flags="$raftctl_flags -XX:Tier3InvocationThreshold=2000"
+raftctl_flags="$raftctl_flags -XX:Tier3MinInvocationThreshold=1000 -XX:Tier3CompileThreshold=10000"
+# Map the archive at its original address if possible, because relocating it takes 4 ms. raftd keeps
+# the random address as a defence, because it runs for long and accepts connections.
+raftctl_flags="$raftctl_flags -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0"
+# Let libraries load native code without a warning.
+raftctl_flags="$raftctl_flags --enable-native-access=ALL-UNNAMED"
+# Stop picocli from searching all jars for Groovy.
+raftctl_flags="$raftctl_flags -Dpicocli.disable.closures=true"
+# Stop picocli from looking up 19 type converters for each command. raftctl has its own.
+raftctl_flags="$raftctl_flags -Dpicocli.converters.excludes=java.+"
+# Cache DNS results for only 1 s, so that a shell or dashboard finds a node that has moved.
+raftctl_flags="$raftctl_flags -Dsun.net.inetaddr.ttl=1"
+
+# The next three variables depend on the Java version. The launchers use them only together with an
+# ahead-of-time cache, whose existence proves that this Java accepts them.
+#
+# Name Linux's selector, so that the JVM does not search all jars for a provider.
+known_flags="-Djava.nio.channels.spi.SelectorProvider=sun.nio.ch.EPollSelectorProvider"
+# Repeat the default value, so that the JVM does not read it from the file java.security.
+known_flags="$known_flags -Djdk.includeInExceptions=hostInfoExclSocket"
+# Do not generate method handles for reflective calls, because each is made only once.
+known_flags="$known_flags -Djdk.reflect.useNativeAccessorOnly=true"
+# Let Netty use Unsafe. Since Java 24 it otherwise frees memory through foreign-function calls,
+# whose set-up adds about 100 ms to raftd's start.
 # shellcheck disable=SC2034
 unsafe_flags="--sun-misc-unsafe-memory-access=allow -Dio.netty.noUnsafe=false"
-# What need not be found out anew at each start: which selector Linux has, by asking all jars; what
-# the exceptions of sockets tell, by reading java.security, where it says the same; and how to call
-# often by reflection what is called once. For the same Java only.
-# shellcheck disable=SC2034
-known_flags="-Djava.nio.channels.spi.SelectorProvider=sun.nio.ch.EPollSelectorProvider \
-    -Djdk.includeInExceptions=hostInfoExclSocket -Djdk.reflect.useNativeAccessorOnly=true"
-# raftctl's caches hold no profiles, so there are none to hand to the compiler as classes come in. For
-# a Java that made a cache with this, too.
+# raftctl's caches hold no profiles. Without this flag, the JVM still spends 10 ms looking for them.
 # shellcheck disable=SC2034
 unprofiled_flags="-XX:-AOTReplayTraining"
 
-# Lets raftd's JVM give back, once a second, what malloc keeps for it, if it can: from 17.0.9, 21.0.1
-# and 22 on. In the first releases of each the flag is experimental.
+# Makes raftd's JVM return freed native memory, mostly the JIT compilers', to the system once a
+# second. The flag exists since Java 17.0.9, 21.0.1 and 22, where it was experimental at first.
 trim_native_heap() {
     case $version in
     17 | 17[!.]* | 17.0.[0-8] | 17.0.[0-8][!0-9]* | 18* | 19* | 20* | 21 | 21[!.]*) return ;;
@@ -180,9 +215,9 @@ trim_native_heap() {
     raftd_flags="$raftd_flags -XX:+UnlockExperimentalVMOptions -XX:TrimNativeHeapInterval=1000"
 }
 
-# Sets flags to ours, the arguments, without those that the operator has set, too: ours come after
-# JAVA_TOOL_OPTIONS, and of two the JVM takes the last. A Java that is newer than those we know may have
-# dropped some, and must start all the same.
+# Sets $flags to the arguments, except flags that the operator has also set. Ours would otherwise
+# override those in JAVA_TOOL_OPTIONS, because the last setting wins. A Java newer than 25 may have
+# dropped some flags, so it is told to ignore unknown ones.
 choose_flags() {
     flags=
     [ "$major" -le 25 ] || flags=-XX:+IgnoreUnrecognizedVMOptions
@@ -195,9 +230,10 @@ choose_flags() {
     done
 }
 
-# Sets archive to the flag for what the build has left to start the program faster: an ahead-of-time
-# cache of the Java that was found, made for the verbs of group $1 if there is one, or a class-data
-# archive. Another Java's are ignored, quietly.
+# Sets $archive to the flag for the best start-up archive of the build. In order of preference:
+#   1. this Java version's ahead-of-time cache for the verb group $1
+#   2. this Java version's ahead-of-time cache for the whole program
+#   3. the class-data archive, which the JVM silently ignores if another Java made it
 # shellcheck disable=SC2034
 find_archive() {
     archive=
@@ -220,12 +256,13 @@ run_maven() {
         done
 }
 
-# Compiles and packages, one build at a time; the kernel drops the lock with its holder.
+# Compiles and packages the project. A file lock allows one build at a time. The kernel releases the
+# lock if its holder dies.
 build() {
     command -v mvn >/dev/null || cannot_build "Maven (mvn) is not on the PATH"
     command -v flock >/dev/null || cannot_build "flock (util-linux) is not on the PATH"
     find_java javac || cannot_build "there is no JDK (javac) >= 17: set JAVA_HOME, or install one"
-    # Not ":", for a special built-in whose redirection fails ends the shell.
+    # Use "true" instead of ":", because a failed redirection of a special built-in exits the shell.
     { mkdir -p "$target" && true >>"$target/build.lock"; } 2>/dev/null ||
         cannot_build "$target can't be written"
     exec 9>>"$target/build.lock"

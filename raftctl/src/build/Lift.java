@@ -20,9 +20,11 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Lift IN.jar OUT.jar: copies a jar, and gives its classes of a format before Java 6 the format of
- * Java 17, with the maps that the verifier wants since. Their code stays. Ahead-of-time caches take
- * no older ones. Run as a source file, by Java 24 or later.
+ * Copies a jar and upgrades class files older than Java 6 to the format of Java 17, because
+ * ahead-of-time caches reject the old format. The upgrade adds the stack maps that the verifier
+ * requires, and leaves the instructions unchanged.
+ *
+ * <p>Run it with Java 24 or later: {@code java Lift.java IN.jar OUT.jar}.
  */
 final class Lift {
     private static final int JAVA_6 = 50;
@@ -63,7 +65,7 @@ final class Lift {
         if (model.majorVersion() >= JAVA_6) {
             return bytes;
         }
-        // Bodies are written anew, as maps are made only for what is.
+        // Copy every method body, because stack maps are generated only for rewritten bodies.
         return classFile.transformClass(
                 model,
                 ClassTransform.dropping(ClassFileVersion.class::isInstance)

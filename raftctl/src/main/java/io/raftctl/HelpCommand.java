@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 
-/** {@code raftctl help}. */
+/** Implements {@code raftctl help}, which prints the help of a verb or the table of exit codes. */
 final class HelpCommand implements Verb, Callable<Integer> {
     private static final Document EXIT_CODES = new Document() {
         private final List<ErrorCode> codes = List.of(ErrorCode.values());

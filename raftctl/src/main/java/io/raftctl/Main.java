@@ -9,24 +9,27 @@ import java.io.PrintStream;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/** The process: its streams, its environment and its exit code. */
+/**
+ * The entry point of raftctl. It runs one command line with the streams and environment of the
+ * process.
+ */
 public final class Main {
     private Main() {}
 
     /**
-     * Runs one command line. A process that is left to end does so with 0, and not before every
-     * thread that is no daemon has ended; where that will not do it is ended. Not always, for from
-     * JDK 21 on {@code System.exit} looks for a logger first, which takes longer than a request.
+     * Runs the command line. This method calls {@code System.exit} only if the exit code is not 0
+     * or another thread would keep the JVM alive. Since JDK 21 that call first looks up a logger,
+     * which takes longer than a request.
      */
     public static void main(String[] args) {
         int exit = run(args);
-        if (exit != 0 || !isAlone()) {
+        if (exit != 0 || !isLastUserThread()) {
             System.exit(exit);
         }
     }
 
-    /** Whether no other thread keeps the process from ending. */
-    private static boolean isAlone() {
+    /** Returns whether this is the only thread that keeps the JVM alive. */
+    private static boolean isLastUserThread() {
         Thread[] threads = new Thread[64];
         int count = Thread.enumerate(threads);
         for (int i = 0; i < count; i++) {

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The words of the command line. The JVM decodes them by the locale, and in the C locale loses all
- * that is not ASCII; here they are UTF-8, whatever the locale.
+ * Decodes the command-line arguments as UTF-8 in every locale. The JVM decodes them according to
+ * the locale, and loses all non-ASCII characters in the C locale.
  */
 final class Utf8Arguments {
     private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");
@@ -20,9 +20,10 @@ final class Utf8Arguments {
     private Utf8Arguments() {}
 
     /**
-     * The same arguments from the bytes that the process was given, where these can be read.
+     * Decodes the arguments again from the raw bytes in {@code /proc}. Returns them unchanged if
+     * they are ASCII or the bytes are not available.
      *
-     * @throws CharacterCodingException when they are not UTF-8
+     * @throws CharacterCodingException if an argument is not valid UTF-8
      */
     static String[] asUtf8(String... args) throws CharacterCodingException {
         if (isAscii(args) || !Files.isReadable(COMMAND_LINE)) {
@@ -48,7 +49,7 @@ final class Utf8Arguments {
         return true;
     }
 
-    /** The last {@code count} of the words, each of which a NUL ends. */
+    /** Splits NUL-terminated words and returns the last {@code count} of them. */
     static String[] last(int count, byte[] words) throws CharacterCodingException {
         List<String> decoded = new ArrayList<>();
         int start = 0;

@@ -1,4 +1,4 @@
-/** The command line's entry point. */
+/** The entry point of raftctl and its list of verbs. Each feature has its own subpackage. */
 @NullMarked
 package io.raftctl;
 

@@ -7,23 +7,24 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.charset.CharacterCodingException;
 import org.junit.jupiter.api.Test;
 
+/** Tests that command-line arguments are decoded as UTF-8 from the raw bytes of the process. */
 class Utf8ArgumentsTest {
     @Test
-    void theLastWordsOfTheProcessAreItsArguments() throws Exception {
+    void takesArgumentsFromEndOfProcessCommandLine() throws Exception {
         byte[] words = "java\0-cp\0x.jar\0Main\0put\0é\0\0".getBytes(UTF_8);
         assertThat(Utf8Arguments.last(3, words)).containsExactly("put", "é", "");
         assertThat(Utf8Arguments.last(0, words)).isEmpty();
     }
 
     @Test
-    void whatIsNotUtf8IsNotGuessed() {
+    void rejectsInvalidUtf8() {
         byte[] words = {'a', 0, (byte) 0xff, 0};
         assertThatThrownBy(() -> Utf8Arguments.last(1, words))
                 .isInstanceOf(CharacterCodingException.class);
     }
 
     @Test
-    void plainArgumentsAreTakenAsTheyAre() throws Exception {
+    void returnsAsciiArgumentsUnchanged() throws Exception {
         String[] plain = {"kv", "get", "a"};
         assertThat(Utf8Arguments.asUtf8(plain)).isSameAs(plain);
     }

@@ -15,25 +15,27 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /**
- * A file that gets its name when it is complete and on the disk. Until then it lies beside, under
- * another name, and goes when this is closed or the process is ended by a signal. Only its owner
- * may read it.
+ * Writes a file that appears under its final name only when it is complete and durable.
+ *
+ * <p>The data goes to a temporary file in the same directory, which {@link #publish} renames. An
+ * unpublished file is deleted on close, or when a signal terminates the process. Only the owner can
+ * read the file.
  */
 public final class AtomicFile implements Closeable {
     private final Path target;
-    private final Path aside;
+    private final Path temporary;
     private final FileChannel channel;
     private final Thread atExit = new Thread(this::discard, "discard");
 
-    private AtomicFile(Path target, Path aside, FileChannel channel) {
+    private AtomicFile(Path target, Path temporary, FileChannel channel) {
         this.target = target;
-        this.aside = aside;
+        this.temporary = temporary;
         this.channel = channel;
     }
 
     /**
-     * Where a file of that name is to be; fails unless one may be made, or take the place of the
-     * one that is there.
+     * Checks that the file may be created or replaced, and returns the path to write to. Symbolic
+     * links to an existing file are resolved.
      */
     public static Path target(Path name, boolean overwrite) {
         if (!Files.exists(name, LinkOption.NOFOLLOW_LINKS)) {
@@ -64,17 +66,17 @@ public final class AtomicFile implements Closeable {
         return parent;
     }
 
-    /** Begins the file that is to be there. */
+    /** Creates the temporary file for {@code target}. */
     public static AtomicFile create(Path target) {
         try {
-            Path aside = Files.createTempFile(
+            Path temporary = Files.createTempFile(
                     directory(target),
                     target.getFileName() + ".tmp-",
                     "",
                     PosixFilePermissions.asFileAttribute(
                             PosixFilePermissions.fromString("rw-------")));
             AtomicFile file = new AtomicFile(
-                    target, aside, FileChannel.open(aside, StandardOpenOption.WRITE));
+                    target, temporary, FileChannel.open(temporary, StandardOpenOption.WRITE));
             Runtime.getRuntime().addShutdownHook(file.atExit);
             return file;
         } catch (IOException e) {
@@ -82,7 +84,7 @@ public final class AtomicFile implements Closeable {
         }
     }
 
-    /** More of it. */
+    /** Appends bytes to the temporary file. */
     public void write(byte[] bytes) {
         try {
             ByteBuffer from = ByteBuffer.wrap(bytes);
@@ -94,13 +96,14 @@ public final class AtomicFile implements Closeable {
         }
     }
 
-    /** All is written: it is made durable, then gets its name. */
+    /** Fsyncs the file, renames it to its final name, and fsyncs the directory. */
     public void publish() {
         try {
             channel.force(true);
-            Files.move(aside, target, StandardCopyOption.ATOMIC_MOVE);
-            try (FileChannel names = FileChannel.open(directory(target), StandardOpenOption.READ)) {
-                names.force(true);
+            Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
+            try (FileChannel parent =
+                    FileChannel.open(directory(target), StandardOpenOption.READ)) {
+                parent.force(true);
             }
         } catch (IOException e) {
             throw failed(target, e);
@@ -116,7 +119,7 @@ public final class AtomicFile implements Closeable {
 
     private void discard() {
         try {
-            Files.deleteIfExists(aside);
+            Files.deleteIfExists(temporary);
         } catch (IOException e) {
             throw failed(target, e);
         }
@@ -130,15 +133,15 @@ public final class AtomicFile implements Closeable {
             throw failed(target, e);
         } finally {
             discard();
-            forget();
+            removeShutdownHook();
         }
     }
 
-    private void forget() {
+    private void removeShutdownHook() {
         try {
             Runtime.getRuntime().removeShutdownHook(atExit);
-        } catch (IllegalStateException ending) {
-            // The process is ending, and the hook is at work.
+        } catch (IllegalStateException shuttingDown) {
+            // The JVM is shutting down and has already started the hook.
             return;
         }
     }

@@ -99,30 +99,37 @@ public final class CommandRunner {
         return line;
     }
 
-    /** {@code above}: the names of options with a value that the commands above take. */
-    private static void register(CommandLine line, Set<String> above, Deque<String> args) {
+    /**
+     * Registers the subcommand that {@code args} names, or all subcommands if it names none.
+     *
+     * @param inherited the names of those options of the parent commands that take a value
+     */
+    private static void register(CommandLine line, Set<String> inherited, Deque<String> args) {
         if (line.getCommand() instanceof VerbGroup group) {
-            Set<String> valued = new HashSet<>(above);
+            Set<String> optionsWithValue = new HashSet<>(inherited);
             for (OptionSpec option : line.getCommandSpec().options()) {
                 if (option.arity().max() > 0) {
-                    valued.addAll(List.of(option.names()));
+                    optionsWithValue.addAll(List.of(option.names()));
                 }
             }
-            String word = nextWord(args, valued);
+            String word = nextWord(args, optionsWithValue);
             if (word != null && group.has(word)) {
-                add(line, group, word, valued, args);
+                add(line, group, word, optionsWithValue, args);
             } else {
                 for (String name : group.names()) {
-                    add(line, group, name, valued, new ArrayDeque<>());
+                    add(line, group, name, optionsWithValue, new ArrayDeque<>());
                 }
             }
         }
     }
 
-    /** Takes the next argument that is neither an option nor its value; null when there is none. */
-    private static @Nullable String nextWord(Deque<String> args, Set<String> valued) {
+    /**
+     * Consumes arguments until it finds one that is neither an option nor an option's value.
+     * Returns that argument, or null.
+     */
+    private static @Nullable String nextWord(Deque<String> args, Set<String> optionsWithValue) {
         for (String arg = args.poll(); arg != null; arg = args.poll()) {
-            if (valued.contains(arg)) {
+            if (optionsWithValue.contains(arg)) {
                 args.poll();
             } else if (!arg.startsWith("-")) {
                 return arg;
@@ -131,7 +138,10 @@ public final class CommandRunner {
         return null;
     }
 
-    /** Only once all of them are below the root have they the options of every verb. */
+    /**
+     * Applies the {@link ParserSettings} of each verb. This must run after registration, because a
+     * verb inherits the global options only when it is attached to the root.
+     */
     private static void adapt(CommandLine line) {
         if (line.getCommand() instanceof ParserSettings verb) {
             verb.adapt(line.getCommandSpec());
@@ -145,10 +155,10 @@ public final class CommandRunner {
             CommandLine line,
             VerbGroup group,
             String name,
-            Set<String> valued,
+            Set<String> optionsWithValue,
             Deque<String> args) {
         CommandLine verb = new CommandLine(Syntax.of(group.create(name)));
-        register(verb, valued, args);
+        register(verb, optionsWithValue, args);
         line.addSubcommand(name, verb);
     }
 }

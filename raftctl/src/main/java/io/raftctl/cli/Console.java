@@ -7,15 +7,22 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What the surroundings give a command. */
+/** The standard streams and environment variables of a command. */
 public record Console(
         InputStream in, OutputStream out, PrintStream err, Map<String, String> environment) {
-    /** Whether the launcher found the stream to be a terminal: {@code STDIN}, for example. */
+    /**
+     * Returns whether a stream is a terminal, as detected by the launcher script.
+     *
+     * @param stream {@code STDIN}, {@code STDOUT} or {@code STDERR}
+     */
     public boolean isTerminal(String stream) {
         return "1".equals(environment.get("RAFTCTL_" + stream + "_TTY"));
     }
 
-    /** What this program keeps between runs is here; null when the environment names no place. */
+    /**
+     * Returns the directory in which raftctl keeps state between runs. Returns null if neither
+     * {@code XDG_STATE_HOME} nor {@code HOME} is an absolute path.
+     */
     public @Nullable Path stateDirectory() {
         Path state = Path.of(environment.getOrDefault("XDG_STATE_HOME", ""));
         Path home = Path.of(environment.getOrDefault("HOME", ""));

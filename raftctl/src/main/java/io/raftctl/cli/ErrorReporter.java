@@ -8,8 +8,10 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /**
- * Says on standard error why a command line failed, and gives its exit code. A hidden verb is asked
- * by programs, for what may just as well be missing: it never fails.
+ * Prints the error of a failed command line to standard error and returns its exit code.
+ *
+ * <p>Errors of hidden verbs are suppressed. Completion scripts call those verbs, and can do without
+ * a result.
  */
 record ErrorReporter(Globals globals)
         implements IExecutionExceptionHandler, IParameterExceptionHandler {
@@ -31,7 +33,8 @@ record ErrorReporter(Globals globals)
         String help = verb.getCommandSpec().qualifiedName() + " --help";
         for (String word : verb.getUnmatchedArguments()) {
             if (word.startsWith("-")) {
-                // It may be why something else seems to be missing.
+                // Report this first, because an unknown option can make another argument appear to
+                // be missing.
                 return report(Failure.usage("Unknown option: '" + word + "'; see " + help));
             }
         }

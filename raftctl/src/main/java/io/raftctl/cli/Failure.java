@@ -7,9 +7,12 @@ import io.raftd.protocol.ErrorCode;
 import java.nio.file.InvalidPathException;
 import java.util.List;
 
-/** How a verb ends that did not do what it was asked for. */
+/**
+ * The exception that a verb throws when it fails. It holds the error code and the message for the
+ * user, and can be printed as text or as JSON.
+ */
 public final class Failure extends CodedException {
-    /** Why one endpoint was of no use. */
+    /** An endpoint that could not serve the request, and the reason. */
     public record Endpoint(String endpoint, String cause) {}
 
     private final transient List<Endpoint> endpoints;
@@ -23,7 +26,7 @@ public final class Failure extends CodedException {
         this.endpoints = List.copyOf(endpoints);
     }
 
-    /** The outcome of a request that did not do what was asked. */
+    /** Converts the outcome of a failed request. */
     public static Failure of(Outcome outcome) {
         return new Failure(
                 outcome.code(),
@@ -33,7 +36,7 @@ public final class Failure extends CodedException {
                         .toList());
     }
 
-    /** What {@code e}, thrown by a verb while its thread was interrupted, amounts to. */
+    /** Converts an exception that a verb threw while its thread was interrupted. */
     static Failure ofInterrupted(Exception e) {
         if (e instanceof Failure failure
                 && (failure.code() == ErrorCode.UNKNOWN_OUTCOME
@@ -41,18 +44,18 @@ public final class Failure extends CodedException {
                         || failure.code() == ErrorCode.INTERRUPTED)) {
             return failure;
         }
-        // Whatever it says is wrong may be so only because it was cut short.
+        // Any other error may be a mere side effect of the interrupt.
         return new Failure(ErrorCode.INTERRUPTED, "interrupted");
     }
 
-    /** Fails if whoever waits for this thread does so no longer. */
+    /** Throws a failure if the current thread has been interrupted. */
     public static void checkInterrupted() {
         if (Thread.currentThread().isInterrupted()) {
             throw new Failure(ErrorCode.INTERRUPTED, "interrupted");
         }
     }
 
-    /** The outcome itself when the request did what was asked. */
+    /** Returns the outcome if the request succeeded, and throws a failure otherwise. */
     public static Outcome check(Outcome outcome) {
         if (!outcome.ok()) {
             throw of(outcome);
@@ -60,7 +63,7 @@ public final class Failure extends CodedException {
         return outcome;
     }
 
-    /** What {@code e}, thrown by a verb, amounts to; OK when only the reader of its output left. */
+    /** Converts an exception that a verb threw. A closed output pipe gets the code OK. */
     static Failure of(Exception e) {
         if (e instanceof Failure failure) {
             return failure;
@@ -78,24 +81,26 @@ public final class Failure extends CodedException {
         throw new IllegalStateException("not foreseen", e);
     }
 
-    /** Not what a command line may say. */
+    /** Returns the failure for an invalid command line. */
     public static Failure usage(String message) {
         return new Failure(ErrorCode.USAGE, message);
     }
 
-    /** Why endpoints were of no use; empty where that is not the point. */
+    /**
+     * Returns the error of each endpoint. The list is empty if the failure is not about endpoints.
+     */
     public List<Endpoint> endpoints() {
         return endpoints;
     }
 
-    /** The same, with the place of the command line before the message. */
+    /** Returns this failure with its message prefixed by a location, such as {@code script:3}. */
     Failure at(String origin) {
         return origin.isEmpty()
                 ? this
                 : new Failure(code(), origin + ": " + getMessage(), endpoints);
     }
 
-    /** For people: the message, and a line for each endpoint. */
+    /** Formats the failure as text: the message, then one line for each endpoint. */
     String text() {
         StringBuilder text = new StringBuilder("raftctl: ").append(getMessage());
         for (Endpoint e : endpoints) {
@@ -104,7 +109,7 @@ public final class Failure extends CodedException {
         return text.toString();
     }
 
-    /** For scripts. */
+    /** Formats the failure as one JSON object. */
     String json() {
         return Json.object(json -> json.put("error", code().name())
                 .put("message", getMessage())

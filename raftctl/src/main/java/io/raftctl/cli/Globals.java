@@ -25,11 +25,14 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * The options of every verb, and what they give it. A flag beats {@code RAFTCTL_*} in the
- * environment, which beats the default.
+ * The global options of one command line, and the services that depend on them: output, cluster
+ * clients, progress and confirmation prompts. Every verb receives this object.
+ *
+ * <p>A flag overrides the matching {@code RAFTCTL_*} environment variable, which overrides the
+ * default.
  */
 public final class Globals {
-    /** When to colour. */
+    /** The values of {@code --color}. */
     enum Color {
         AUTO,
         ALWAYS,
@@ -37,7 +40,7 @@ public final class Globals {
     }
 
     private static final String DEFAULT_ENDPOINTS = "127.0.0.1:7001,127.0.0.1:7002,127.0.0.1:7003";
-    /** Of a single request. */
+    /** The default timeout of a single request. */
     public static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration DEFAULT_DIAL_TIMEOUT = Duration.ofSeconds(2);
@@ -60,11 +63,11 @@ public final class Globals {
     private boolean yes;
     private @Nullable Output output;
 
-    /** What the lines of a shell have learnt of the cluster that it began with. */
+    /** The cached knowledge about the cluster. All lines of a shell share it. */
     private ClusterMemory memory = new ClusterMemory();
 
-    private @Nullable String remembered;
-    private InterruptNotice lastWords = new InterruptNotice();
+    private @Nullable String memoryEndpoints;
+    private InterruptNotice interruptNotice = new InterruptNotice();
 
     Globals(Console console, CommandRunner runner, String... args) {
         this(console, runner, "", args);
@@ -130,18 +133,19 @@ public final class Globals {
     }
 
     /**
-     * Those of one line of a shell that has these: what the line leaves open is as here.
+     * Returns the options for a nested command line, such as a line in the shell. The values of
+     * this object are its defaults.
      *
-     * @param from where the line stands, for its errors; may be empty
+     * @param lineOrigin the location of the line, for error messages; may be empty
      */
-    Globals nested(Console with, String from, String... words) {
-        Globals line = new Globals(with, runner, from, words);
+    Globals nested(Console lineConsole, String lineOrigin, String... words) {
+        Globals line = new Globals(lineConsole, runner, lineOrigin, words);
         line.nested = true;
         line.endpoints = endpoints;
         line.cluster = cluster;
-        line.remembered = endpoints;
+        line.memoryEndpoints = endpoints;
         line.memory = memory;
-        line.lastWords = lastWords;
+        line.interruptNotice = interruptNotice;
         line.format = format;
         line.timeout = timeout;
         line.dialTimeout = dialTimeout;
@@ -152,17 +156,17 @@ public final class Globals {
         return line;
     }
 
-    /** Where the command line stands, empty when it is the process's own. */
+    /** Returns the location of the command line in a script, or an empty string outside scripts. */
     String origin() {
         return origin;
     }
 
-    /** An error was told. */
+    /** Records that an error message has been printed. */
     void reported() {
         reported = true;
     }
 
-    /** Whether an error was told. */
+    /** Returns whether an error message has been printed. */
     boolean isReported() {
         return reported;
     }
@@ -181,22 +185,25 @@ public final class Globals {
         return console;
     }
 
-    /** Where data goes. */
+    /** Returns standard output, set up for the selected format. */
     public Output output() {
         if (output == null) {
-            TextStyle look =
+            TextStyle style =
                     new TextStyle(format() == OutputFormat.WIDE, !noHeaders, colors("STDOUT"));
-            output = new Output(console.out(), format(), look);
+            output = new Output(console.out(), format(), style);
         }
         return output;
     }
 
-    /** The form of the data. */
+    /** Returns the selected output format. */
     public OutputFormat format() {
         return or(format, "OUTPUT", OptionValues::format, OutputFormat.TABLE);
     }
 
-    /** Whether errors go to a script; asked of command lines that could not be parsed, too. */
+    /**
+     * Returns whether errors are printed as JSON. This works even if parsing the command line
+     * failed.
+     */
     boolean wantsJson() {
         if (format != null) {
             return format.isJson();
@@ -207,7 +214,7 @@ public final class Globals {
                 || variable.startsWith("json");
     }
 
-    /** Whether what goes to the stream, {@code STDOUT} for example, is to have colours. */
+    /** Returns whether to use colours on a stream, such as {@code STDOUT}. */
     public boolean colors(String stream) {
         return switch (or(color, "COLOR", OptionValues::color, Color.AUTO)) {
             case ALWAYS -> true;
@@ -218,12 +225,12 @@ public final class Globals {
         };
     }
 
-    /** Whether the command line itself names nodes to ask. */
+    /** Returns whether {@code --endpoints} was given. The environment does not count. */
     public boolean hasEndpoints() {
         return endpoints != null;
     }
 
-    /** The nodes to ask first. */
+    /** Returns the addresses of the nodes to contact first. */
     public List<Endpoint> endpoints() {
         String text = or(endpoints, "ENDPOINTS", value -> value, DEFAULT_ENDPOINTS);
         try {
@@ -233,37 +240,40 @@ public final class Globals {
         }
     }
 
-    /** What stands behind {@code --endpoints} on the command line, or null. */
+    /** Returns the unparsed value of {@code --endpoints}, or null if it was not given. */
     public @Nullable String endpointsOption() {
         return endpoints;
     }
 
-    /** How long a verb may try that by default tries for {@code fallback}. */
+    /** Returns the timeout that the user set, or {@code fallback} if there is none. */
     public Duration timeout(Duration fallback) {
         return or(timeout, "TIMEOUT", OptionValues::duration, fallback);
     }
 
-    /** For requests that may take so long by default. */
+    /** Creates a client whose timeout defaults to {@code fallback}. */
     public ClusterClient client(Duration fallback) {
-        // A line of a shell with endpoints of its own means another cluster, or may do so.
-        boolean same = Objects.equals(endpoints, remembered);
+        // A shell line with its own endpoints may address a different cluster, so it must not use
+        // the shared cache.
+        boolean same = Objects.equals(endpoints, memoryEndpoints);
         ClusterMemory known = same ? memory : new ClusterMemory();
         ClusterClient client = new ClusterClient(reach(fallback), cluster(), known);
-        lastWords.of(client, this);
+        interruptNotice.watch(client, this);
         return client;
     }
 
-    /** How to reach the cluster, for requests that may take so long by default. */
+    /**
+     * Returns the endpoints and timeouts for a client. The timeout defaults to {@code fallback}.
+     */
     public ClientOptions reach(Duration fallback) {
         return new ClientOptions(endpoints(), timeout(fallback), dialTimeout());
     }
 
-    /** The only cluster to talk to, or null for the one that the endpoints lead to. */
+    /** Returns the id of the required cluster, or null if any cluster is accepted. */
     public @Nullable UUID cluster() {
         return cluster != null ? cluster : variable("CLUSTER", OptionValues::cluster);
     }
 
-    /** For single requests. */
+    /** Creates a client whose timeout defaults to {@link #REQUEST_TIMEOUT}. */
     public ClusterClient client() {
         return client(REQUEST_TIMEOUT);
     }
@@ -277,7 +287,7 @@ public final class Globals {
         return value != null ? value : fallback;
     }
 
-    /** What the environment says; null when it says nothing. */
+    /** Parses a {@code RAFTCTL_*} variable. Returns null if it is unset or empty. */
     private <T> @Nullable T variable(String variable, Function<String, T> reader) {
         String name = "RAFTCTL_" + variable;
         String text = console.environment().get(name);
@@ -291,47 +301,46 @@ public final class Globals {
         }
     }
 
-    /**
-     * Lets some time pass until a remote system, which announces nothing, is asked again; fails
-     * when interrupted.
-     */
+    /** Flushes the output and waits between two polls. Throws a failure if interrupted. */
     public void pause(Duration interval) {
         output().flush();
         LockSupport.parkNanos(interval.toNanos());
         Failure.checkInterrupted();
     }
 
-    /** Tells the operator something that is neither data nor an error. */
+    /** Prints an informational message to standard error, unless {@code --quiet} is set. */
     public void say(String message) {
         if (!quiet) {
             console.err().println(message);
         }
     }
 
-    /** For work that takes its time. */
+    /** Creates a progress reporter for a long operation. */
     public ProgressReporter progress() {
         boolean terminal = console.isTerminal("STDERR");
         return new ProgressReporter(
                 console.err(), terminal, quiet || !terminal && format().isJson());
     }
 
-    /** Whether the operator agreed on the command line, so that nothing is asked. */
+    /** Returns whether {@code --yes} was given. */
     public boolean isConfirmed() {
         return yes;
     }
 
     /**
-     * Returns once the operator agreed, on the command line or now. What is to be considered is
-     * shown before the question.
+     * Asks the user to confirm an action, unless {@code --yes} was given. Throws a failure if the
+     * user declines or standard input is not a terminal.
+     *
+     * @param details lines to print before the question
      */
-    public void confirm(String action, String... considered) {
+    public void confirm(String action, String... details) {
         if (yes) {
             return;
         }
         if (!console.isTerminal("STDIN")) {
             throw Failure.usage(action + " needs --yes where nobody can be asked");
         }
-        for (String line : considered) {
+        for (String line : details) {
             console.err().println(line);
         }
         console.err().print(action + "? [y/N] ");

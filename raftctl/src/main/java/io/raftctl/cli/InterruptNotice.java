@@ -5,23 +5,26 @@ import io.raftd.protocol.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a signal that ends the process leaves to say: that a change which was sent, and not answered
- * yet, may still take effect.
+ * Prints a warning if a signal terminates the process while a write or other change awaits its
+ * response. The user must know that the change may still take effect.
  */
 final class InterruptNotice {
     private @Nullable ClusterClient client;
     private @Nullable Globals globals;
 
-    /** The client that has the requests of a command line from now on. */
-    synchronized void of(ClusterClient latest, Globals line) {
+    /**
+     * Watches this client instead of the previous one. The first call installs the shutdown hook.
+     */
+    synchronized void watch(ClusterClient latest, Globals line) {
         if (client == null) {
-            Runtime.getRuntime().addShutdownHook(new Thread(this::say, "last words"));
+            Runtime.getRuntime()
+                    .addShutdownHook(new Thread(this::warnIfPending, "interrupt notice"));
         }
         client = latest;
         globals = line;
     }
 
-    private synchronized void say() {
+    private synchronized void warnIfPending() {
         if (client != null && globals != null && client.isChanging()) {
             new ErrorReporter(globals)
                     .report(new Failure(

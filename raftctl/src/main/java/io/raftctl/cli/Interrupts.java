@@ -8,13 +8,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * While it is open, INT and TERM do not end the process but interrupt the thread that opened it, so
- * that a verb with half of its work done can tell what stands. That is for the first signal; the
- * next one ends the process as ever. By reflection, because the compiler warns of sun.misc.Signal,
- * the only way to do so. In a shell, signals are the shell's: it interrupts the verb by itself.
+ * While open, turns the first SIGINT or SIGTERM into an interrupt of the thread that opened it. A
+ * verb can then report how far it got. A second signal terminates the process as usual.
+ *
+ * <p>No handlers are installed on a {@link VerbThread}. There, the shell or dashboard handles
+ * signals and interrupts the verb itself.
  */
 public final class Interrupts implements Closeable {
-    private final Map<String, Object> former = new LinkedHashMap<>();
+    private final Map<String, Object> previousHandlers = new LinkedHashMap<>();
 
     private Interrupts() {}
 
@@ -29,15 +30,17 @@ public final class Interrupts implements Closeable {
                 interrupts.close();
                 thread.interrupt();
             });
-            interrupts.former.put(signal, previous);
+            interrupts.previousHandlers.put(signal, previous);
         }
         return interrupts;
     }
 
     /**
-     * Does what an interrupt must not cut short, as it would close the files under it; the verb is
-     * interrupted behind it. Fails, and does nothing, if it has been already. A process of its own
-     * is not held: signals end it as a crash does.
+     * Runs file operations that must not be interrupted, because an interrupt closes file channels.
+     *
+     * <p>On a {@link VerbThread}, interrupts are deferred until the work is done. If that thread is
+     * already interrupted, this method fails without starting the work. On other threads the work
+     * is not protected, and a signal terminates the process like a crash.
      */
     public static void holdOff(Runnable work) {
         if (!(Thread.currentThread() instanceof VerbThread verb)) {
@@ -53,10 +56,10 @@ public final class Interrupts implements Closeable {
         }
     }
 
-    /** Signals do again what they did before. */
+    /** Restores the previous signal handlers. */
     @Override
     public synchronized void close() {
-        former.forEach(Signals::install);
-        former.clear();
+        previousHandlers.forEach(Signals::install);
+        previousHandlers.clear();
     }
 }

@@ -6,7 +6,10 @@ import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** In a verb's help, its own options; those of all verbs stand in the root's. */
+/**
+ * Renders the list of options in a help text. A verb lists only its own options, and refers to the
+ * top-level help for the global options.
+ */
 final class OptionListRenderer implements IHelpSectionRenderer {
     @Override
     public String render(CommandLine.Help help) {

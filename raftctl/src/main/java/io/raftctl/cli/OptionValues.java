@@ -8,7 +8,10 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import picocli.CommandLine.TypeConversionException;
 
-/** Values that have a name of their own: enumerations in lower case, and clusters by their id. */
+/**
+ * Parses option values: output formats, colour modes, durations and cluster ids. An invalid value
+ * causes a {@link TypeConversionException} with a message for the user.
+ */
 final class OptionValues {
     private static final Pattern CLUSTER =
             Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");

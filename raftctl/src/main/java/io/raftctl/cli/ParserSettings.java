@@ -2,8 +2,13 @@ package io.raftctl.cli;
 
 import picocli.CommandLine.Model.CommandSpec;
 
-/** A verb in which a name means something else than in every other verb. */
+/**
+ * Implemented by a verb that adjusts its parser, for example to redefine a global option or to
+ * accept negative numbers.
+ */
 public interface ParserSettings {
-    /** Called when the verb has the options of every verb, before anything is parsed. */
+    /**
+     * Adjusts the parser. This is called after the global options are inherited and before parsing.
+     */
     void adapt(CommandSpec spec);
 }

@@ -6,8 +6,8 @@ import java.io.PrintStream;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How far long work is, on standard error: a bar that stays on its line of a terminal, otherwise a
- * line every few seconds for people, and nothing for those who want quiet or one JSON object.
+ * Shows the progress of a long operation on standard error. On a terminal it redraws a bar in
+ * place. Otherwise it prints a line every few seconds. A silent reporter prints nothing.
  */
 public final class ProgressReporter implements Closeable {
     private static final long INTERVAL = TimeUnit.SECONDS.toNanos(3);
@@ -26,7 +26,7 @@ public final class ProgressReporter implements Closeable {
         this.silent = silent;
     }
 
-    /** {@code done} of {@code total} of whatever is counted, and what is to be said of it. */
+    /** Shows that {@code done} of {@code total} units are complete, together with a description. */
     public void show(long done, long total, String text) {
         if (silent) {
             return;
@@ -42,7 +42,7 @@ public final class ProgressReporter implements Closeable {
         begun = true;
     }
 
-    /** The line is free for something else. */
+    /** Erases the bar, so that other output can use the line. */
     @Override
     public void close() {
         if (begun && terminal) {

@@ -21,8 +21,10 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ScopeType;
 
 /**
- * What a verb takes, as the verb says it, in the order of man pages: becomes picocli's model of it.
- * The type of an option or a parameter says how its text is read, and what a shell completes.
+ * The builder with which a verb declares its description, options, parameters and examples. It
+ * produces picocli's model of the verb.
+ *
+ * <p>The type of an option or parameter determines how its value is parsed and completed.
  */
 public final class Syntax {
     private final CommandSpec spec;
@@ -33,7 +35,7 @@ public final class Syntax {
         this.spec = spec;
     }
 
-    /** The model of a verb. */
+    /** Builds picocli's model of a verb. */
     static CommandSpec of(Verb verb) {
         CommandSpec spec = CommandSpec.wrapWithoutInspection(verb);
         UsageMessageSpec usage = spec.usageMessage();
@@ -46,12 +48,14 @@ public final class Syntax {
         return spec;
     }
 
-    /** What the verb does, at the top of its help; the first line is its line in lists. */
+    /**
+     * Sets the description at the top of the help. The first line also appears in lists of verbs.
+     */
     public void about(String... lines) {
         spec.usageMessage().description(lines);
     }
 
-    /** Command lines, at the end of its help. */
+    /** Sets the example command lines at the end of the help. */
     public void examples(String... lines) {
         String[] footer = new String[lines.length + 2];
         footer[0] = "";
@@ -62,32 +66,38 @@ public final class Syntax {
         spec.usageMessage().footer(footer);
     }
 
-    /** Lists leave the verb out: programs ask for it. */
+    /** Omits the verb from lists of verbs. This is for verbs that only programs call. */
     public void hidden() {
         spec.usageMessage().hidden(true);
     }
 
-    /** An option of these names, which is none before it is said what becomes of it. */
+    /**
+     * Starts the declaration of an option. Finish it with {@code flag}, {@code takes} or
+     * {@code takesAll}.
+     */
     public Option option(String... names) {
         return new Option(this, names);
     }
 
-    /** The next parameter, which must be given. */
+    /** Starts the declaration of a required positional parameter. */
     public Parameter parameter(String label) {
         return new Parameter(this, label, String.valueOf(parameters++), "1");
     }
 
-    /** The next parameter, which may be left out. */
+    /** Starts the declaration of an optional positional parameter. */
     public Parameter optionalParameter(String label) {
         return new Parameter(this, label, String.valueOf(parameters++), "0..1");
     }
 
-    /** All other parameters, of which at least so many must be given. */
-    public Parameter parameters(String label, int least) {
-        return new Parameter(this, label, parameters++ + "..*", least + "..*");
+    /**
+     * Starts the declaration of all remaining parameters. The user must give at least
+     * {@code minimum}.
+     */
+    public Parameter parameters(String label, int minimum) {
+        return new Parameter(this, label, parameters++ + "..*", minimum + "..*");
     }
 
-    /** Exactly one of the options that {@code members} describes has to be given. */
+    /** Requires exactly one of the options that {@code members} declares. */
     public void oneOf(String heading, Consumer<Syntax> members) {
         ArgGroupSpec.Builder builder =
                 ArgGroupSpec.builder().exclusive(true).multiplicity("1").heading(heading);
@@ -105,7 +115,7 @@ public final class Syntax {
         }
     }
 
-    /** An option that is being described. */
+    /** A builder for one option. */
     public static final class Option {
         private final Syntax syntax;
         private final OptionSpec.Builder option;
@@ -115,63 +125,69 @@ public final class Syntax {
             option = OptionSpec.builder(names).hasInitialValue(false);
         }
 
-        /** What its value is called. */
+        /** Sets the placeholder that stands for the value in the help. */
         public Option label(String label) {
             option.paramLabel(label);
             return this;
         }
 
-        /** What it means. */
+        /** Sets the description in the help. */
         public Option about(String text) {
             option.description(text);
             return this;
         }
 
-        /** It has to be given. */
+        /** Makes the option mandatory. */
         public Option required() {
             option.required(true);
             return this;
         }
 
-        /** All verbs below have it, too. */
+        /** Makes the option available to all subcommands. */
         public Option inherited() {
             option.scopeType(ScopeType.INHERIT);
             return this;
         }
 
-        /** One word may have several values, with this between them. */
-        public Option split(String at) {
-            option.splitRegex(at);
+        /** Allows several values in one argument, separated by this regular expression. */
+        public Option split(String separator) {
+            option.splitRegex(separator);
             return this;
         }
 
-        /** It has no value. */
-        public void flag(Consumer<Boolean> taker) {
+        /** Adds the option as a flag without a value. */
+        public void flag(Consumer<Boolean> setter) {
             option.type(boolean.class).arity("0");
-            bind(Binding.one(Boolean.class, taker));
+            bind(Binding.one(Boolean.class, setter));
         }
 
-        /** It has no value either, and asks for the help. */
+        /** Adds the option as a flag that prints the help. */
         void help() {
             syntax.add(option.type(boolean.class).arity("0").usageHelp(true).build());
         }
 
-        /** Its value goes there. */
-        public <T> void takes(Class<T> type, Consumer<T> taker) {
+        /** Finishes the declaration. {@code setter} receives the parsed value. */
+        public <T> void takes(Class<T> type, Consumer<T> setter) {
             option.type(type);
-            bind(Binding.one(type, taker));
+            bind(Binding.one(type, setter));
         }
 
-        /** Its value, as it is read; of what can't be, a TypeConversionException tells why. */
-        public <T> void takes(Class<T> type, Function<String, T> reader, Consumer<T> taker) {
-            option.converters(new Reader<>(reader));
-            takes(type, taker);
+        /**
+         * Finishes the declaration with a custom parser. {@code parser} rejects an invalid value by
+         * throwing a {@code TypeConversionException}.
+         */
+        public <T> void takes(Class<T> type, Function<String, T> parser, Consumer<T> setter) {
+            option.converters(new ParserAdapter<>(parser));
+            takes(type, setter);
         }
 
-        /** It may be given again; all values go there, each time that there are more. */
-        public <T> void takesAll(Class<T> type, Consumer<List<T>> taker) {
+        /**
+         * Adds the option as repeatable. After each occurrence, {@code setter} receives all values
+         * so far.
+         */
+        public <T> void takesAll(Class<T> type, Consumer<List<T>> setter) {
             option.type(List.class).auxiliaryTypes(type);
-            bind(Binding.all(type, taker));
+            bind(Binding.all(type, setter));
         }
 
         private void bind(Binding binding) {
@@ -179,7 +195,7 @@ public final class Syntax {
         }
     }
 
-    /** A parameter that is being described. */
+    /** A builder for one positional parameter. */
     public static final class Parameter {
         private final Syntax syntax;
         private final PositionalParamSpec.Builder parameter;
@@ -194,22 +210,25 @@ public final class Syntax {
                     .hasInitialValue(false);
         }
 
-        /** What it means. */
+        /** Sets the description in the help. */
         public Parameter about(String text) {
             parameter.description(text);
             return this;
         }
 
-        /** Its value goes there. */
-        public <T> void takes(Class<T> type, Consumer<T> taker) {
+        /** Finishes the declaration. {@code setter} receives the parsed value. */
+        public <T> void takes(Class<T> type, Consumer<T> setter) {
             parameter.type(type);
-            bind(Binding.one(type, taker));
+            bind(Binding.one(type, setter));
         }
 
-        /** All values go there, each time that there are more. */
-        public <T> void takesAll(Class<T> type, Consumer<List<T>> taker) {
+        /**
+         * Adds the parameter as a list. Whenever the list grows, {@code setter} receives all values
+         * so far.
+         */
+        public <T> void takesAll(Class<T> type, Consumer<List<T>> setter) {
             parameter.type(List.class).auxiliaryTypes(type);
-            bind(Binding.all(type, taker));
+            bind(Binding.all(type, setter));
         }
 
         private void bind(Binding binding) {
@@ -217,33 +236,33 @@ public final class Syntax {
         }
     }
 
-    /** Where picocli keeps a value; it is passed on. */
+    /** Stores a value for picocli and forwards each new value to the verb. */
     private abstract static class Binding implements IGetter, ISetter {
         private @Nullable Object value;
 
-        static <T> Binding one(Class<T> type, Consumer<T> taker) {
+        static <T> Binding one(Class<T> type, Consumer<T> setter) {
             return new Binding() {
                 @Override
                 void take(Object taken) {
-                    taker.accept(type.cast(taken));
+                    setter.accept(type.cast(taken));
                 }
             };
         }
 
-        static <T> Binding all(Class<T> type, Consumer<List<T>> taker) {
+        static <T> Binding all(Class<T> type, Consumer<List<T>> setter) {
             return new Binding() {
                 @Override
                 void take(Object taken) {
                     List<T> values = new ArrayList<>();
                     ((Collection<?>) taken).forEach(each -> values.add(type.cast(each)));
-                    taker.accept(values);
+                    setter.accept(values);
                 }
             };
         }
 
         abstract void take(Object taken);
 
-        // Of what type, picocli knows.
+        // The cast is safe, because picocli reads back the type that it stored.
         @Override
         @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
         public <T> @Nullable T get() {
@@ -260,7 +279,7 @@ public final class Syntax {
         }
     }
 
-    /** For files: picocli's own would look for what it calls by reflection. */
+    /** Converts text to a path. It replaces picocli's converter, which uses slow reflection. */
     static final class PathConverter implements ITypeConverter<Path> {
         @Override
         public Path convert(String text) {
@@ -275,10 +294,10 @@ public final class Syntax {
         }
     }
 
-    private record Reader<T>(Function<String, T> reader) implements ITypeConverter<T> {
+    private record ParserAdapter<T>(Function<String, T> parser) implements ITypeConverter<T> {
         @Override
         public T convert(String text) {
-            return reader.apply(text);
+            return parser.apply(text);
         }
     }
 }

@@ -5,13 +5,13 @@ import java.nio.charset.StandardCharsets;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 
-/** Opens the terminal of this process. */
+/** Opens the terminal of this process with JLine, for the shell and the dashboard. */
 public final class SystemTerminal {
     private SystemTerminal() {}
 
     /**
-     * Opens it, by stty alone: system calls, as JLine makes them, leave it with no speed, which
-     * hangs a serial line up, and a line discipline that it did not have.
+     * Opens the terminal, and lets JLine control it only through {@code stty}. JLine's native calls
+     * would change the line discipline and set the speed to zero, which hangs up a serial line.
      */
     public static Terminal open() throws IOException {
         return TerminalBuilder.builder()

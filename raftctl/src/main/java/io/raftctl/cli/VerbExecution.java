@@ -7,15 +7,18 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
 import picocli.CommandLine.ScopeType;
 
-/** Runs the verb, unless a command above it was given an option that the verb would not see. */
+/**
+ * Runs the parsed verb. It first rejects any option that only a parent command takes, because the
+ * verb would silently ignore that option.
+ */
 final class VerbExecution implements IExecutionStrategy {
     @Override
     public int execute(ParseResult parsed) {
-        for (ParseResult above = parsed; above.hasSubcommand(); above = above.subcommand()) {
-            for (OptionSpec option : above.matchedOptions()) {
+        for (ParseResult parent = parsed; parent.hasSubcommand(); parent = parent.subcommand()) {
+            for (OptionSpec option : parent.matchedOptions()) {
                 if (option.scopeType() == ScopeType.LOCAL) {
                     throw new ParameterException(
-                            above.commandSpec().commandLine(),
+                            parent.commandSpec().commandLine(),
                             "Option before the verb: '" + option.longestName() + "'");
                 }
             }

@@ -2,16 +2,19 @@ package io.raftctl.cli;
 
 import java.util.List;
 
-/** A command with commands below it. They are made one by one, when addressed. */
+/**
+ * A command with subcommands, such as {@code kv}. Subcommands are created on demand, to keep
+ * start-up fast.
+ */
 public interface VerbGroup {
-    /** The names below this one, in the order of the help. */
+    /** Returns the names of the subcommands, in the order in which the help lists them. */
     List<String> names();
 
-    /** True when {@link #create} knows the name: a listed one, or one from before a renaming. */
+    /** Returns whether {@link #create} accepts the name, which may be an unlisted alias. */
     default boolean has(String name) {
         return names().contains(name);
     }
 
-    /** A new command of that name. */
+    /** Creates the subcommand with this name. */
     Verb create(String name);
 }

@@ -4,9 +4,11 @@ import io.raftd.protocol.ErrorCode;
 import java.util.function.IntSupplier;
 
 /**
- * The thread of one verb in a process that outlives it. An interrupt ends the verb: requests under
- * way end as interrupted or unknown, and waits end. One that comes while the verb holds it off is
- * delivered behind that.
+ * The thread on which the shell or the dashboard runs one verb.
+ *
+ * <p>An interrupt cancels the verb. Its waits return, and its pending requests fail as interrupted
+ * or with an unknown outcome. The verb can defer interrupts between {@link #hold} and
+ * {@link #release}.
  */
 public final class VerbThread extends Thread {
     private final IntSupplier verb;
@@ -14,7 +16,7 @@ public final class VerbThread extends Thread {
     private boolean held;
     private boolean pending;
 
-    /** {@code verb} returns its exit code. */
+    /** Creates a thread that runs {@code verb} and keeps its result as the exit code. */
     public VerbThread(IntSupplier verb) {
         super("verb");
         this.verb = verb;
@@ -26,12 +28,14 @@ public final class VerbThread extends Thread {
         exit = verb.getAsInt();
     }
 
-    /** How the verb ended, once it has; 1 if it failed in a way that nobody foresaw. */
+    /**
+     * Returns the exit code of the finished verb, or 1 if the verb threw an unexpected exception.
+     */
     public int exit() {
         return exit;
     }
 
-    /** Interrupts the verb, now or when it can be. */
+    /** Interrupts the verb now, or at {@link #release} if interrupts are deferred. */
     @Override
     public synchronized void interrupt() {
         if (held) {
@@ -41,18 +45,23 @@ public final class VerbThread extends Thread {
         }
     }
 
-    /** Whether it holds interrupts off, so that the last one has not reached it yet. */
+    /** Returns whether interrupts are currently deferred. */
     public synchronized boolean isHeld() {
         return held;
     }
 
-    /** By the thread itself: interrupts are held off from now on. False if one has come already. */
+    /**
+     * Starts to defer interrupts, or returns false if the thread is already interrupted. Only this
+     * thread may call it.
+     */
     synchronized boolean hold() {
         held = !isInterrupted();
         return held;
     }
 
-    /** By the thread itself: what was held off comes now. */
+    /**
+     * Stops deferring interrupts and delivers any pending interrupt. Only this thread may call it.
+     */
     synchronized void release() {
         held = false;
         if (pending) {

@@ -3,7 +3,7 @@ package io.raftctl.cli;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl version}. */
+/** Implements {@code raftctl version}, which prints the version of this program. */
 public final class VersionCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 
@@ -28,7 +28,7 @@ public final class VersionCommand implements Verb, Callable<Integer> {
         return 0;
     }
 
-    /** Of this program. */
+    /** Returns the version from the jar's manifest, or "unpackaged" outside a jar. */
     public static String current() {
         @Nullable String version = VersionCommand.class.getPackage().getImplementationVersion();
         return version == null ? "unpackaged" : version;

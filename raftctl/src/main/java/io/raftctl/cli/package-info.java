@@ -1,7 +1,9 @@
 /**
- * The verbs, one class each, on picocli. A {@link io.raftctl.cli.Verb} is given the global options,
- * describes its {@link io.raftctl.cli.Syntax}, and returns its exit code or throws a
- * {@link io.raftctl.cli.Failure}.
+ * The framework that all verbs share, built on picocli. It depends on no feature package.
+ *
+ * <p>A {@link io.raftctl.cli.Verb} receives the global options and declares its
+ * {@link io.raftctl.cli.Syntax}. The {@link io.raftctl.cli.CommandRunner} parses the command line
+ * and calls the verb. The verb returns an exit code or throws a {@link io.raftctl.cli.Failure}.
  */
 @NullMarked
 package io.raftctl.cli;

@@ -5,10 +5,10 @@ import io.raftctl.output.Json;
 import io.raftctl.output.Text;
 
 /**
- * A key with its value.
+ * A key with its value and metadata, as {@code kv get} and {@code kv scan} print it.
  *
- * @param version writes since it was created
- * @param revision of the whole store when it was read
+ * @param version the number of writes since the key was created
+ * @param revision the revision of the whole store at the time of the read
  */
 record KeyValue(
         ByteString key,
@@ -30,7 +30,7 @@ record KeyValue(
         return Text.printable(key.toByteArray());
     }
 
-    /** As much of the value as a column has room for. */
+    /** Returns the value, truncated to fit a table column. */
     String valueStart() {
         return Text.start(valueText());
     }

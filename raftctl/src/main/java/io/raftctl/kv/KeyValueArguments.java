@@ -12,10 +12,13 @@ import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** A key and the value to write: a word, standard input, or a file. */
+/**
+ * The key and value arguments of {@code kv put} and {@code kv cas}. The value comes from the
+ * command line, standard input or a file.
+ */
 final class KeyValueArguments {
-    /** No node takes more. */
-    private static final int MAX = 16 << 20;
+    /** No node accepts a larger value, however it is configured. */
+    private static final int MAX_VALUE_BYTES = 16 << 20;
 
     private String key = "";
     private @Nullable String text;
@@ -45,9 +48,10 @@ final class KeyValueArguments {
         }
         try (InputStream in =
                 file == null ? globals.console().in() : new FileInputStream(file.toFile())) {
-            byte[] bytes = in.readNBytes(MAX + 1);
-            if (bytes.length > MAX) {
-                throw new Failure(ErrorCode.TOO_LARGE, "value of more than " + MAX + " bytes");
+            byte[] bytes = in.readNBytes(MAX_VALUE_BYTES + 1);
+            if (bytes.length > MAX_VALUE_BYTES) {
+                throw new Failure(
+                        ErrorCode.TOO_LARGE, "value of more than " + MAX_VALUE_BYTES + " bytes");
             }
             return ByteString.copyFrom(bytes);
         } catch (InterruptedIOException e) {

@@ -10,9 +10,12 @@ import io.raftd.protocol.wire.CompareAndSet;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl kv cas}. */
+/**
+ * Implements {@code raftctl kv cas} (compare-and-set). It writes a key only if the key has the
+ * expected value, has the expected revision, or is absent as expected.
+ */
 final class KvCasCommand implements Verb, Callable<Integer> {
-    /** What the key must be like. */
+    /** The options that state the condition for the write. */
     private static final class Expected {
         private @Nullable String value;
         private @Nullable Long revision;
@@ -42,7 +45,7 @@ final class KvCasCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 
     private final Expected expected = new Expected();
-    private final KeyValueArguments assignment = new KeyValueArguments();
+    private final KeyValueArguments arguments = new KeyValueArguments();
 
     KvCasCommand(Globals globals) {
         this.globals = globals;
@@ -54,7 +57,7 @@ final class KvCasCommand implements Verb, Callable<Integer> {
                 "Sets a key's value if the key is as expected.",
                 "Prints the revision of the store; exit code 7 when the key is not as expected.");
         syntax.oneOf("The key is only written if it%n", expected::describe);
-        assignment.describe(syntax);
+        arguments.describe(syntax);
         syntax.examples(
                 "raftctl kv cas owner --absent alice",
                 "raftctl kv cas owner --expect alice bob",
@@ -67,8 +70,8 @@ final class KvCasCommand implements Verb, Callable<Integer> {
             throw Failure.usage("--expect-revision " + expected.revision + " < 1");
         }
         try (ClusterClient client = globals.client()) {
-            CompareAndSet cas = expected.of(assignment.key()).build();
-            long revision = Failure.check(client.compareAndSet(cas, assignment.value(globals)))
+            CompareAndSet cas = expected.of(arguments.key()).build();
+            long revision = Failure.check(client.compareAndSet(cas, arguments.value(globals)))
                     .response()
                     .getWritten()
                     .getRevision();

@@ -8,7 +8,7 @@ import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
 import java.util.List;
 
-/** {@code raftctl kv}. */
+/** Implements {@code raftctl kv}, the group of verbs that read and write keys. */
 public final class KvCommand implements Verb, VerbGroup {
     private static final int MAX_KEY = 4096;
 
@@ -46,7 +46,7 @@ public final class KvCommand implements Verb, VerbGroup {
         };
     }
 
-    /** The key's bytes; of 1 to {@value #MAX_KEY}. */
+    /** Encodes a key as UTF-8, and checks that it has 1 to {@value #MAX_KEY} bytes. */
     static ByteString key(String text) {
         ByteString key = ByteString.copyFromUtf8(text);
         if (key.isEmpty() || key.size() > MAX_KEY) {

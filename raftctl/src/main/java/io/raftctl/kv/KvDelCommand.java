@@ -8,7 +8,7 @@ import io.raftd.client.ClusterClient;
 import io.raftd.protocol.wire.Written;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl kv del}. */
+/** Implements {@code raftctl kv del}, which deletes one key. A missing key is not an error. */
 final class KvDelCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 

@@ -11,7 +11,10 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Got;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl kv get}. */
+/**
+ * Implements {@code raftctl kv get}, which prints the value of one key. The read is linearizable
+ * unless {@code --stale} is given.
+ */
 final class KvGetCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 

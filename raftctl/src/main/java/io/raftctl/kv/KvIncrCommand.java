@@ -12,7 +12,10 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
-/** {@code raftctl kv incr}. */
+/**
+ * Implements {@code raftctl kv incr}, which atomically increments an integer value and prints the
+ * result.
+ */
 final class KvIncrCommand implements Verb, Callable<Integer>, ParserSettings {
     private final Globals globals;
     private CommandSpec spec = CommandSpec.create();
@@ -37,7 +40,7 @@ final class KvIncrCommand implements Verb, Callable<Integer>, ParserSettings {
                 "raftctl kv incr visits", "raftctl kv incr visits 10", "raftctl kv incr stock -3");
     }
 
-    /** Takes {@code -3} for a number, not for an option. */
+    /** Makes the parser treat {@code -3} as a number instead of an unknown option. */
     @Override
     public void adapt(CommandSpec incr) {
         incr.parser().unmatchedOptionsArePositionalParams(true);
@@ -45,7 +48,8 @@ final class KvIncrCommand implements Verb, Callable<Integer>, ParserSettings {
     }
 
     /**
-     * So no option would be unknown; but a key that begins with a dash stands behind {@code --}.
+     * Rejects a mistyped option that was parsed as the key because of {@link #adapt}. A key that
+     * really starts with a dash must come after {@code --}.
      */
     private void checkOptions() {
         CommandLine line = spec.commandLine();

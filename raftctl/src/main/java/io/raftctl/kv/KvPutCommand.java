@@ -7,11 +7,11 @@ import io.raftctl.cli.Verb;
 import io.raftd.client.ClusterClient;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl kv put}. */
+/** Implements {@code raftctl kv put}, which writes one key and prints the store's new revision. */
 final class KvPutCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 
-    private final KeyValueArguments assignment = new KeyValueArguments();
+    private final KeyValueArguments arguments = new KeyValueArguments();
 
     KvPutCommand(Globals globals) {
         this.globals = globals;
@@ -20,7 +20,7 @@ final class KvPutCommand implements Verb, Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about("Sets a key's value, and prints the revision of the store.");
-        assignment.describe(syntax);
+        arguments.describe(syntax);
         syntax.examples(
                 "raftctl kv put greeting hello",
                 "date | raftctl kv put now -",
@@ -31,7 +31,7 @@ final class KvPutCommand implements Verb, Callable<Integer> {
     @Override
     public Integer call() {
         try (ClusterClient client = globals.client()) {
-            long revision = Failure.check(client.put(assignment.key(), assignment.value(globals)))
+            long revision = Failure.check(client.put(arguments.key(), arguments.value(globals)))
                     .response()
                     .getWritten()
                     .getRevision();

@@ -12,7 +12,10 @@ import io.raftd.protocol.wire.Page;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl kv scan}. */
+/**
+ * Implements {@code raftctl kv scan}, which lists the keys with a given prefix. It fetches and
+ * prints one page at a time.
+ */
 final class KvScanCommand implements Verb, Callable<Integer> {
     private static final Listing.Shape<KeyValue> SHAPE = new Listing.Shape<>(
             "items",
@@ -80,11 +83,11 @@ final class KvScanCommand implements Verb, Callable<Integer> {
         }
     }
 
-    private Page page(ClusterClient client, ByteString after, int most) {
+    private Page page(ClusterClient client, ByteString after, int maxItems) {
         return Failure.check(client.scan(io.raftd.protocol.wire.Scan.newBuilder()
                         .setPrefix(ByteString.copyFromUtf8(prefix))
                         .setAfter(after)
-                        .setLimit(most)
+                        .setLimit(maxItems)
                         .setStale(stale)
                         .build()))
                 .response()

@@ -1,4 +1,4 @@
-/** Reading and writing keys. */
+/** The {@code raftctl kv} verbs, which read and write keys. */
 @NullMarked
 package io.raftctl.kv;
 

@@ -4,40 +4,43 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A column of a table: its header, and what it shows of a row. A cell that is null shows as
- * {@code -}.
+ * A column of a text table. A null or empty cell is printed as {@code -}.
  *
- * @param width the formats that show it
+ * @param width the table formats in which the column appears
+ * @param cell extracts the cell's value from a row
+ * @param tone chooses the cell's colour
  */
 public record Column<T>(
         String header, Width width, Function<T, @Nullable Object> cell, Function<T, Tone> tone) {
-    /** Where a column is shown. */
+    /**
+     * The table formats in which a column appears: both, only the default, or only {@code -o wide}.
+     */
     public enum Width {
         ANY,
         NARROW,
         WIDE;
 
-        boolean suits(TextStyle look) {
-            return this == ANY || (this == WIDE) == look.wide();
+        boolean suits(TextStyle style) {
+            return this == ANY || (this == WIDE) == style.wide();
         }
     }
 
-    /** A column for every table. */
+    /** Returns a column that always appears. */
     public static <T> Column<T> of(String header, Function<T, @Nullable Object> cell) {
         return new Column<>(header, Width.ANY, cell, row -> Tone.PLAIN);
     }
 
-    /** A column for {@code -o wide}. */
+    /** Returns a column that appears only with {@code -o wide}. */
     public static <T> Column<T> wide(String header, Function<T, @Nullable Object> cell) {
         return new Column<>(header, Width.WIDE, cell, row -> Tone.PLAIN);
     }
 
-    /** A column whose place another takes with {@code -o wide}. */
+    /** Returns a column that {@code -o wide} omits, usually in favour of a longer version. */
     public static <T> Column<T> narrow(String header, Function<T, @Nullable Object> cell) {
         return new Column<>(header, Width.NARROW, cell, row -> Tone.PLAIN);
     }
 
-    /** The same column in colours. */
+    /** Returns a copy of this column with coloured cells. */
     public Column<T> toned(Function<T, Tone> newTone) {
         return new Column<>(header, width, cell, newTone);
     }

@@ -2,14 +2,14 @@ package io.raftctl.output;
 
 import java.util.function.Consumer;
 
-/** What a verb found, whole: text for people, one object for scripts. */
+/** The complete result of a verb, which can be printed as text or as one JSON object. */
 public interface Document {
     void text(TextPage page);
 
-    /** The members of the object, behind {@code schema}. */
+    /** Writes the members of the JSON object. The caller has already written {@code schema}. */
     void json(Json json);
 
-    /** One line of text, and the members that say the same. */
+    /** Returns a document whose text form is one line. */
     static Document line(String line, Consumer<Json> members) {
         return new Document() {
             @Override

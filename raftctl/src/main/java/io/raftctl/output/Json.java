@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the members of one JSON object in the order of the calls. Every key is present: what is
- * unknown is null.
+ * Writes the members of one JSON object, in the order of the calls. An unknown value is written as
+ * null, so that its key is never missing.
  */
 public final class Json {
     private static final long SCHEMA = 1;
@@ -23,17 +23,20 @@ public final class Json {
         this.writer = writer;
     }
 
-    /** A whole object on one line: the schema, then what {@code members} writes. */
+    /**
+     * Returns a top-level object on one line. It holds {@code schema}, followed by the given
+     * members.
+     */
     public static String object(Consumer<Json> members) {
         return element(json -> members.accept(json.put("schema", SCHEMA)));
     }
 
-    /** A document's beginning, up to the elements of its one array. */
+    /** Returns the start of a document that holds one array, up to the opening bracket. */
     static String opening(String name) {
         return "{\"schema\":" + SCHEMA + ",\"" + name + "\":[";
     }
 
-    /** An object on one line without a schema, as it stands within another. */
+    /** Returns an object without {@code schema} on one line, for use inside another object. */
     static String element(Consumer<Json> members) {
         StringWriter text = new StringWriter();
         JsonWriter writer = new JsonWriter(text);
@@ -61,20 +64,20 @@ public final class Json {
         return write(() -> writer.name(name).value(value));
     }
 
-    /** A number with one decimal, such as a rate. */
+    /** Writes a number, such as a rate, rounded to one decimal place. */
     public Json put(String name, @Nullable Double value) {
         return write(
                 () -> writer.name(name).value(value == null ? null : Math.rint(value * 10) / 10));
     }
 
-    /** An instant in ms since 1970, as RFC 3339. */
+    /** Writes a time in RFC 3339 format, given in milliseconds since the epoch. */
     public Json time(String name, @Nullable Long epochMs) {
         return put(name, epochMs == null ? null : Text.time(epochMs));
     }
 
     /**
-     * Bytes twice: as text under their name, null when they are not UTF-8, and under the name with
-     * {@code Base64} behind it.
+     * Writes bytes as two members. The member {@code name} holds them as text, or null if they are
+     * not UTF-8. A second member with the suffix {@code Base64} holds them in Base64.
      */
     public Json bytes(String name, byte[] value) {
         put(name, Text.utf8(value));
@@ -92,7 +95,7 @@ public final class Json {
         return write(() -> writer.name(name).nullValue());
     }
 
-    /** An array of objects. */
+    /** Writes an array of objects. */
     public <T> Json array(String name, Iterable<T> items, BiConsumer<Json, T> members) {
         return write(() -> {
             writer.name(name).beginArray();
@@ -103,7 +106,7 @@ public final class Json {
         });
     }
 
-    /** An array of strings. */
+    /** Writes an array of strings. */
     public Json strings(String name, Iterable<String> items) {
         return write(() -> {
             writer.name(name).beginArray();
@@ -114,7 +117,7 @@ public final class Json {
         });
     }
 
-    /** An array of whole numbers. */
+    /** Writes an array of integers. */
     public Json numbers(String name, Iterable<Long> items) {
         return write(() -> {
             writer.name(name).beginArray();
@@ -133,13 +136,13 @@ public final class Json {
         });
     }
 
-    private interface Writing {
+    private interface WriteAction {
         void run() throws IOException;
     }
 
-    private Json write(Writing writing) {
+    private Json write(WriteAction action) {
         try {
-            writing.run();
+            action.run();
         } catch (IOException e) {
             throw new UncheckedIOException("writing to memory", e);
         }

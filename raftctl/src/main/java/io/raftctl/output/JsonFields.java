@@ -11,8 +11,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the members of one JSON object, as {@link Json} writes them. Every getter throws
- * IllegalArgumentException, naming the member, when it is missing or of another kind.
+ * Reads the members of one JSON object. If a member is missing or has the wrong type, its getter
+ * throws an {@link IllegalArgumentException} that names the member. The {@code OrNull} getters also
+ * accept a JSON null.
  */
 public final class JsonFields {
     private final JsonObject object;
@@ -21,7 +22,7 @@ public final class JsonFields {
         this.object = object;
     }
 
-    /** The one object that a text is; else IllegalArgumentException. */
+    /** Parses a JSON object. Throws {@link IllegalArgumentException} for any other text. */
     public static JsonFields of(String text) {
         try {
             return new JsonFields(JsonParser.parseString(text).getAsJsonObject());
@@ -30,21 +31,19 @@ public final class JsonFields {
         }
     }
 
-    /** Text. */
     public String string(String name) {
         JsonPrimitive value = primitive(present(name), name);
         if (!value.isString()) {
-            throw bad(name);
+            throw wrongType(name);
         }
         return value.getAsString();
     }
 
-    /** Text or null. */
     public @Nullable String stringOrNull(String name) {
         return isNull(name) ? null : string(name);
     }
 
-    /** A whole number. */
+    /** Returns an integer. Fractions and values that do not fit a long are rejected. */
     public long number(String name) {
         JsonPrimitive value = primitive(present(name), name);
         try {
@@ -52,48 +51,44 @@ public final class JsonFields {
                 return value.getAsBigDecimal().longValueExact();
             }
         } catch (ArithmeticException | NumberFormatException e) {
-            throw new IllegalArgumentException(bad(name).getMessage(), e);
+            throw new IllegalArgumentException(wrongType(name).getMessage(), e);
         }
-        throw bad(name);
+        throw wrongType(name);
     }
 
-    /** A whole number or null. */
     public @Nullable Long numberOrNull(String name) {
         return isNull(name) ? null : number(name);
     }
 
-    /** True or false. */
     public boolean bool(String name) {
         JsonPrimitive value = primitive(present(name), name);
         if (!value.isBoolean()) {
-            throw bad(name);
+            throw wrongType(name);
         }
         return value.getAsBoolean();
     }
 
-    /** An object within this one. */
+    /** Returns a nested object. */
     public JsonFields member(String name) {
         return new JsonFields(object(present(name), name));
     }
 
-    /** An object within this one, or null. */
     public @Nullable JsonFields memberOrNull(String name) {
         return isNull(name) ? null : member(name);
     }
 
-    /** An array of objects. */
+    /** Returns the elements of an array of objects. */
     public List<JsonFields> objects(String name) {
         List<JsonFields> all = new ArrayList<>();
         array(name).forEach(item -> all.add(new JsonFields(object(item, name))));
         return all;
     }
 
-    /** An array of objects, or null. */
     public @Nullable List<JsonFields> objectsOrNull(String name) {
         return isNull(name) ? null : objects(name);
     }
 
-    /** An array of text. */
+    /** Returns the elements of an array of strings. */
     public List<String> strings(String name) {
         List<String> all = new ArrayList<>();
         array(name).forEach(item -> all.add(primitive(item, name).getAsString()));
@@ -115,26 +110,26 @@ public final class JsonFields {
     private JsonArray array(String name) {
         JsonElement value = present(name);
         if (!value.isJsonArray()) {
-            throw bad(name);
+            throw wrongType(name);
         }
         return value.getAsJsonArray();
     }
 
     private static JsonObject object(JsonElement value, String name) {
         if (!value.isJsonObject()) {
-            throw bad(name);
+            throw wrongType(name);
         }
         return value.getAsJsonObject();
     }
 
     private static JsonPrimitive primitive(JsonElement value, String name) {
         if (!value.isJsonPrimitive()) {
-            throw bad(name);
+            throw wrongType(name);
         }
         return value.getAsJsonPrimitive();
     }
 
-    private static IllegalArgumentException bad(String name) {
+    private static IllegalArgumentException wrongType(String name) {
         return new IllegalArgumentException("member '" + name + "' is of another kind");
     }
 }

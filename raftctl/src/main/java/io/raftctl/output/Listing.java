@@ -4,12 +4,13 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * Rows of one kind that are printed as they come: lines of a table, lines of JSON, or the one array
- * of a JSON document. A listing that is never ended is a document cut off, as it should be when
- * reading the rows failed.
+ * Prints rows as they arrive, as a table, as JSON lines, or as an array in one JSON document.
+ *
+ * <p>If fetching the rows fails, the caller skips {@link #end}. The JSON document then stays
+ * unterminated, so a script cannot mistake it for a complete result.
  */
 public final class Listing<T> {
-    /** What a row looks like; {@code name} is the array's in a JSON document. */
+    /** The table columns and JSON members of a row. {@code name} is the key of the JSON array. */
     public record Shape<T>(String name, List<Column<T>> columns, BiConsumer<Json, T> members) {}
 
     private final Output output;
@@ -17,13 +18,13 @@ public final class Listing<T> {
     private final Table<T> table;
     private boolean begun;
 
-    Listing(Output output, Shape<T> shape, TextStyle look) {
+    Listing(Output output, Shape<T> shape, TextStyle style) {
         this.output = output;
         this.shape = shape;
-        this.table = new Table<>(shape.columns(), look);
+        this.table = new Table<>(shape.columns(), style);
     }
 
-    /** Prints and flushes some more rows. */
+    /** Prints a batch of rows and flushes the output. */
     public void add(List<T> rows) {
         switch (output.format()) {
             case TABLE, WIDE -> {
@@ -43,7 +44,7 @@ public final class Listing<T> {
         output.flush();
     }
 
-    /** There are no more rows. */
+    /** Finishes the listing after the last row. */
     public void end() {
         if (!begun) {
             switch (output.format()) {

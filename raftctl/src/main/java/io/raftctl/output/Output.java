@@ -6,16 +6,18 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
-/** Standard output: data, in the format that was asked for, always UTF-8. */
+/**
+ * Writes the results of a verb to standard output, in the selected format. Text is always UTF-8.
+ */
 public final class Output {
     private final OutputStream stream;
     private final OutputFormat format;
-    private final TextStyle look;
+    private final TextStyle style;
 
-    public Output(OutputStream stream, OutputFormat format, TextStyle look) {
+    public Output(OutputStream stream, OutputFormat format, TextStyle style) {
         this.stream = new BufferedOutputStream(stream);
         this.format = format;
-        this.look = look;
+        this.style = style;
     }
 
     public OutputFormat format() {
@@ -27,23 +29,26 @@ public final class Output {
         if (format.isJson()) {
             write(Json.object(document::json) + "\n");
         } else {
-            TextPage page = new TextPage(look);
+            TextPage page = new TextPage(style);
             document.text(page);
             write(page.toString());
         }
         flush();
     }
 
-    /** Prints one line to people, or the members that say the same to scripts. */
+    /**
+     * Prints {@code line} in the text formats, or an object with {@code members} in the JSON
+     * formats.
+     */
     public void print(String line, Consumer<Json> members) {
         print(Document.line(line, members));
     }
 
     public <T> Listing<T> listing(Listing.Shape<T> shape) {
-        return new Listing<>(this, shape, look);
+        return new Listing<>(this, shape, style);
     }
 
-    /** Bytes as they are; not flushed. */
+    /** Writes raw bytes without flushing. */
     public void write(byte[] bytes) {
         try {
             stream.write(bytes);
@@ -52,7 +57,7 @@ public final class Output {
         }
     }
 
-    /** Text as it is; not flushed. */
+    /** Writes raw text without flushing. */
     public void write(String text) {
         write(text.getBytes(StandardCharsets.UTF_8));
     }

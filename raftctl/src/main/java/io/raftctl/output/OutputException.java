@@ -3,7 +3,7 @@ package io.raftctl.output;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Standard output takes no more. */
+/** Thrown when a write to standard output fails. */
 public final class OutputException extends UncheckedIOException {
 
     OutputException(IOException cause) {
@@ -15,8 +15,8 @@ public final class OutputException extends UncheckedIOException {
     }
 
     /**
-     * Whether the reader simply went away, as {@code head} does. The JVM gives only the system's
-     * words, which the launcher keeps English.
+     * Returns whether the reader closed the pipe, as {@code head} does. The JVM exposes only the
+     * operating system's message, so the launcher script ensures that this message is in English.
      */
     public boolean isClosedPipe() {
         return text().contains("Broken pipe");

@@ -1,14 +1,14 @@
 package io.raftctl.output;
 
-/** The forms of {@code --output}. */
+/** The formats that {@code --output} selects. */
 public enum OutputFormat {
-    /** Columns for people, within 80 characters where they can. */
+    /** A text table that fits 80 characters where possible. */
     TABLE,
-    /** All columns there are. */
+    /** A text table with all columns. */
     WIDE,
-    /** One document. */
+    /** One JSON document. */
     JSON,
-    /** One object a line, each flushed. */
+    /** One JSON object per line, flushed as the results arrive. */
     JSONL;
 
     public boolean isJson() {

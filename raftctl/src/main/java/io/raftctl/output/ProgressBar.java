@@ -1,12 +1,12 @@
 package io.raftctl.output;
 
-/** A part of a whole, drawn. */
+/** Formats progress as an ASCII bar with a percentage. */
 public final class ProgressBar {
     private static final int WIDTH = 20;
 
     private ProgressBar() {}
 
-    /** Such as {@code [#####...............] 25%}; always of one width. */
+    /** Returns a bar of fixed width, such as {@code [#####...............] 25%}. */
     public static String of(long done, long total) {
         int percent = percent(done, total);
         int filled = percent * WIDTH / 100;
@@ -14,7 +14,9 @@ public final class ProgressBar {
                 + " ".repeat(3 - String.valueOf(percent).length()) + percent + "%";
     }
 
-    /** 0 to 100, and 100 only of the whole; of nothing, all is done. */
+    /**
+     * Returns a percentage from 0 to 100. It is 100 only if all work is done or there is no work.
+     */
     public static int percent(long done, long total) {
         if (done >= total) {
             return 100;

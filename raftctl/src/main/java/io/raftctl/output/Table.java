@@ -5,29 +5,29 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows in columns, kubectl style: upper-case headers, two spaces between columns, no boxes. Rows
- * may come in batches: the headers stand before the first, and columns only grow wider.
+ * Renders a text table in the style of kubectl: upper-case headers, two spaces between columns and
+ * no borders. Rows may arrive in batches. A later batch can widen a column but never narrows it.
  */
 final class Table<T> {
     private static final int GAP = 2;
 
     private final List<Column<T>> columns;
-    private final TextStyle look;
+    private final TextStyle style;
     private final int[] widths;
-    private boolean headed;
+    private boolean headersDone;
 
-    Table(List<Column<T>> columns, TextStyle look) {
+    Table(List<Column<T>> columns, TextStyle style) {
         this.columns =
-                columns.stream().filter(column -> column.width().suits(look)).toList();
-        this.look = look;
+                columns.stream().filter(column -> column.width().suits(style)).toList();
+        this.style = style;
         this.widths = new int[this.columns.size()];
-        this.headed = !look.headers();
+        this.headersDone = !style.headers();
     }
 
-    /** The lines of these rows, with the headers before the first batch. */
+    /** Renders a batch of rows. The first batch includes the headers, if they are enabled. */
     String render(List<T> rows) {
         List<List<String>> lines = new ArrayList<>();
-        if (!headed) {
+        if (!headersDone) {
             lines.add(columns.stream().map(Column::header).toList());
         }
         for (T row : rows) {
@@ -38,10 +38,10 @@ final class Table<T> {
         }
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < lines.size(); i++) {
-            int row = headed ? i : i - 1;
+            int row = headersDone ? i : i - 1;
             append(text, lines.get(i), row < 0 ? null : tones(rows.get(row)));
         }
-        headed = true;
+        headersDone = true;
         return text.toString();
     }
 
@@ -58,7 +58,7 @@ final class Table<T> {
     private void append(StringBuilder text, List<String> line, @Nullable List<Tone> tones) {
         for (int c = 0; c < widths.length; c++) {
             String cell = line.get(c);
-            text.append(tones == null || !look.color() ? cell : tones.get(c).of(cell));
+            text.append(tones == null || !style.color() ? cell : tones.get(c).of(cell));
             if (c < widths.length - 1) {
                 text.append(" ".repeat(widths[c] - width(cell) + GAP));
             }

@@ -9,14 +9,14 @@ import java.time.format.DateTimeFormatterBuilder;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Values as words. */
+/** Formats bytes, sizes, durations and times for display. */
 public final class Text {
-    private static final int SHOWN = 40;
+    private static final int MAX_CELL_LENGTH = 40;
     private static final String[] SIZES = {"B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"};
 
     private Text() {}
 
-    /** The text whose UTF-8 form the bytes are, or null. */
+    /** Decodes UTF-8, or returns null if the bytes are not valid UTF-8. */
     public static @Nullable String utf8(byte[] bytes) {
         try {
             return StandardCharsets.UTF_8
@@ -29,8 +29,9 @@ public final class Text {
     }
 
     /**
-     * The bytes on one line of a terminal: UTF-8 as it is, and {@code \xNN} for every byte of a
-     * control character, of a backslash and of what is not UTF-8.
+     * Returns the bytes as one line that is safe to print on a terminal. Control characters and
+     * backslashes are escaped as {@code \xNN}. If the input is not valid UTF-8, all non-ASCII bytes
+     * are escaped too.
      */
     public static String printable(byte[] bytes) {
         String text = utf8(bytes);
@@ -56,18 +57,18 @@ public final class Text {
         return line.toString();
     }
 
-    /** As much of a line as a column has room for. */
+    /** Truncates a line to fit a table column, and appends "..." if it was too long. */
     public static String start(String line) {
-        return line.codePointCount(0, line.length()) <= SHOWN
+        return line.codePointCount(0, line.length()) <= MAX_CELL_LENGTH
                 ? line
-                : line.substring(0, line.offsetByCodePoints(0, SHOWN)) + "...";
+                : line.substring(0, line.offsetByCodePoints(0, MAX_CELL_LENGTH)) + "...";
     }
 
     private static String escape(byte b) {
         return "\\x" + Character.forDigit(b >> 4 & 0xf, 16) + Character.forDigit(b & 0xf, 16);
     }
 
-    /** A size such as {@code 1.5 MiB}. */
+    /** Formats a size, such as {@code 1.5MiB}. */
     public static String size(long bytes) {
         double size = bytes;
         int unit = 0;
@@ -80,7 +81,10 @@ public final class Text {
                 : String.format(Locale.ROOT, size < 10 ? "%.1f%s" : "%.0f%s", size, SIZES[unit]);
     }
 
-    /** A duration such as {@code 250ms}, {@code 12s}, {@code 5m}, {@code 3h} or {@code 8d}. */
+    /**
+     * Formats a duration rounded down to one unit, such as {@code 250ms}, {@code 12s} or
+     * {@code 8d}.
+     */
     public static String duration(long ms) {
         if (ms < 1000) {
             return ms + "ms";
@@ -95,7 +99,10 @@ public final class Text {
         return s < 172_800 ? s / 3600 + "h" : s / 86_400 + "d";
     }
 
-    /** A duration as options take it, and not rounded: {@code 990ms}, {@code 90s}, {@code 2m}. */
+    /**
+     * Formats a duration without rounding, in the syntax of options: {@code 990ms}, {@code 90s},
+     * {@code 2m}.
+     */
     public static String exactly(long ms) {
         if (ms % 60_000 == 0) {
             return ms / 60_000 + "m";
@@ -103,12 +110,12 @@ public final class Text {
         return ms % 1000 == 0 ? ms / 1000 + "s" : ms + "ms";
     }
 
-    /** An instant in ms since 1970 as RFC 3339, in UTC, with milliseconds. */
+    /** Formats milliseconds since the epoch as an RFC 3339 time in UTC, with milliseconds. */
     public static String time(long epochMs) {
         return Rfc3339.FORMAT.format(Instant.ofEpochMilli(epochMs));
     }
 
-    /** Made when first needed: most verbs print no time, and java.time's formats load slowly. */
+    /** Creates the formatter on first use, because it loads slowly and most verbs print no time. */
     private static final class Rfc3339 {
         static final DateTimeFormatter FORMAT =
                 new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);

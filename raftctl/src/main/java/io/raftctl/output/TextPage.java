@@ -2,13 +2,13 @@ package io.raftctl.output;
 
 import java.util.List;
 
-/** Text for people under way. */
+/** Builds the text output of a verb from lines and tables. */
 public final class TextPage {
     private final StringBuilder text = new StringBuilder();
-    private final TextStyle look;
+    private final TextStyle style;
 
-    public TextPage(TextStyle look) {
-        this.look = look;
+    public TextPage(TextStyle style) {
+        this.style = style;
     }
 
     public TextPage line(String line) {
@@ -16,19 +16,19 @@ public final class TextPage {
         return this;
     }
 
-    /** A line that stands above the data, where headers are wanted. */
+    /** Adds a heading line, unless headers are disabled. */
     public TextPage heading(String line) {
-        return look.headers() ? line(line) : this;
+        return style.headers() ? line(line) : this;
     }
 
     public <T> TextPage table(List<Column<T>> columns, List<T> rows) {
-        text.append(new Table<>(columns, look).render(rows));
+        text.append(new Table<>(columns, style).render(rows));
         return this;
     }
 
-    /** The word in its tone, where colours are wanted. */
+    /** Returns the word in colour, or unchanged if colours are disabled. */
     public String toned(Tone tone, String word) {
-        return look.color() ? tone.of(word) : word;
+        return style.color() ? tone.of(word) : word;
     }
 
     @Override

@@ -1,4 +1,4 @@
 package io.raftctl.output;
 
-/** How text for people looks. */
+/** The settings for text output: whether to show the wide columns, the headers and colours. */
 public record TextStyle(boolean wide, boolean headers, boolean color) {}

@@ -1,6 +1,9 @@
 package io.raftctl.output;
 
-/** How a word is coloured; the word itself says it all. */
+/**
+ * The ANSI colour of a word in text output. Colour only adds emphasis, so the word must be clear
+ * without it.
+ */
 public enum Tone {
     PLAIN(""),
     GOOD("\033[32m"),

@@ -1,5 +1,5 @@
 /**
- * What verbs found, as tables for people or as JSON for scripts. Pure but for
+ * Formats the results of verbs as text tables or JSON. All I/O goes through
  * {@link io.raftctl.output.Output}, which owns standard output.
  */
 @NullMarked

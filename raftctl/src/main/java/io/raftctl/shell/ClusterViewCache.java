@@ -9,23 +9,26 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The last look at a cluster, taken when asked for, on a thread of its own. */
+/**
+ * Caches the state of the cluster for the shell's prompt and completion. A background thread probes
+ * the nodes whenever a refresh is requested.
+ */
 final class ClusterViewCache implements Closeable {
     /** A node that has not answered within this time counts as unreachable. */
-    private static final Duration LOOK = Duration.ofSeconds(1);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
     private final Globals globals;
     private final Runnable changed;
-    private final Thread thread = new Thread(this::look, "cluster watch");
+    private final Thread thread = new Thread(this::probeLoop, "cluster watch");
 
-    /** Looks asked for, and the last of them that is answered. */
-    private long asked;
+    /** The number of refreshes requested so far. {@code completed} counts how many are done. */
+    private long requested;
 
-    private long answered;
-    private long answeredAt;
+    private long completed;
+    private long completedAt;
     private @Nullable ClusterView view;
 
-    /** {@code changed} runs on the watch's thread when a look has ended. */
+    /** Starts the background thread, which calls {@code changed} after each probe. */
     ClusterViewCache(Globals globals, Runnable changed) {
         this.globals = globals;
         this.changed = changed;
@@ -33,24 +36,24 @@ final class ClusterViewCache implements Closeable {
         thread.start();
     }
 
-    /** Asks for a look. */
+    /** Requests a probe without waiting for it. */
     synchronized void refresh() {
-        asked++;
+        requested++;
         notifyAll();
     }
 
-    /** As it was last; null before the end of the first look. */
+    /** Returns the latest view, or null until the first probe has finished. */
     synchronized @Nullable ClusterView view() {
         return view;
     }
 
-    /** Waits until what was asked for is there, but no longer than so. */
-    synchronized void await(Duration patience) {
-        long deadline = System.nanoTime() + patience.toNanos();
-        long wanted = asked;
+    /** Waits until all refreshes requested so far are done, or the timeout expires. */
+    synchronized void await(Duration timeout) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        long wanted = requested;
         try {
-            for (long left = patience.toNanos();
-                    answered < wanted && left > 0;
+            for (long left = timeout.toNanos();
+                    completed < wanted && left > 0;
                     left = deadline - System.nanoTime()) {
                 TimeUnit.NANOSECONDS.timedWait(this, left);
             }
@@ -59,46 +62,49 @@ final class ClusterViewCache implements Closeable {
         }
     }
 
-    /** As it was no longer ago than {@code age}, or as it turns out to be in {@code patience}. */
+    /**
+     * Returns the latest view. If that view is older than {@code maxAge}, this method first
+     * requests a refresh and waits up to {@code timeout} for it.
+     */
     @Nullable
-    ClusterView view(Duration age, Duration patience) {
+    ClusterView view(Duration maxAge, Duration timeout) {
         synchronized (this) {
-            if (view != null && System.nanoTime() - answeredAt <= age.toNanos()) {
+            if (view != null && System.nanoTime() - completedAt <= maxAge.toNanos()) {
                 return view;
             }
         }
         refresh();
-        await(patience);
+        await(timeout);
         return view();
     }
 
-    private void look() {
-        try (ClusterProbe lookout = new ClusterProbe(globals, LOOK)) {
+    private void probeLoop() {
+        try (ClusterProbe probe = new ClusterProbe(globals, PROBE_TIMEOUT)) {
             long done = 0;
             while (true) {
-                long next = awaitAsked(done);
-                ClusterView seen = lookout.tryLook(ClusterProbe.MAX_LAG, LOOK);
-                publish(next, seen);
+                long next = awaitRequest(done);
+                ClusterView latest = probe.tryLook(ClusterProbe.MAX_LAG, PROBE_TIMEOUT);
+                publish(next, latest);
                 done = next;
                 changed.run();
             }
         } catch (InterruptedException | Failure closed) {
-            // Only an interrupt is a failure here, and only close makes one.
+            // Both exceptions mean that close() interrupted this thread.
             return;
         }
     }
 
-    private synchronized long awaitAsked(long done) throws InterruptedException {
-        while (asked == done) {
+    private synchronized long awaitRequest(long done) throws InterruptedException {
+        while (requested == done) {
             wait();
         }
-        return asked;
+        return requested;
     }
 
-    private synchronized void publish(long number, ClusterView seen) {
-        answered = number;
-        answeredAt = System.nanoTime();
-        view = seen;
+    private synchronized void publish(long number, ClusterView latest) {
+        completed = number;
+        completedAt = System.nanoTime();
+        view = latest;
         notifyAll();
     }
 

@@ -13,41 +13,44 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** Proposes how a line may go on, from the commands themselves and from what is known live. */
+/**
+ * Computes tab completions for the shell. Verbs and options come from picocli's model of the
+ * commands, and values come from {@link ValueSuggestions}.
+ */
 final class CommandCompleter {
     private final Globals globals;
     private final ValueSuggestions values;
     private @Nullable CommandSpec root;
 
-    CommandCompleter(Globals globals, LiveSuggestions known) {
+    CommandCompleter(Globals globals, LiveSuggestions live) {
         this.globals = globals;
-        values = new ValueSuggestions(known);
+        values = new ValueSuggestions(live);
     }
 
-    /** Where in a line the next word stands. */
-    private static final class Place {
+    /** The parser's state after the words that precede the cursor. */
+    private static final class ParseState {
         CommandSpec spec;
-        /** Parameters before it that are no options. */
+        /** The number of positional parameters so far. */
         int position;
-        /** The option whose value it is. */
+        /** The option that still needs its value, or null. */
         @Nullable
         OptionSpec option;
 
         boolean optionsEnded;
         final Set<OptionSpec> given = new HashSet<>();
 
-        Place(CommandSpec spec) {
+        ParseState(CommandSpec spec) {
             this.spec = spec;
         }
 
-        void pass(String word) {
+        void consume(String word) {
             CommandLine verb = spec.subcommands().get(word);
             if (option != null) {
                 option = null;
             } else if (!optionsEnded && word.equals("--")) {
                 optionsEnded = true;
             } else if (!optionsEnded && word.startsWith("-") && word.length() > 1) {
-                passOption(word);
+                consumeOption(word);
             } else if (!optionsEnded && position == 0 && verb != null) {
                 spec = verb.getCommandSpec();
             } else {
@@ -55,7 +58,7 @@ final class CommandCompleter {
             }
         }
 
-        private void passOption(String word) {
+        private void consumeOption(String word) {
             int equals = word.indexOf('=');
             OptionSpec found = spec.findOption(equals < 0 ? word : word.substring(0, equals));
             if (found != null) {
@@ -66,30 +69,31 @@ final class CommandCompleter {
     }
 
     List<Suggestion> complete(List<String> before, String word) {
-        Place place = new Place(root());
-        before.forEach(place::pass);
-        if (place.option != null) {
-            return values.of(place.option, place.spec, word);
+        ParseState state = new ParseState(root());
+        before.forEach(state::consume);
+        if (state.option != null) {
+            return values.of(state.option, state.spec, word);
         }
-        if (!place.optionsEnded && word.startsWith("-")) {
-            return options(place, word);
+        if (!state.optionsEnded && word.startsWith("-")) {
+            return options(state, word);
         }
-        List<Suggestion> choices = new ArrayList<>();
-        if (place.position == 0) {
-            choices.addAll(verbs(place.spec, word));
+        List<Suggestion> suggestions = new ArrayList<>();
+        if (state.position == 0) {
+            suggestions.addAll(verbs(state.spec, word));
         }
-        if (place.spec.name().equals("help")) {
-            choices.addAll(topics(before.subList(before.indexOf("help") + 1, before.size()), word));
+        if (state.spec.name().equals("help")) {
+            suggestions.addAll(
+                    topics(before.subList(before.indexOf("help") + 1, before.size()), word));
         }
-        for (PositionalParamSpec parameter : place.spec.positionalParameters()) {
-            if (parameter.index().contains(place.position)) {
-                choices.addAll(values.of(parameter, place.spec, word));
+        for (PositionalParamSpec parameter : state.spec.positionalParameters()) {
+            if (parameter.index().contains(state.position)) {
+                suggestions.addAll(values.of(parameter, state.spec, word));
             }
         }
-        return choices;
+        return suggestions;
     }
 
-    /** All commands as they stand; making them takes a while, and once only. */
+    /** Returns the model of all commands. It is slow to build, so it is cached. */
     synchronized CommandSpec root() {
         if (root == null) {
             root = globals.runner().parser(globals, List.of()).getCommandSpec();
@@ -97,50 +101,51 @@ final class CommandCompleter {
         return root;
     }
 
-    private List<Suggestion> options(Place place, String word) {
+    private List<Suggestion> options(ParseState state, String word) {
         int equals = word.indexOf('=');
         if (equals > 0) {
-            OptionSpec option = place.spec.findOption(word.substring(0, equals));
+            OptionSpec option = state.spec.findOption(word.substring(0, equals));
             return option == null
                     ? List.of()
-                    : values.of(option, place.spec, word.substring(equals + 1)).stream()
+                    : values.of(option, state.spec, word.substring(equals + 1)).stream()
                             .map(value -> new Suggestion(
                                     word.substring(0, equals + 1) + value.text(),
                                     value.description(),
                                     value.whole()))
                             .toList();
         }
-        List<Suggestion> choices = new ArrayList<>();
-        for (OptionSpec option : place.spec.options()) {
+        List<Suggestion> suggestions = new ArrayList<>();
+        for (OptionSpec option : state.spec.options()) {
             if (!option.hidden()
                     && option.longestName().startsWith(word)
-                    && (option.isMultiValue() || !place.given.contains(option))) {
-                choices.add(new Suggestion(option.longestName(), description(option), true));
+                    && (option.isMultiValue() || !state.given.contains(option))) {
+                suggestions.add(new Suggestion(option.longestName(), description(option), true));
             }
         }
-        return choices;
+        return suggestions;
     }
 
     private static String description(ArgSpec arg) {
-        return start(arg.description());
+        return summary(arg.description());
     }
 
-    private static String start(String[] description) {
+    private static String summary(String[] description) {
         return description.length == 0 ? "" : Text.start(description[0].replaceFirst("\\.$", ""));
     }
 
     private static List<Suggestion> verbs(CommandSpec spec, String word) {
-        List<Suggestion> choices = new ArrayList<>();
+        List<Suggestion> suggestions = new ArrayList<>();
         spec.subcommands().forEach((name, verb) -> {
             CommandSpec below = verb.getCommandSpec();
             if (name.startsWith(word) && !below.usageMessage().hidden()) {
-                choices.add(new Suggestion(name, start(below.usageMessage().description()), true));
+                suggestions.add(
+                        new Suggestion(name, summary(below.usageMessage().description()), true));
             }
         });
-        return choices;
+        return suggestions;
     }
 
-    /** What help is there about. */
+    /** Suggests the arguments of {@code help}. */
     private List<Suggestion> topics(List<String> before, String word) {
         CommandSpec spec = root();
         for (String name : before) {
@@ -150,10 +155,10 @@ final class CommandCompleter {
             }
             spec = verb.getCommandSpec();
         }
-        List<Suggestion> choices = new ArrayList<>(verbs(spec, word));
+        List<Suggestion> suggestions = new ArrayList<>(verbs(spec, word));
         if (before.isEmpty() && "exit-codes".startsWith(word)) {
-            choices.add(new Suggestion("exit-codes", "what scripts can tell by", true));
+            suggestions.add(new Suggestion("exit-codes", "what scripts can tell by", true));
         }
-        return choices;
+        return suggestions;
     }
 }

@@ -20,13 +20,16 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * {@code raftctl __complete}, which the completion scripts ask for what only the cluster knows:
- * prints a line each of a value, a tab, and what it stands for. Whatever goes wrong, it prints
- * less. Of the 300 ms that somebody who types may wait, the JVM's start takes a third.
+ * Implements the hidden verb {@code raftctl __complete}, from which the completion scripts get node
+ * ids. Each output line holds an id, a tab and a description. On an error or timeout the verb
+ * prints nothing and still succeeds.
+ *
+ * <p>The default time limit is 200 ms. A user should wait at most 300 ms, and the JVM needs about
+ * 100 ms to start.
  */
 public final class CompleteCommand implements Verb, Callable<Integer> {
-    /** What a terminal takes as it is. */
-    private static final Pattern HARMLESS = Pattern.compile("[!-~]+");
+    /** Matches text that is safe to print on a terminal. */
+    private static final Pattern PRINTABLE = Pattern.compile("[!-~]+");
 
     private final Globals globals;
 
@@ -92,14 +95,14 @@ public final class CompleteCommand implements Verb, Callable<Integer> {
     }
 
     /**
-     * The nodes are given a little less time than there is, so that what those said that answered
-     * is not lost for the others. What a stranger calls itself may be meant for the shell: only ids
-     * pass.
+     * Returns a line for each matching member. The probe gets only part of the time limit, so that
+     * one unresponsive node does not cost us the other answers. Invalid ids are dropped, because a
+     * hostile node could put shell code in a name.
      */
     private List<String> members(Predicate<NodeView> wanted) {
-        Duration look = Quantities.fraction(budget, 4, 5);
-        try (ClusterProbe lookout = new ClusterProbe(globals, look)) {
-            return lookout.tryLook(ClusterProbe.MAX_LAG, look).members().stream()
+        Duration timeout = Quantities.fraction(budget, 4, 5);
+        try (ClusterProbe probe = new ClusterProbe(globals, timeout)) {
+            return probe.tryLook(ClusterProbe.MAX_LAG, timeout).members().stream()
                     .filter(wanted)
                     .filter(node -> NodeId.isValid(node.name()))
                     .map(CompleteCommand::line)
@@ -113,6 +116,6 @@ public final class CompleteCommand implements Verb, Callable<Integer> {
         String address = node.address();
         return node.name()
                 + "\t"
-                + (HARMLESS.matcher(address).matches() ? role + " at " + address : role);
+                + (PRINTABLE.matcher(address).matches() ? role + " at " + address : role);
     }
 }

@@ -9,7 +9,10 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl completion}. */
+/**
+ * Implements {@code raftctl completion}, which prints the bundled completion script for bash, zsh
+ * or fish.
+ */
 public final class CompletionCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 

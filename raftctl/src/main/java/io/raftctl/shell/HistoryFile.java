@@ -13,11 +13,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The lines of earlier runs, the newest last, in a file that only its owner may read. Shells may
- * share it: each adds its lines at the end. A line of several is kept as one, with \n.
+ * Stores the shell's command history in a file that only its owner can read.
+ *
+ * <p>Each command takes one line, with newlines and backslashes escaped. Commands are appended, so
+ * several shells can share the file.
  */
 final class HistoryFile {
-    /** So many lines are kept, at least; the file is cut back to them when it has twice as many. */
+    /** The number of commands to keep. The file is trimmed when it holds twice as many. */
     static final int KEPT = 1000;
 
     private static final Set<PosixFilePermission> OWNER_ONLY =
@@ -32,7 +34,7 @@ final class HistoryFile {
         this.file = file;
     }
 
-    /** Makes the file if there is none; fails where it can't be written. */
+    /** Opens the file, and creates it if necessary. Fails if the file is not writable. */
     static HistoryFile open(Path file) throws IOException {
         Path directory = file.toAbsolutePath().getParent();
         if (directory != null) {
@@ -47,19 +49,21 @@ final class HistoryFile {
         return history;
     }
 
-    /** The newest lines, the oldest of them first. */
+    /**
+     * Returns up to {@link #KEPT} recent commands, oldest first. Trims the file if it is too long.
+     */
     List<String> load() throws IOException {
         String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
         List<String> all = text.lines().toList();
         List<String> newest = all.subList(Math.max(0, all.size() - KEPT), all.size());
         if (all.size() >= 2 * KEPT) {
-            Path aside = Files.createTempFile(
+            Path temporary = Files.createTempFile(
                     file.toAbsolutePath().getParent(),
                     "history.tmp-",
                     "",
                     PosixFilePermissions.asFileAttribute(OWNER_ONLY));
-            Files.write(aside, newest, StandardCharsets.UTF_8);
-            Files.move(aside, file, StandardCopyOption.ATOMIC_MOVE);
+            Files.write(temporary, newest, StandardCharsets.UTF_8);
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
         }
         return newest.stream().map(HistoryFile::decoded).toList();
     }

@@ -23,17 +23,23 @@ import org.jline.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs what an operator types at a terminal. Each verb has a thread of its own, which Ctrl-C
- * interrupts; this one waits for it, so that either a verb has the terminal or the line editor.
+ * The interactive loop of {@code raftctl shell}, which reads commands from a terminal and runs
+ * them.
+ *
+ * <p>Each verb runs on its own thread, which Ctrl-C interrupts. The loop waits for that thread, so
+ * the verb and the line editor never use the terminal at the same time.
  */
 final class InteractiveShell {
-    /** So long a prompt waits for news of the cluster; later news change it where it stands. */
-    private static final Duration PATIENCE = Duration.ofMillis(100);
+    /**
+     * The time to wait for the cluster's state before showing the prompt. If the state arrives
+     * later, the prompt is redrawn.
+     */
+    private static final Duration PROMPT_WAIT = Duration.ofMillis(100);
 
     private final ShellSession session;
     private final Terminal terminal;
     private final LineReaderImpl reader;
-    private final LineReader answers;
+    private final LineReader answerReader;
     private @Nullable HistoryFile history;
     private String lastLine = "";
     private volatile @Nullable VerbThread running;
@@ -52,10 +58,10 @@ final class InteractiveShell {
         reader.variable(LineReader.HISTORY_SIZE, HistoryFile.KEPT);
         reader.variable(LineReader.SECONDARY_PROMPT_PATTERN, "%M> ");
         reader.getWidgets().put(LineReader.CALLBACK_INIT, this::showPrompt);
-        answers = LineReaderBuilder.builder()
+        answerReader = LineReaderBuilder.builder()
                 .terminal(terminal)
                 .parser((line, cursor, context) ->
-                        new LineParser.Before(line, cursor, WordSplitter.split("")))
+                        new LineParser.PartialLine(line, cursor, WordSplitter.split("")))
                 .variable(LineReader.DISABLE_HISTORY, true)
                 .variable(LineReader.DISABLE_COMPLETION, true)
                 .option(Option.DISABLE_EVENT_EXPANSION, true)
@@ -97,31 +103,32 @@ final class InteractiveShell {
         session.say("raftctl: no history is kept: " + why);
     }
 
-    /** Returns the exit code of the shell. */
+    /** Runs commands until the user exits, and returns the exit code of the shell. */
     int run() {
         JobControl jobs =
                 new JobControl(terminal, reader, session.console().out(), this::interrupt);
-        String begun = "";
+        String partialLine = "";
         session.onChange(this::redraw);
         Thread preparation = new Thread(session::prepare, "completion");
         preparation.setDaemon(true);
         preparation.start();
         session.say("help lists the verbs; Tab completes; Ctrl-C ends a verb, Ctrl-D the shell");
         while (true) {
-            session.refresh(PATIENCE);
+            session.refresh(PROMPT_WAIT);
             String text;
             try {
-                text = reader.readLine(prompt(), null, (Character) null, begun);
-                begun = "";
+                text = reader.readLine(prompt(), null, (Character) null, partialLine);
+                partialLine = "";
             } catch (UserInterruptException cleared) {
-                begun = jobs.stopIfAsked() ? cleared.getPartialLine() : "";
+                partialLine = jobs.stopIfAsked() ? cleared.getPartialLine() : "";
                 continue;
             } catch (EndOfFileException ended) {
                 return 0;
             } catch (IOError e) {
                 return session.failed("the terminal is gone: " + e.getMessage());
             } finally {
-                // What came too late to clear the line must not end the next verb.
+                // Clear a late Ctrl-C that was meant for the line editor, so that it cannot cancel
+                // the next verb.
                 Thread.interrupted();
             }
             remember(text);
@@ -144,7 +151,10 @@ final class InteractiveShell {
         }
     }
 
-    /** What was pasted may be several lines. False when one of them ends the shell. */
+    /**
+     * Runs the entered text, which can have several lines if it was pasted. Returns false if a line
+     * exits the shell.
+     */
     private boolean run(String text) {
         Iterator<String> physical = text.lines().iterator();
         LineJoiner lines = new LineJoiner(() -> physical.hasNext() ? physical.next() : null);
@@ -154,8 +164,8 @@ final class InteractiveShell {
                 if (command.isExit()) {
                     return false;
                 }
-                if (command.trouble() != null) {
-                    session.misuse("", command.trouble());
+                if (command.error() != null) {
+                    session.usageError("", command.error());
                 } else if (!command.isEmpty()) {
                     run(command.words());
                 }
@@ -169,12 +179,12 @@ final class InteractiveShell {
     private void run(List<String> words) {
         Console console = session.console();
         LineTrackingOutput err = new LineTrackingOutput(console.err());
-        Console with = new Console(
-                new PromptInput(terminal, answers, err),
+        Console verbConsole = new Console(
+                new PromptInput(terminal, answerReader, err),
                 console.out(),
                 new PrintStream(err, true, StandardCharsets.UTF_8),
                 console.environment());
-        VerbThread verb = new VerbThread(() -> session.run(with, "", words));
+        VerbThread verb = new VerbThread(() -> session.run(verbConsole, "", words));
         running = verb;
         verb.start();
         await(verb);
@@ -184,7 +194,10 @@ final class InteractiveShell {
         }
     }
 
-    /** Until the verb ends, whatever interrupts this thread: that was meant for a line before. */
+    /**
+     * Waits for the verb to finish. Interrupts of this thread are ignored, because they were meant
+     * for an earlier line.
+     */
     private static void await(VerbThread verb) {
         boolean ended = false;
         while (!ended) {
@@ -200,7 +213,7 @@ final class InteractiveShell {
     private void interrupt() {
         VerbThread verb = running;
         if (verb != null) {
-            // Behind the ^C that the terminal shows.
+            // Start a new line after the ^C that the terminal echoes.
             session.console().err().println();
             verb.interrupt();
             if (verb.isHeld()) {
@@ -210,25 +223,25 @@ final class InteractiveShell {
     }
 
     private String prompt() {
-        String glance = session.glance();
-        return (glance.isEmpty() ? "raftctl" : glance) + "> ";
+        String clusterSummary = session.clusterSummary();
+        return (clusterSummary.isEmpty() ? "raftctl" : clusterSummary) + "> ";
     }
 
-    /** By the editor itself, before it draws a new line. */
+    /** Updates the prompt. The line editor calls this before it reads a line. */
     private boolean showPrompt() {
         reader.setPrompt(prompt());
         return true;
     }
 
-    /** By whoever brings news. */
+    /** Redraws the prompt. A background thread calls this when it has probed the cluster. */
     private void redraw() {
-        // What moves no cursor can't draw a prompt anew.
+        // A dumb terminal cannot move the cursor, so it cannot redraw the prompt.
         if (reader.isReading() && !terminal.getType().startsWith(Terminal.TYPE_DUMB)) {
             showPrompt();
             try {
                 reader.callWidget(LineReader.REDISPLAY);
             } catch (IllegalStateException ended) {
-                // The line has just been entered; the next one has a prompt of its own.
+                // The user has just pressed Enter. The next line gets a fresh prompt anyway.
                 return;
             }
         }

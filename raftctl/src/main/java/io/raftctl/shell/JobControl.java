@@ -14,11 +14,12 @@ import org.jline.utils.ShutdownHooks;
 import org.jline.utils.Signals;
 
 /**
- * Signals that concern the terminal of a shell: Ctrl-C, Ctrl-Z, and those that end the process.
+ * Handles Ctrl-C and Ctrl-Z for the interactive shell, and resets the terminal when the process
+ * exits.
  *
- * <p>The process must not stop while the line editor reads: that read would go on by the settings
- * that the terminal has before the editor sets its own again, and take no notice of Ctrl-C. So
- * Ctrl-Z at the prompt first ends the reading, and the process stops before the next line.
+ * <p>The process must not be suspended while the line editor is reading. The read would resume
+ * before the editor has restored its terminal settings, and would then ignore Ctrl-C. Ctrl-Z at the
+ * prompt therefore aborts the read first, and {@link #stopIfAsked} suspends the process afterwards.
  */
 final class JobControl {
     private static final String NO_BRACKETED_PASTE = "\033[?2004l";
@@ -28,23 +29,23 @@ final class JobControl {
     private volatile boolean stopping;
 
     /**
-     * Takes the signals over.
+     * Installs the signal handlers.
      *
-     * @param out leads to the terminal also when that was closed
-     * @param interrupt what Ctrl-C does while no line is read
+     * @param out a stream to the terminal that still works after {@code terminal} is closed
+     * @param interrupt the action for Ctrl-C while the editor is not reading
      */
     JobControl(Terminal terminal, LineReader reader, OutputStream out, Runnable interrupt) {
         this.terminal = terminal;
         this.reader = reader;
         terminal.handle(Signal.INT, signal -> interrupt.run());
         if (terminal.getType().startsWith(Terminal.TYPE_DUMB)) {
-            // The editor does not pass the system's signals on from such a terminal. What was typed
-            // of a line is dropped by the system itself.
+            // JLine does not forward signals from a dumb terminal. The operating system itself
+            // discards the partly typed line.
             Signals.register(Signal.INT.name(), interrupt);
         } else {
             terminal.handle(Signal.TSTP, signal -> stopSoon());
-            byte[] end = endOfLine(terminal);
-            ShutdownHooks.add(() -> out.write(end));
+            byte[] reset = resetSequence(terminal);
+            ShutdownHooks.add(() -> out.write(reset));
         }
     }
 
@@ -57,7 +58,7 @@ final class JobControl {
         }
     }
 
-    /** The line was given up: stops the process if that was for Ctrl-Z; returns whether it was. */
+    /** Suspends the process if Ctrl-Z aborted the last read, and returns whether it did. */
     boolean stopIfAsked() {
         boolean asked = stopping;
         stopping = false;
@@ -67,7 +68,7 @@ final class JobControl {
         return asked;
     }
 
-    /** Returns when the process goes on. */
+    /** Suspends this process, and returns when the process is resumed. */
     private static void stop() {
         String self = String.valueOf(ProcessHandle.current().pid());
         try {
@@ -81,13 +82,16 @@ final class JobControl {
         }
     }
 
-    /** What the editor writes at the end of a line; a signal may end the process before that. */
-    private static byte[] endOfLine(Terminal terminal) {
-        StringWriter end = new StringWriter();
+    /**
+     * Returns the escape sequences that reset the terminal's modes. The editor writes them after
+     * each line, but a signal can terminate the process before that.
+     */
+    private static byte[] resetSequence(Terminal terminal) {
+        StringWriter reset = new StringWriter();
         String keypad = terminal.getStringCapability(Capability.keypad_local);
         if (keypad != null) {
-            Curses.tputs(end, keypad);
+            Curses.tputs(reset, keypad);
         }
-        return (end + NO_BRACKETED_PASTE).getBytes(StandardCharsets.US_ASCII);
+        return (reset + NO_BRACKETED_PASTE).getBytes(StandardCharsets.US_ASCII);
     }
 }

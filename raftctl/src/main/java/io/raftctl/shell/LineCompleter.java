@@ -6,19 +6,20 @@ import org.jline.reader.Completer;
 import org.jline.reader.LineReader;
 import org.jline.reader.ParsedLine;
 
-/** Offers the line editor what a session proposes. */
+/** Passes the tab completions of a {@link ShellSession} to JLine's line editor. */
 record LineCompleter(ShellSession session) implements Completer {
     @Override
     public void complete(LineReader reader, ParsedLine line, List<Candidate> candidates) {
-        if (!(line instanceof LineParser.Before before) || before.split().comment()) {
+        if (!(line instanceof LineParser.PartialLine before) || before.split().comment()) {
             return;
         }
         List<String> words = before.words();
-        boolean named = words.size() > 1 && words.get(0).equals("raftctl");
-        words = words.subList(named ? 1 : 0, words.size());
+        boolean hasProgramName = words.size() > 1 && words.get(0).equals("raftctl");
+        words = words.subList(hasProgramName ? 1 : 0, words.size());
         List<String> done = words.subList(0, words.size() - 1);
-        for (Suggestion choice : session.complete(done, before.word())) {
-            candidates.add(candidate(choice.text(), choice.description(), choice.whole()));
+        for (Suggestion suggestion : session.complete(done, before.word())) {
+            candidates.add(
+                    candidate(suggestion.text(), suggestion.description(), suggestion.whole()));
         }
         if (done.isEmpty()) {
             ShellLine.EXITS.forEach(

@@ -4,30 +4,34 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Puts the lines to run together out of those of a text: a quote may go on over several. */
+/**
+ * Joins the physical lines of shell input into commands. A command continues on the next line if a
+ * quote is open or the line ends with a backslash.
+ */
 final class LineJoiner {
-    /** Gives the lines of a text one by one, without their ends; null behind the last. */
-    interface Source {
+    /** Supplies physical lines without their terminators, and null at the end of the input. */
+    interface LineSource {
         @Nullable
         String next() throws IOException;
     }
 
     /**
-     * One line to run.
+     * One command, split into words.
      *
-     * @param number of the text's line where it begins, or where it goes wrong; from 1
-     * @param trouble why it can't be run; else null
+     * @param number the line on which the command starts, or the line of its syntax error, counted
+     *     from 1
+     * @param error the syntax error, or null if there is none
      */
-    record Line(int number, List<String> words, @Nullable String trouble) {}
+    record Line(int number, List<String> words, @Nullable String error) {}
 
-    private final Source source;
+    private final LineSource source;
     private int number;
 
-    LineJoiner(Source source) {
+    LineJoiner(LineSource source) {
         this.source = source;
     }
 
-    /** The next one, or null behind the last. */
+    /** Returns the next command, or null at the end of the input. */
     @Nullable
     Line next() throws IOException {
         String first = source.next();
@@ -37,7 +41,7 @@ final class LineJoiner {
         int start = ++number;
         StringBuilder text = new StringBuilder(first);
         WordSplitter.Split split = WordSplitter.split(first);
-        while (split.trouble() != null && split.trouble().mayGoOn()) {
+        while (split.error() != null && split.error().isIncomplete()) {
             String more = source.next();
             if (more == null) {
                 break;
@@ -45,13 +49,13 @@ final class LineJoiner {
             number++;
             split = WordSplitter.split(text.append('\n').append(more).toString());
         }
-        WordSplitter.Trouble trouble = split.trouble();
-        return trouble == null
+        WordSplitter.SyntaxProblem error = split.error();
+        return error == null
                 ? new Line(start, split.words(), null)
-                : troubled(start, text.substring(0, trouble.at()), trouble.message());
+                : invalidLine(start, text.substring(0, error.at()), error.message());
     }
 
-    private static Line troubled(int start, String before, String message) {
+    private static Line invalidLine(int start, String before, String message) {
         int newline = before.lastIndexOf('\n');
         int column = before.codePointCount(newline + 1, before.length()) + 1;
         int line = start + (int) before.chars().filter(c -> c == '\n').count();

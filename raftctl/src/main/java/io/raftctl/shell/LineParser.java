@@ -7,30 +7,31 @@ import org.jline.reader.EOFError;
 import org.jline.reader.ParsedLine;
 import org.jline.reader.Parser;
 
-/** Lets the line editor split lines as {@link WordSplitter} does. */
+/** Makes JLine's line editor split and quote words by the rules of {@link WordSplitter}. */
 final class LineParser implements Parser {
     @Override
     public ParsedLine parse(String line, int cursor, ParseContext context) {
         if (context == ParseContext.COMPLETE) {
-            return new Before(line, cursor, WordSplitter.split(line.substring(0, cursor)));
+            return new PartialLine(line, cursor, WordSplitter.split(line.substring(0, cursor)));
         }
         WordSplitter.Split split = WordSplitter.split(line);
-        WordSplitter.Trouble trouble = split.trouble();
-        if (trouble != null && trouble.mayGoOn()) {
-            throw new EOFError(-1, trouble.at(), trouble.message(), trouble.missing());
+        WordSplitter.SyntaxProblem error = split.error();
+        if (error != null && error.isIncomplete()) {
+            throw new EOFError(-1, error.at(), error.message(), error.missing());
         }
-        return new Before(line, line.length(), split);
+        return new PartialLine(line, line.length(), split);
     }
 
     /**
-     * The line up to the cursor; the last word is the one that the cursor is in, or an empty one.
+     * A line that is parsed up to the cursor. Its last word is the word being typed, which may be
+     * empty.
      */
-    record Before(String line, int cursor, WordSplitter.Split split)
+    record PartialLine(String line, int cursor, WordSplitter.Split split)
             implements CompletingParsedLine {
         @Override
         public List<String> words() {
             List<String> words = new ArrayList<>(split.words());
-            if (!split.within()) {
+            if (!split.inWord()) {
                 words.add("");
             }
             return words;
@@ -58,7 +59,7 @@ final class LineParser implements Parser {
 
         @Override
         public int rawWordCursor() {
-            return split.within() ? cursor - split.lastStart() : 0;
+            return split.inWord() ? cursor - split.lastStart() : 0;
         }
 
         @Override

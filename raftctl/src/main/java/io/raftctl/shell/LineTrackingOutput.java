@@ -5,30 +5,33 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Hands on what is written, and knows the line that is not ended yet. */
+/**
+ * An output stream that forwards all bytes and remembers the last, unterminated line. The shell
+ * uses that line as the prompt when a verb asks a question.
+ */
 final class LineTrackingOutput extends OutputStream {
-    private final OutputStream to;
+    private final OutputStream target;
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
 
-    LineTrackingOutput(OutputStream to) {
-        this.to = to;
+    LineTrackingOutput(OutputStream target) {
+        this.target = target;
     }
 
     @Override
     public synchronized void write(int b) throws IOException {
-        to.write(b);
-        note(b);
+        target.write(b);
+        track(b);
     }
 
     @Override
     public synchronized void write(byte[] bytes, int from, int length) throws IOException {
-        to.write(bytes, from, length);
+        target.write(bytes, from, length);
         for (int i = from; i < from + length; i++) {
-            note(bytes[i]);
+            track(bytes[i]);
         }
     }
 
-    private void note(int b) {
+    private void track(int b) {
         if (b == '\n' || b == '\r') {
             line.reset();
         } else {
@@ -38,10 +41,10 @@ final class LineTrackingOutput extends OutputStream {
 
     @Override
     public void flush() throws IOException {
-        to.flush();
+        target.flush();
     }
 
-    /** What stands on the last line, which is taken for ended from now on. */
+    /** Returns the unterminated line and forgets it. */
     synchronized String take() {
         String text = line.toString(StandardCharsets.UTF_8);
         line.reset();

@@ -2,11 +2,14 @@ package io.raftctl.shell;
 
 import java.util.List;
 
-/** What can be offered of a live cluster. Nothing, where it does not answer at once. */
+/**
+ * Supplies values from the running cluster for tab completion. The lists are empty if the cluster
+ * does not answer quickly.
+ */
 interface LiveSuggestions {
-    /** The ids of the members. */
+    /** Returns the ids of the members. */
     List<String> members();
 
-    /** Some keys with a prefix. */
+    /** Returns a limited number of keys that start with the prefix. */
     List<String> keys(String prefix);
 }

@@ -4,7 +4,10 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** Hands on what is written, and knows whether the other end still takes it. */
+/**
+ * An output stream that remembers write errors, so that a script can stop when its output pipe is
+ * closed.
+ */
 final class PipeOutput extends FilterOutputStream {
     private volatile boolean broken;
 
@@ -12,7 +15,7 @@ final class PipeOutput extends FilterOutputStream {
         super(to);
     }
 
-    /** Whether something could not be written. */
+    /** Returns whether a write or flush has failed. */
     boolean isBroken() {
         return broken;
     }

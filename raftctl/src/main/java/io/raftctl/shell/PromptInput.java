@@ -11,23 +11,24 @@ import org.jline.terminal.Terminal;
 import org.jline.utils.InfoCmp.Capability;
 
 /**
- * What an operator types while a verb runs, line by line, as that verb's standard input. The line
- * editor reads it, which so is the only one that ever reads the terminal; what the verb has asked
- * becomes its prompt. Ctrl-D ends the input, Ctrl-C the verb.
+ * The standard input of a verb that runs in the interactive shell.
+ *
+ * <p>Input is read through the line editor, so that the terminal has only one reader. The verb's
+ * last question becomes the editor's prompt. Ctrl-D ends the input, and Ctrl-C cancels the verb.
  */
 final class PromptInput extends InputStream {
     private final Terminal terminal;
     private final LineReader reader;
-    private final LineTrackingOutput asked;
+    private final LineTrackingOutput questions;
     private byte[] line = {};
-    private int at;
+    private int position;
     private boolean ended;
 
-    /** {@code asked}: what the verb writes for the operator. */
-    PromptInput(Terminal terminal, LineReader reader, LineTrackingOutput asked) {
+    /** {@code questions} is the stream to which the verb writes its questions. */
+    PromptInput(Terminal terminal, LineReader reader, LineTrackingOutput questions) {
         this.terminal = terminal;
         this.reader = reader;
-        this.asked = asked;
+        this.questions = questions;
     }
 
     @Override
@@ -41,12 +42,12 @@ final class PromptInput extends InputStream {
         if (length == 0) {
             return 0;
         }
-        if (at == line.length && !fill()) {
+        if (position == line.length && !fill()) {
             return -1;
         }
-        int n = Math.min(length, line.length - at);
-        System.arraycopy(line, at, to, from, n);
-        at += n;
+        int n = Math.min(length, line.length - position);
+        System.arraycopy(line, position, to, from, n);
+        position += n;
         return n;
     }
 
@@ -54,9 +55,9 @@ final class PromptInput extends InputStream {
         if (ended) {
             return false;
         }
-        String question = asked.take();
+        String question = questions.take();
         if (!question.isEmpty() && !terminal.getType().startsWith(Terminal.TYPE_DUMB)) {
-            // The editor draws it again, as its own.
+            // Erase the question, because the editor prints it again as its prompt.
             terminal.puts(Capability.carriage_return);
             terminal.puts(Capability.clr_eol);
         } else {
@@ -65,7 +66,7 @@ final class PromptInput extends InputStream {
         try {
             String text = reader.readLine(question.replace("%", "%%"));
             line = (text + "\n").getBytes(StandardCharsets.UTF_8);
-            at = 0;
+            position = 0;
             return true;
         } catch (EndOfFileException e) {
             ended = true;

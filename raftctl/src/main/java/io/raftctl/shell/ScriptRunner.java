@@ -9,7 +9,9 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Runs lines one after the other, up to the first that fails. */
+/**
+ * Runs a script for {@code raftctl shell}, one command at a time, and stops at the first failure.
+ */
 final class ScriptRunner {
     private final ShellSession session;
     private final String name;
@@ -18,11 +20,12 @@ final class ScriptRunner {
     private final PipeOutput out;
 
     /**
-     * A script.
+     * Creates a runner for one script.
      *
-     * @param name what errors call it
-     * @param text read no further than the line that runs, so that verbs may read what follows
-     * @param console what verbs get
+     * @param name the script's name in error messages
+     * @param text the script. The runner never reads ahead, so a verb can read the rest as its
+     *     input.
+     * @param console the streams and environment for the verbs
      */
     ScriptRunner(ShellSession session, String name, InputStream text, Console console) {
         this.session = session;
@@ -33,8 +36,8 @@ final class ScriptRunner {
     }
 
     /**
-     * Returns the exit code of the line that failed, or 0; also when nobody reads the output any
-     * more, which ends the script.
+     * Runs the script and returns the exit code of the failed command, or 0. If the output pipe is
+     * closed, the script stops early and returns 0.
      */
     int run() {
         LineJoiner lines = new LineJoiner(this::line);
@@ -47,8 +50,8 @@ final class ScriptRunner {
                 if (command.isExit()) {
                     return 0;
                 }
-                int exit = command.trouble() != null
-                        ? session.misuse(origin, command.trouble())
+                int exit = command.error() != null
+                        ? session.usageError(origin, command.error())
                         : command.isEmpty() ? 0 : session.run(console, origin, command.words());
                 if (exit != 0 || out.isBroken()) {
                     return exit;
@@ -56,13 +59,13 @@ final class ScriptRunner {
             }
             return 0;
         } catch (CharacterCodingException e) {
-            return session.misuse(name + ":" + next, "is not UTF-8");
+            return session.usageError(name + ":" + next, "is not UTF-8");
         } catch (IOException e) {
             return session.failed("can't read " + name + ": " + e.getMessage());
         }
     }
 
-    /** As in sh, the last line may lack its end. */
+    /** Reads one line, or returns null at the end. As in sh, the last line needs no newline. */
     private @Nullable String line() throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         int b = text.read();

@@ -16,7 +16,10 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl shell}. */
+/**
+ * Implements {@code raftctl shell}, which runs many verbs in one process. It reads them from a
+ * terminal, a script file or standard input.
+ */
 public final class ShellCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 
@@ -72,7 +75,7 @@ public final class ShellCommand implements Verb, Callable<Integer> {
         }
     }
 
-    /** The same for one verb after another: none closes the standard input. */
+    /** Returns a console whose input cannot be closed, so that successive verbs can share it. */
     private static Console withSharedInput(Console console) {
         InputStream in = new FilterInputStream(new BufferedInputStream(console.in())) {
             @Override

@@ -5,13 +5,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a line asks for: a verb with its words, nothing, or the end of the shell. The program's own
- * name may stand before it, as it does in every example.
+ * One command in the shell: a verb with its arguments, an empty line, or a request to exit. A
+ * leading {@code raftctl} is dropped, so that users can paste examples.
  *
- * @param trouble why it can't be done; else null
+ * @param error the reason why the line is invalid, or null if it is valid
  */
-record ShellLine(List<String> words, @Nullable String trouble) {
-    /** What ends the shell. */
+record ShellLine(List<String> words, @Nullable String error) {
+    /** The commands that exit the shell. */
     static final Set<String> EXITS = Set.of("exit", "quit");
 
     static ShellLine of(LineJoiner.Line line) {
@@ -19,11 +19,11 @@ record ShellLine(List<String> words, @Nullable String trouble) {
         if (!words.isEmpty() && words.get(0).equals("raftctl")) {
             words = words.subList(1, words.size());
         }
-        String trouble = line.trouble();
-        if (trouble == null && words.size() > 1 && EXITS.contains(words.get(0))) {
-            trouble = words.get(0) + " takes no arguments: it ends the shell with 0";
+        String error = line.error();
+        if (error == null && words.size() > 1 && EXITS.contains(words.get(0))) {
+            error = words.get(0) + " takes no arguments: it ends the shell with 0";
         }
-        return new ShellLine(words, trouble);
+        return new ShellLine(words, error);
     }
 
     boolean isEmpty() {
@@ -31,6 +31,6 @@ record ShellLine(List<String> words, @Nullable String trouble) {
     }
 
     boolean isExit() {
-        return trouble == null && words.size() == 1 && EXITS.contains(words.get(0));
+        return error == null && words.size() == 1 && EXITS.contains(words.get(0));
     }
 }

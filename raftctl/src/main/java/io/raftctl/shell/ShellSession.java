@@ -21,65 +21,66 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The verbs as a shell has them: each line is run with commands of its own. What it knows of the
- * cluster beside that, for the prompt and for completion, never fails and never takes long.
+ * The state of one {@code raftctl shell}. It runs each line with fresh command objects, and
+ * supplies cluster information for the prompt and for tab completion. Those lookups have short
+ * timeouts and never fail.
  */
 final class ShellSession implements Closeable, LiveSuggestions {
-    /** How old the members may be that are offered, and how long newer ones may take. */
-    private static final Duration AGE = Duration.ofSeconds(5);
+    /** Completion refreshes the list of members if it is older than this. */
+    private static final Duration MAX_VIEW_AGE = Duration.ofSeconds(5);
 
-    private static final Duration PATIENCE = Duration.ofMillis(300);
-    private static final int MOST_KEYS = 100;
+    private static final Duration COMPLETION_TIMEOUT = Duration.ofMillis(300);
+    private static final int MAX_KEYS = 100;
 
     private final Globals globals;
-    private final CommandCompleter completion;
+    private final CommandCompleter completer;
     private volatile Runnable changed = () -> {};
-    private @Nullable ClusterViewCache watch;
+    private @Nullable ClusterViewCache viewCache;
     private @Nullable ClusterClient client;
 
     ShellSession(Globals globals) {
         this.globals = globals;
-        // Bad values of these fail now, and not at each line.
+        // Validate the global options once now, instead of failing on every line.
         globals.endpoints();
         globals.dialTimeout();
         globals.timeout(Globals.REQUEST_TIMEOUT);
         globals.format();
         globals.colors("STDOUT");
-        completion = new CommandCompleter(globals, this);
+        completer = new CommandCompleter(globals, this);
     }
 
-    /** The shell's own surroundings. */
+    /** Returns the streams and environment of the shell itself. */
     Console console() {
         return globals.console();
     }
 
-    /** Tells the operator something, unless the shell is quiet. */
+    /** Prints an informational message, unless {@code --quiet} is set. */
     void say(String message) {
         globals.say(message);
     }
 
     /**
-     * Runs one line.
+     * Runs one line and returns its exit code.
      *
-     * @param with what the verb gets as its surroundings
-     * @param origin where the line stands, for its errors; may be empty
-     * @return the verb's exit code
+     * @param verbConsole the streams and environment for the verb
+     * @param origin the location of the line, for error messages; may be empty
      */
-    int run(Console with, String origin, List<String> words) {
-        return globals.runner().runNested(globals, with, origin, words.toArray(String[]::new));
+    int run(Console verbConsole, String origin, List<String> words) {
+        return globals.runner()
+                .runNested(globals, verbConsole, origin, words.toArray(String[]::new));
     }
 
-    /** Says why a line can't be run, and returns its exit code. */
-    int misuse(String origin, String message) {
+    /** Reports an invalid line and returns the exit code. */
+    int usageError(String origin, String message) {
         return fail(origin, ErrorCode.USAGE, message);
     }
 
-    /** Says that there is no such thing, and returns the exit code. */
+    /** Reports a missing file and returns the exit code. */
     int notFound(String message) {
         return fail("", ErrorCode.NOT_FOUND, message);
     }
 
-    /** Says what went wrong with the shell itself, and returns the exit code. */
+    /** Reports an error of the shell itself and returns the exit code. */
     int failed(String message) {
         return fail("", ErrorCode.FAILED, message);
     }
@@ -88,58 +89,69 @@ final class ShellSession implements Closeable, LiveSuggestions {
         return globals.runner().report(globals, origin, new Failure(code, message));
     }
 
-    /** Makes the first completion as fast as the next; may run beside anything else. */
+    /**
+     * Builds the model of all commands in advance, so that the first completion is fast. Any thread
+     * may call this.
+     */
     void prepare() {
-        completion.root();
+        completer.root();
     }
 
-    /** How the last of some words may go on. */
+    /** Returns the completions of {@code word}, given the words before it. */
     List<Suggestion> complete(List<String> before, String word) {
-        return completion.complete(before, word);
+        return completer.complete(before, word);
     }
 
-    /** What is to run, on any thread, when {@link #glance} may have changed. */
+    /**
+     * Sets the action to run when {@link #clusterSummary} may have changed. It can run on any
+     * thread.
+     */
     void onChange(Runnable action) {
         changed = action;
     }
 
-    /** Lets the cluster be looked at anew, and waits for that, but no longer than so. */
-    void refresh(Duration patience) {
-        watch().refresh();
-        watch().await(patience);
+    /** Requests a new probe of the cluster and waits up to {@code timeout} for the result. */
+    void refresh(Duration timeout) {
+        viewCache().refresh();
+        viewCache().await(timeout);
     }
 
-    /** The cluster in a few words, as it was last seen; empty when it was not yet. */
-    String glance() {
-        ClusterView view = watch().view();
+    /**
+     * Returns the last known state of the cluster for the prompt, or an empty string before the
+     * first probe.
+     */
+    String clusterSummary() {
+        ClusterView view = viewCache().view();
         return view == null ? "" : StatusDocument.glance(view, globals.colors("STDOUT"));
     }
 
-    private synchronized ClusterViewCache watch() {
-        if (watch == null) {
-            watch = new ClusterViewCache(globals, () -> changed.run());
+    private synchronized ClusterViewCache viewCache() {
+        if (viewCache == null) {
+            viewCache = new ClusterViewCache(globals, () -> changed.run());
         }
-        return watch;
+        return viewCache;
     }
 
     @Override
     public List<String> members() {
-        ClusterView view = watch().view(AGE, PATIENCE);
+        ClusterView view = viewCache().view(MAX_VIEW_AGE, COMPLETION_TIMEOUT);
         return view == null
                 ? List.of()
                 : view.members().stream().map(NodeView::name).distinct().toList();
     }
 
-    /** Those that can be typed. A node may be behind: these are proposals. */
+    /** Returns printable keys only. A stale read is good enough for suggestions. */
     @Override
     public List<String> keys(String prefix) {
         Scan scan = Scan.newBuilder()
                 .setPrefix(ByteString.copyFromUtf8(prefix))
-                .setLimit(MOST_KEYS)
+                .setLimit(MAX_KEYS)
                 .setStale(true)
                 .build();
         Outcome outcome = client().call(
-                        Request.newBuilder().setScan(scan).build(), ByteString.EMPTY, PATIENCE);
+                        Request.newBuilder().setScan(scan).build(),
+                        ByteString.EMPTY,
+                        COMPLETION_TIMEOUT);
         List<String> keys = new ArrayList<>();
         for (Item item : outcome.response().getPage().getItemsList()) {
             byte[] key = item.getKey().toByteArray();
@@ -160,8 +172,8 @@ final class ShellSession implements Closeable, LiveSuggestions {
 
     @Override
     public void close() {
-        if (watch != null) {
-            watch.close();
+        if (viewCache != null) {
+            viewCache.close();
         }
         if (client != null) {
             client.close();

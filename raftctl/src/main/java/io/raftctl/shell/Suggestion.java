@@ -1,10 +1,10 @@
 package io.raftctl.shell;
 
 /**
- * How a word may go on.
+ * One tab completion in the shell.
  *
- * @param text the word as it would be, unquoted
- * @param description in a few words; may be empty
- * @param whole whether it is complete then, so that a next word may begin
+ * @param text the completed word, without quotes
+ * @param description a short explanation; may be empty
+ * @param whole true if the word is finished, false if the user may extend it, as with a directory
  */
 record Suggestion(String text, String description, boolean whole) {}

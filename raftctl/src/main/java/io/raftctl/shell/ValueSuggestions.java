@@ -13,7 +13,10 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** The values that an option or a parameter may have, as far as they can be told. */
+/**
+ * Suggests values of options and parameters for tab completion: files, enum constants, member ids,
+ * keys and wait conditions.
+ */
 final class ValueSuggestions {
     /** The conditions of {@code raftctl wait}. */
     private static final List<Suggestion> CONDITIONS = List.of(
@@ -24,15 +27,15 @@ final class ValueSuggestions {
             new Suggestion("applied=", "", false),
             new Suggestion("caught-up=", "", false));
 
-    private static final int MOST_FILES = 500;
+    private static final int MAX_FILES = 500;
 
-    private final LiveSuggestions known;
+    private final LiveSuggestions live;
 
-    ValueSuggestions(LiveSuggestions known) {
-        this.known = known;
+    ValueSuggestions(LiveSuggestions live) {
+        this.live = live;
     }
 
-    /** Those that begin with the word. */
+    /** Returns the values of {@code arg} that start with {@code word}. */
     List<Suggestion> of(ArgSpec arg, CommandSpec verb, String word) {
         Class<?> type = arg.isMultiValue() ? arg.auxiliaryTypes()[0] : arg.type();
         if (type == Path.class) {
@@ -46,9 +49,9 @@ final class ValueSuggestions {
                     .toList();
         }
         return switch (arg.paramLabel()) {
-            case "ID", "OLD", "NEW" -> isOfKeys(verb) ? List.of() : members("", word);
+            case "ID", "OLD", "NEW" -> isKvVerb(verb) ? List.of() : members("", word);
             case "KEY", "PREFIX" ->
-                known.keys(word).stream()
+                live.keys(word).stream()
                         .map(key -> new Suggestion(key, "", true))
                         .toList();
             case "COND" -> conditions(word);
@@ -56,12 +59,12 @@ final class ValueSuggestions {
         };
     }
 
-    private static boolean isOfKeys(CommandSpec verb) {
+    private static boolean isKvVerb(CommandSpec verb) {
         return verb.parent() != null && verb.parent().name().equals("kv");
     }
 
     private List<Suggestion> members(String before, String word) {
-        return known.members().stream()
+        return live.members().stream()
                 .map(id -> before + id)
                 .filter(text -> text.startsWith(word))
                 .map(text -> new Suggestion(text, "", true))
@@ -69,36 +72,39 @@ final class ValueSuggestions {
     }
 
     private List<Suggestion> conditions(String word) {
-        for (String about : List.of("voter=", "caught-up=")) {
-            if (word.startsWith(about)) {
-                return members(about, word);
+        for (String prefix : List.of("voter=", "caught-up=")) {
+            if (word.startsWith(prefix)) {
+                return members(prefix, word);
             }
         }
         return CONDITIONS.stream().filter(each -> each.text().startsWith(word)).toList();
     }
 
-    /** Hidden ones only where the word says so. A directory may go on. */
+    /**
+     * Suggests paths. Hidden files appear only if the typed name starts with a dot. A directory
+     * counts as an unfinished word.
+     */
     private static List<Suggestion> files(String word, boolean directoriesOnly) {
         int slash = word.lastIndexOf('/');
-        String above = word.substring(0, slash + 1);
+        String parent = word.substring(0, slash + 1);
         String name = word.substring(slash + 1);
-        List<Suggestion> choices = new ArrayList<>();
+        List<Suggestion> suggestions = new ArrayList<>();
         try (DirectoryStream<Path> entries =
-                Files.newDirectoryStream(Path.of(above.isEmpty() ? "." : above))) {
+                Files.newDirectoryStream(Path.of(parent.isEmpty() ? "." : parent))) {
             for (Path entry : entries) {
                 String found = entry.getFileName().toString();
                 boolean directory = Files.isDirectory(entry);
                 if (found.startsWith(name)
                         && found.startsWith(".") == name.startsWith(".")
                         && (directory || !directoriesOnly)
-                        && choices.size() < MOST_FILES) {
-                    choices.add(
-                            new Suggestion(above + found + (directory ? "/" : ""), "", !directory));
+                        && suggestions.size() < MAX_FILES) {
+                    suggestions.add(new Suggestion(
+                            parent + found + (directory ? "/" : ""), "", !directory));
                 }
             }
         } catch (IOException | DirectoryIteratorException | InvalidPathException unreadable) {
             return List.of();
         }
-        return choices;
+        return suggestions;
     }
 }

@@ -5,9 +5,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits a line into words as POSIX sh does: blanks between them, single and double quotes,
- * backslashes, a comment behind a # that begins a word. Nothing is expanded, so that $, *, ? and ~
- * are ordinary. What would be an operator in sh is not taken for text unless it is quoted.
+ * Splits a line of the raftctl shell into words, with the quotes, backslashes and comments of POSIX
+ * sh.
+ *
+ * <p>Nothing is expanded, so {@code $ * ? ~} are ordinary characters. An unquoted sh operator, such
+ * as {@code |}, is a syntax error.
  */
 final class WordSplitter {
     private static final String OPERATORS = "|&;<>()";
@@ -16,44 +18,46 @@ final class WordSplitter {
     private final String text;
     private final List<String> words = new ArrayList<>();
     private final StringBuilder word = new StringBuilder();
-    private boolean within;
+    private boolean inWord;
     private int wordStart;
     private char open;
     private boolean comment;
-    private @Nullable Trouble trouble;
+    private @Nullable SyntaxProblem error;
 
     private WordSplitter(String text) {
         this.text = text;
     }
 
     /**
-     * What is wrong with a line.
+     * A syntax error in a line.
      *
-     * @param at where, as an index into its text
-     * @param missing what the text lacks to be a line, so that more text may mend it; else empty
+     * @param at the index of the error in the text
+     * @param missing a label for the input that would complete the line, or empty if more input
+     *     cannot help
      */
-    record Trouble(int at, String message, String missing) {
-        boolean mayGoOn() {
+    record SyntaxProblem(int at, String message, String missing) {
+        boolean isIncomplete() {
             return !missing.isEmpty();
         }
     }
 
     /**
-     * What a text amounts to.
+     * The result of splitting a text.
      *
-     * @param words as they are without their quotes
-     * @param within whether the text ends within the last of the words
-     * @param lastStart where the last word begins in the text, if it ends within
-     * @param open the quote that is open at the end; else 0
-     * @param comment whether the text ends within a comment
+     * @param words the words, with quotes removed
+     * @param inWord whether the text ends inside its last word
+     * @param lastStart the index at which the last word starts; valid only if {@code inWord} is
+     *     true
+     * @param open the quote character that is still open at the end, or 0
+     * @param comment whether the text ends inside a comment
      */
     record Split(
             List<String> words,
-            boolean within,
+            boolean inWord,
             int lastStart,
             char open,
             boolean comment,
-            @Nullable Trouble trouble) {}
+            @Nullable SyntaxProblem error) {}
 
     static Split split(String text) {
         return new WordSplitter(text).split();
@@ -64,12 +68,15 @@ final class WordSplitter {
         while (i < text.length()) {
             i = next(i);
         }
-        boolean unended = within;
+        boolean endsInWord = inWord;
         end();
-        return new Split(List.copyOf(words), unended, wordStart, open, comment, trouble);
+        return new Split(List.copyOf(words), endsInWord, wordStart, open, comment, error);
     }
 
-    /** Takes what stands at an index; returns that of the next. */
+    /**
+     * Consumes the character, quoted string or comment at index {@code i}, and returns the index
+     * after it.
+     */
     private int next(int i) {
         char c = text.charAt(i);
         switch (c) {
@@ -87,13 +94,13 @@ final class WordSplitter {
                 return doubleQuoted(i);
             }
             default -> {
-                if (c == '#' && !within) {
+                if (c == '#' && !inWord) {
                     int end = text.indexOf('\n', i);
                     comment = end < 0;
                     return comment ? text.length() : end;
                 }
                 if (OPERATORS.indexOf(c) >= 0) {
-                    trouble(i, "'" + c + "' is no operator here: quote it to mean itself", "");
+                    error(i, "'" + c + "' is no operator here: quote it to mean itself", "");
                 }
                 append(i, c);
                 return i + 1;
@@ -103,7 +110,7 @@ final class WordSplitter {
 
     private int backslash(int i) {
         if (i + 1 == text.length()) {
-            trouble(i, "nothing follows the \\", "more");
+            error(i, "nothing follows the \\", "more");
             return i + 1;
         }
         if (text.charAt(i + 1) != '\n') {
@@ -147,7 +154,7 @@ final class WordSplitter {
     private int unclosed(int i, String rest) {
         word.append(rest);
         open = text.charAt(i);
-        trouble(i, "the " + open + " is not closed", "quote");
+        error(i, "the " + open + " is not closed", "quote");
         return text.length();
     }
 
@@ -157,32 +164,32 @@ final class WordSplitter {
     }
 
     private void begin(int i) {
-        if (!within) {
-            within = true;
+        if (!inWord) {
+            inWord = true;
             wordStart = i;
         }
     }
 
     private void end() {
-        if (within) {
+        if (inWord) {
             words.add(word.toString());
             word.setLength(0);
-            within = false;
+            inWord = false;
         }
     }
 
-    /** The first is told. */
-    private void trouble(int at, String message, String missing) {
-        if (trouble == null) {
-            trouble = new Trouble(at, message, missing);
+    /** Records a syntax error. Only the first error is kept. */
+    private void error(int at, String message, String missing) {
+        if (error == null) {
+            error = new SyntaxProblem(at, message, missing);
         }
     }
 
     /**
-     * A word so that {@link #split} gives it back.
+     * Quotes a word so that {@link #split} returns it unchanged.
      *
-     * @param quote the quote that it begins with; 0: none
-     * @param whole whether the quote is closed behind it
+     * @param quote the quote character to use, or 0 to use backslashes only
+     * @param whole whether to add the closing quote
      */
     static String quoted(String word, char quote, boolean whole) {
         String close = whole && quote != 0 ? String.valueOf(quote) : "";

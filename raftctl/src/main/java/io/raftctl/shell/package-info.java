@@ -1,7 +1,8 @@
 /**
- * Reads the lines of {@code raftctl shell}, from a terminal or a script. The only place, beside the
- * dashboard, that knows JLine; the verbs, their completion and the cluster's state are a
- * {@link io.raftctl.shell.ShellSession}'s.
+ * The {@code raftctl shell} verb, and the verbs that provide completion for bash, zsh and fish.
+ *
+ * <p>{@code InteractiveShell} reads commands from a terminal with JLine, and {@code ScriptRunner}
+ * reads them from a script. Both run the commands through a {@code ShellSession}.
  */
 @NullMarked
 package io.raftctl.shell;

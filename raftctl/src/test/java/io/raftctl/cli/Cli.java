@@ -12,21 +12,21 @@ import java.io.PrintStream;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Runs command lines in this process, against captured streams. */
+/** Runs raftctl command lines inside the test's JVM and captures their output. */
 public final class Cli {
     public static final CommandRunner RUNNER = new CommandRunner(Raftctl::new);
 
     private final Map<String, String> environment = new HashMap<>();
     private byte[] in = {};
 
-    /** How a command line ended, and what it said. */
+    /** The exit code and output of a command. {@code bytes} is the undecoded standard output. */
     public record Result(int exit, String out, String err, byte[] bytes) {
-        /** What it said, as the one JSON document that it must be. */
+        /** Parses standard output as one JSON object. */
         public JsonObject json() {
             return JsonParser.parseString(out).getAsJsonObject();
         }
 
-        /** The error, as the one JSON object that it must be. */
+        /** Parses standard error as one JSON object. */
         public JsonObject error() {
             return JsonParser.parseString(err).getAsJsonObject();
         }
@@ -49,19 +49,19 @@ public final class Cli {
         return new Result(exit, out.toString(UTF_8), err.toString(UTF_8), out.toByteArray());
     }
 
-    /** With such a standard output; what it has taken is left to it. */
+    /** Runs a command that writes to {@code out}. The result's standard output is empty. */
     public Result run(OutputStream out, String... words) {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         int exit = RUNNER.run(console(out, err), words);
         return new Result(exit, "", err.toString(UTF_8), new byte[0]);
     }
 
-    /** The options of a command line without any, in these surroundings. */
+    /** Returns default global options with this environment. All output is discarded. */
     public Globals globals() {
         return globals(OutputStream.nullOutputStream());
     }
 
-    /** The options of a command line without any, whose messages go there. */
+    /** Returns default global options with this environment. Messages go to {@code err}. */
     public Globals globals(OutputStream err) {
         return globals(console(OutputStream.nullOutputStream(), err));
     }

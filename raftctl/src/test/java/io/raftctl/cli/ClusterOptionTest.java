@@ -14,7 +14,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Requests go only to the cluster that {@code --cluster} or its variable names. */
+/**
+ * Tests that {@code --cluster} and {@code RAFTCTL_CLUSTER} restrict requests to the named cluster.
+ */
 class ClusterOptionTest {
     private static final String ID =
             Uuids.uuid(ByteString.copyFromUtf8("the cluster's id")).toString();
@@ -38,7 +40,7 @@ class ClusterOptionTest {
     }
 
     @Test
-    void theClusterNamedIsWrittenTo() {
+    void writesToNamedCluster() {
         assertThat(cluster.cli().run("--cluster", ID, "kv", "put", "a", "1").exit())
                 .isZero();
         assertThat(cluster.cli()
@@ -50,19 +52,19 @@ class ClusterOptionTest {
     }
 
     @Test
-    void anotherClusterIsNot() {
+    void refusesDifferentCluster() {
         Cli cli = cluster.cli().with("RAFTCTL_CLUSTER", OTHER);
         Result refused = cli.run("kv", "put", "a", "1");
         assertThat(refused.exit()).isEqualTo(6);
         assertThat(refused.err()).contains("belongs to another cluster, " + ID, "not to " + OTHER);
         assertThat(cli.run("bench", "put", "--duration", "1s").exit()).isEqualTo(6);
         assertThat(writes).hasValue(0);
-        // The command line beats the environment.
+        // The flag overrides the environment variable.
         assertThat(cli.run("kv", "put", "a", "1", "--cluster=" + ID).exit()).isZero();
     }
 
     @Test
-    void whatIsNoIdIsToldFromOne() {
+    void rejectsMalformedClusterId() {
         for (String bad : new String[] {"9c41e7d2", "n1", "1-1-1-1-1"}) {
             Result result = cluster.cli().run("status", "--cluster", bad);
             assertThat(result.exit()).isEqualTo(2);

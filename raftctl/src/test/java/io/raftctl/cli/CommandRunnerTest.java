@@ -9,10 +9,13 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Only the verb that a command line names is registered, whatever stands before it. */
+/**
+ * Tests that the parser registers only the verb that a command line names, even if options precede
+ * the verb.
+ */
 class CommandRunnerTest {
     @Test
-    void theValueOfAnOptionIsNoVerb() {
+    void doesNotMistakeGlobalOptionValueForVerb() {
         List<String> valued = CommandSpecs.all().options().stream()
                 .filter(option -> option.arity().max() > 0)
                 .flatMap(option -> Stream.of(option.names()))
@@ -24,7 +27,7 @@ class CommandRunnerTest {
     }
 
     @Test
-    void theValueOfAGroupsOptionIsNoVerbOfIt() {
+    void doesNotMistakeGroupOptionValueForVerb() {
         CommandLine up = parser("playground", "--dir", "down", "up");
         CommandLine playground = requireNonNull(up.getSubcommands().get("playground"));
         assertThat(playground.getSubcommands()).containsOnlyKeys("up");
@@ -34,7 +37,7 @@ class CommandRunnerTest {
     }
 
     @Test
-    void everythingIsRegisteredWhereNoVerbIsNamed() {
+    void registersAllVerbsIfNoneIsNamed() {
         assertThat(registered()).contains("kv", "log", "status");
         assertThat(registered("--quiet", "nonsense")).contains("kv", "log", "status");
     }

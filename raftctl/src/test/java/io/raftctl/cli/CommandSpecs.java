@@ -6,11 +6,11 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
-/** The commands as picocli has them, for what is generated from them. */
+/** Gives tests picocli's model of raftctl, to generate manual pages and to check command lines. */
 public final class CommandSpecs {
     private CommandSpecs() {}
 
-    /** The root, with all verbs below it. */
+    /** Returns the root command with all verbs registered. */
     public static CommandSpec all() {
         return line().getCommandSpec();
     }
@@ -19,18 +19,20 @@ public final class CommandSpecs {
         return Cli.RUNNER.parser(new Cli().globals(), List.of());
     }
 
-    /** Reads a command line, without the program's name, and runs nothing; fails if it is none. */
+    /**
+     * Parses arguments without running them. Throws if they are invalid or name no runnable verb.
+     */
     public static void parse(List<String> words) {
         ParseResult line = line().parseArgs(words.toArray(String[]::new));
         while (line.hasSubcommand()) {
             line = line.subcommand();
         }
         if (line.commandSpec().userObject() instanceof VerbGroup) {
-            throw new IllegalArgumentException("a verb is missing behind " + words);
+            throw new IllegalArgumentException("a verb is missing after " + words);
         }
     }
 
-    /** What {@code raftctl wait} takes, such as {@code voter=ID}. */
+    /** Returns the conditions that {@code raftctl wait} accepts, such as {@code voter=ID}. */
     public static List<String> conditions() {
         return WaitCondition.FORMS;
     }

@@ -20,8 +20,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Three nodes that answer as a healthy cluster does, led by n1, unless told otherwise. The leader
- * changes the members when it is asked to; strangers may be started, and wait to be admitted.
+ * A cluster of three {@link FakeNode}s for tests of verbs. By default it is healthy, n1 is the
+ * leader, and the leader accepts membership changes. Tests can replace the response to any request
+ * type and start more nodes.
  */
 public final class FakeCluster implements Closeable {
     private static final ByteString CLUSTER = ByteString.copyFromUtf8("the cluster's id");
@@ -46,14 +47,14 @@ public final class FakeCluster implements Closeable {
         on(Request.OpCase.BARRIER, (node, request, body) -> Answer.of(Response.newBuilder()));
     }
 
-    /** Another node, which waits to be admitted. */
+    /** Starts a node that is not yet a member. */
     public FakeNode start(String id) {
         return start(id, 1, 0);
     }
 
-    private FakeNode start(String id, int life, int port) {
+    private FakeNode start(String id, int generation, int port) {
         try {
-            FakeNode node = new FakeNode(id, FakeMembers.disk(id, life), port, this);
+            FakeNode node = new FakeNode(id, FakeMembers.disk(id, generation), port, this);
             nodes.add(node);
             return node;
         } catch (IOException e) {
@@ -61,14 +62,14 @@ public final class FakeCluster implements Closeable {
         }
     }
 
-    /** The node stops, loses its disk, and is started again at its address. */
+    /** Restarts a node at the same address with an empty disk, and returns the new node. */
     public FakeNode wipe(FakeNode node) {
         node.close();
         nodes.remove(node);
         return start(node.id(), 2, node.port());
     }
 
-    /** The node is so many entries behind the leader. */
+    /** Sets the number of entries by which the node lags the leader. */
     public FakeCluster lag(FakeNode node, long entries) {
         lags.put(node.disk(), entries);
         return this;
@@ -78,12 +79,12 @@ public final class FakeCluster implements Closeable {
         return lags.getOrDefault(disk, 0L);
     }
 
-    /** What the leader was asked to change, dry runs left out. */
+    /** Returns the membership changes that the leader received, except dry runs. */
     public List<ChangeMembers> changes() {
         return changes.stream().filter(change -> !change.getDryRun()).toList();
     }
 
-    /** The ids of the present voters, or learners. */
+    /** Returns the ids of the current voters, or of the learners if {@code voters} is false. */
     public List<String> members(boolean voters) {
         return members.all().stream()
                 .filter(m -> members.isVoter(m) == voters)
@@ -91,7 +92,7 @@ public final class FakeCluster implements Closeable {
                 .toList();
     }
 
-    /** As the leader carries it out, any other node refuses it. */
+    /** Applies a membership change if {@code node} is the leader, and rejects it otherwise. */
     public Answer change(FakeNode node, Request request, byte[] body) {
         if (!node.id().equals(leader)) {
             return Answer.failed(ErrorCode.NOT_LEADER, leader + " leads");
@@ -104,7 +105,7 @@ public final class FakeCluster implements Closeable {
         return nodes.get(number - 1);
     }
 
-    /** A command line that knows this cluster's endpoints. */
+    /** Returns a command runner that uses the endpoints of this cluster. */
     public Cli cli() {
         return new Cli().with("RAFTCTL_ENDPOINTS", endpoints()).with("RAFTCTL_TIMEOUT", "2s");
     }

@@ -19,8 +19,8 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members of a fake cluster, which its leader changes as it is told. It knows the refusals that
- * a command line can run into, not the arithmetic behind them: everybody answers.
+ * The membership of a {@link FakeCluster}. It applies changes, and rejects the invalid changes that
+ * raftctl must handle. It assumes that all members are reachable, so it makes no quorum checks.
  */
 final class FakeMembers {
     private static final long MAX_LAG = 1000;
@@ -32,7 +32,7 @@ final class FakeMembers {
     private @Nullable Lease lease;
     private long index = 1;
 
-    /** {@code lag}: how many entries a member is behind the leader. */
+    /** {@code lag} returns the number of entries by which a member lags the leader. */
     FakeMembers(List<MemberInfo> voters, ToLongFunction<MemberInfo> lag) {
         this.voters.addAll(voters);
         this.lag = lag;
@@ -77,7 +77,7 @@ final class FakeMembers {
         next.learners.addAll(learners);
         next.removed.addAll(removed);
         next.lease = lease;
-        Answer refusal = next.make(change);
+        Answer refusal = next.apply(change);
         if (refusal != null) {
             return refusal;
         }
@@ -128,8 +128,8 @@ final class FakeMembers {
                 .build();
     }
 
-    /** Why not; null when it is made. */
-    private @Nullable Answer make(ChangeMembers change) {
+    /** Applies the change. Returns null on success, or the response that rejects the change. */
+    private @Nullable Answer apply(ChangeMembers change) {
         return switch (change.getChangeCase()) {
             case ADD_LEARNER ->
                 add(change.getAddLearner().getMember(), change.getAddLearner().getInPlace());
@@ -221,31 +221,31 @@ final class FakeMembers {
         return null;
     }
 
-    private @Nullable Answer update(ChangeMembers.Update wish) {
-        MemberInfo member = find(all(), wish.getMember());
+    private @Nullable Answer update(ChangeMembers.Update request) {
+        MemberInfo member = find(all(), request.getMember());
         if (member == null) {
-            return unknown(wish.getMember());
+            return unknown(request.getMember());
         }
-        MemberInfo moved = member.toBuilder().setAddress(wish.getAddress()).build();
+        MemberInfo moved = member.toBuilder().setAddress(request.getAddress()).build();
         voters.replaceAll(m -> m.equals(member) ? moved : m);
         learners.replaceAll(m -> m.equals(member) ? moved : m);
         return null;
     }
 
     private @Nullable Answer reconfigure(List<Seat> seats) {
-        List<MemberInfo> seated = new ArrayList<>();
+        List<MemberInfo> newVoters = new ArrayList<>();
         for (Seat seat : seats) {
             MemberInfo member = find(all(), seat.getMember());
             if (member == null) {
                 return unknown(seat.getMember());
             }
-            seated.add(member.toBuilder()
+            newVoters.add(member.toBuilder()
                     .setVoter(true)
                     .setAddress(seat.getAddress())
                     .build());
         }
         voters.clear();
-        voters.addAll(seated);
+        voters.addAll(newVoters);
         learners.clear();
         return null;
     }
@@ -262,9 +262,11 @@ final class FakeMembers {
         return Answer.failed(ErrorCode.NOT_FOUND, name.getNode() + " is not a member");
     }
 
-    /** Another disk than that of the first life of a node. */
-    static ByteString disk(String id, int life) {
+    /**
+     * Returns a 16-byte disk id. Generation 1 is the original disk, and 2 is the disk after a wipe.
+     */
+    static ByteString disk(String id, int generation) {
         return ByteString.copyFromUtf8(
-                "%-16s".formatted((life == 1 ? "disk of " : "new d. of ") + id));
+                "%-16s".formatted((generation == 1 ? "disk of " : "new d. of ") + id));
     }
 }

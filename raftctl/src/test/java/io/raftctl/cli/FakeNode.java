@@ -24,9 +24,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A node that greets clients, and answers what it is told to. */
+/**
+ * A fake raftd node on a loopback port. It performs the client handshake and answers requests as
+ * its {@link FakeCluster} specifies.
+ */
 public final class FakeNode implements Closeable {
-    /** An answer's header and body. */
+    /** The header and body of a response. */
     public record Answer(Response.Builder response, byte[] body) {
         public static Answer of(Response.Builder response) {
             return new Answer(response, new byte[0]);
@@ -37,7 +40,7 @@ public final class FakeNode implements Closeable {
         }
     }
 
-    /** What to answer; called by one thread a connection. */
+    /** Computes the response to a request. Each connection calls it from its own thread. */
     public interface Behaviour {
         Answer answer(FakeNode node, Request request, byte[] body);
     }
@@ -49,7 +52,7 @@ public final class FakeNode implements Closeable {
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
 
-    /** Listens on that port; 0: on any. */
+    /** Starts to listen on {@code port}, or on a free port if it is 0. */
     FakeNode(String id, ByteString disk, int port, FakeCluster cluster) throws IOException {
         this.id = id;
         this.disk = disk;
@@ -70,7 +73,7 @@ public final class FakeNode implements Closeable {
         return server.getLocalPort();
     }
 
-    /** As a voter at its address. */
+    /** Describes this node as a voting member. */
     public MemberInfo info() {
         return MemberInfo.newBuilder()
                 .setNode(id)
@@ -84,7 +87,7 @@ public final class FakeNode implements Closeable {
         return disk;
     }
 
-    /** Its status in the cluster's present state, to be changed at will. */
+    /** Returns the node's current status in a new builder, which the test may modify. */
     public Status.Builder status() {
         return cluster.status(this);
     }

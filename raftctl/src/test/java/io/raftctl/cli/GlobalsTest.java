@@ -17,6 +17,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/**
+ * Tests the behaviour that all verbs share: help, global options, usage errors and output errors.
+ */
 class GlobalsTest {
     private static List<List<String>> verbs() {
         return List.of(
@@ -95,7 +98,7 @@ class GlobalsTest {
 
     @ParameterizedTest
     @MethodSource("verbs")
-    void anUnknownFlagIsMisuseAndNamesTheHelp(List<String> verb) {
+    void unknownFlagIsUsageErrorThatPointsToHelp(List<String> verb) {
         Result result = new Cli().run(words(verb, "--no-such-flag"));
         assertThat(result.exit()).isEqualTo(2);
         assertThat(result.out()).isEmpty();
@@ -105,7 +108,7 @@ class GlobalsTest {
     }
 
     @Test
-    void withoutAVerbThereIsNothingToDo() {
+    void missingOrUnknownVerbIsUsageError() {
         assertThat(new Cli().run().exit()).isEqualTo(2);
         assertThat(new Cli().run("kv").exit()).isEqualTo(2);
         assertThat(new Cli().run("frobnicate").exit()).isEqualTo(2);
@@ -162,7 +165,7 @@ class GlobalsTest {
     }
 
     @Test
-    void aFlagBeatsTheEnvironment() {
+    void flagOverridesEnvironment() {
         Cli cli = new Cli().with("RAFTCTL_OUTPUT", "json");
         assertThat(cli.run("version").out()).startsWith("{");
         assertThat(cli.run("version", "-o", "table").out()).startsWith("raftctl");
@@ -172,13 +175,13 @@ class GlobalsTest {
     }
 
     @Test
-    void globalOptionsStandAnywhere() {
+    void acceptsGlobalOptionsBeforeAndAfterVerb() {
         assertThat(new Cli().run("-o", "json", "version").out()).startsWith("{");
         assertThat(new Cli().run("version", "--output=jsonl").out()).startsWith("{");
     }
 
     @Test
-    void misuseIsTellableByScriptsToo() {
+    void printsUsageErrorsAsJsonOnRequest() {
         Result result = new Cli().run("--no-such-flag", "-o", "json");
         assertThat(result.exit()).isEqualTo(2);
         assertThat(result.error().get("error").getAsString()).isEqualTo("USAGE");
@@ -197,14 +200,17 @@ class GlobalsTest {
     }
 
     @Test
-    void aReaderThatLeavesIsNoFailure() {
-        assertThat(onto("Broken pipe")).isEqualTo("0 ");
-        assertThat(onto("No space left on device"))
+    void ignoresClosedPipeButReportsOtherOutputErrors() {
+        assertThat(runWithFailingOutput("Broken pipe")).isEqualTo("0 ");
+        assertThat(runWithFailingOutput("No space left on device"))
                 .isEqualTo("1 raftctl: standard output: No space left on device\n");
     }
 
-    /** Exit code and errors of a command whose standard output fails. */
-    private static String onto(String failure) {
+    /**
+     * Runs a command whose standard output fails with the given message. Returns its exit code and
+     * standard error.
+     */
+    private static String runWithFailingOutput(String failure) {
         OutputStream out = new OutputStream() {
             @Override
             public void write(int b) throws IOException {

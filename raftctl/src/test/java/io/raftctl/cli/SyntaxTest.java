@@ -12,8 +12,9 @@ import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.TypeConversionException;
 
+/** Tests that options and parameters declared with {@link Syntax} are parsed as declared. */
 class SyntaxTest {
-    private final List<Object> taken = new ArrayList<>();
+    private final List<Object> received = new ArrayList<>();
 
     private static CommandLine line(Consumer<Syntax> description) {
         Verb verb = description::accept;
@@ -23,31 +24,32 @@ class SyntaxTest {
     }
 
     @Test
-    void aFlagIsTakenWhenItIsGiven() {
-        Consumer<Syntax> flag = syntax -> syntax.option("-q", "--quiet").flag(taken::add);
+    void setsFlagOnlyWhenGiven() {
+        Consumer<Syntax> flag = syntax -> syntax.option("-q", "--quiet").flag(received::add);
 
         line(flag).parseArgs();
-        assertThat(taken).isEmpty();
+        assertThat(received).isEmpty();
         line(flag).parseArgs("-q");
-        assertThat(taken).containsExactly(true);
+        assertThat(received).containsExactly(true);
     }
 
     @Test
-    void aValueIsReadAsItsTypeSays() {
+    void convertsValueToDeclaredType() {
         line(syntax -> {
-                    syntax.option("--limit").takes(Long.class, taken::add);
-                    syntax.option("--file").takes(Path.class, taken::add);
-                    syntax.option("--word").takes(String.class, String::strip, taken::add);
+                    syntax.option("--limit").takes(Long.class, received::add);
+                    syntax.option("--file").takes(Path.class, received::add);
+                    syntax.option("--word").takes(String.class, String::strip, received::add);
                 })
                 .parseArgs("--limit", "7", "--file=a/b", "--word", " w ");
 
-        assertThat(taken).containsExactly(7L, Path.of("a/b"), "w");
+        assertThat(received).containsExactly(7L, Path.of("a/b"), "w");
     }
 
     @Test
-    void whatAReaderSaysOfABadValueIsShown() {
-        CommandLine line = line(syntax ->
-                syntax.option("--word").label("W").takes(String.class, this::refuse, taken::add));
+    void showsErrorFromCustomParser() {
+        CommandLine line = line(syntax -> syntax.option("--word")
+                .label("W")
+                .takes(String.class, this::refuse, received::add));
 
         assertThatThrownBy(() -> line.parseArgs("--word", "w"))
                 .isInstanceOf(ParameterException.class)
@@ -59,55 +61,57 @@ class SyntaxTest {
     }
 
     @Test
-    void parametersHaveTheOrderOfTheirDescription() {
+    void assignsParametersInDeclarationOrder() {
         Consumer<Syntax> description = syntax -> {
-            syntax.parameter("A").takes(String.class, taken::add);
-            syntax.optionalParameter("B").takes(String.class, taken::add);
-            syntax.parameters("C", 0).takesAll(String.class, taken::add);
+            syntax.parameter("A").takes(String.class, received::add);
+            syntax.optionalParameter("B").takes(String.class, received::add);
+            syntax.parameters("C", 0).takesAll(String.class, received::add);
         };
 
         line(description).parseArgs("a", "b", "c", "d");
-        assertThat(taken).startsWith("a", "b").endsWith(List.of("c", "d"));
+        assertThat(received).startsWith("a", "b").endsWith(List.of("c", "d"));
         line(description).parseArgs("a");
         assertThatThrownBy(() -> line(description).parseArgs())
                 .hasMessage("Missing required parameter: 'A'");
     }
 
     @Test
-    void ofAllParametersAtLeastSoManyMustBeGiven() {
+    void enforcesMinimumNumberOfParameters() {
         CommandLine line =
-                line(syntax -> syntax.parameters("C", 1).takesAll(String.class, taken::add));
+                line(syntax -> syntax.parameters("C", 1).takesAll(String.class, received::add));
 
         assertThatThrownBy(line::parseArgs).hasMessageContaining("Missing required parameter");
     }
 
     @Test
-    void anOptionOfSeveralValuesTakesThemTogether() {
-        line(syntax -> syntax.option("--type").split(",").takesAll(String.class, taken::add))
+    void collectsAllValuesOfRepeatedOption() {
+        line(syntax -> syntax.option("--type").split(",").takesAll(String.class, received::add))
                 .parseArgs("--type", "a,b", "--type", "c");
 
-        assertThat(taken).endsWith(List.of("a", "b", "c"));
+        assertThat(received).endsWith(List.of("a", "b", "c"));
     }
 
     @Test
-    void aRequiredOptionHasToBeGiven() {
-        CommandLine line = line(syntax ->
-                syntax.option("--plan").label("PLAN").required().takes(String.class, taken::add));
+    void rejectsMissingRequiredOption() {
+        CommandLine line = line(syntax -> syntax.option("--plan")
+                .label("PLAN")
+                .required()
+                .takes(String.class, received::add));
 
         assertThatThrownBy(line::parseArgs).hasMessage("Missing required option: '--plan=PLAN'");
     }
 
     @Test
-    void exactlyOneOfAGroupHasToBeGiven() {
+    void requiresExactlyOneOptionOfGroup() {
         Consumer<Syntax> description = syntax -> syntax.oneOf(
                 "Either%n",
                 either -> {
-                    either.option("--a").flag(taken::add);
-                    either.option("--b").flag(taken::add);
+                    either.option("--a").flag(received::add);
+                    either.option("--b").flag(received::add);
                 });
 
         line(description).parseArgs("--b");
-        assertThat(taken).containsExactly(true);
+        assertThat(received).containsExactly(true);
         assertThatThrownBy(() -> line(description).parseArgs("--a", "--b"))
                 .hasMessageContaining("mutually exclusive");
         assertThatThrownBy(() -> line(description).parseArgs())
@@ -115,12 +119,12 @@ class SyntaxTest {
     }
 
     @Test
-    void anInheritedOptionIsOneOfTheVerbsBelow() {
-        CommandLine line = line(syntax -> syntax.option("--deep").inherited().flag(taken::add));
+    void subcommandAcceptsInheritedOption() {
+        CommandLine line = line(syntax -> syntax.option("--deep").inherited().flag(received::add));
         line.addSubcommand("below", Syntax.of(syntax -> syntax.about("Below.")));
 
         line.parseArgs("below", "--deep");
-        assertThat(taken).containsExactly(true);
+        assertThat(received).containsExactly(true);
     }
 
     @Test

@@ -8,6 +8,10 @@ import java.util.function.IntSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+/**
+ * Tests how a verb on a {@link VerbThread} defers interrupts during work that must not be
+ * cancelled.
+ */
 @Timeout(60)
 class VerbThreadTest {
     private static VerbThread run(IntSupplier verb) throws InterruptedException {
@@ -21,7 +25,7 @@ class VerbThreadTest {
     }
 
     @Test
-    void anInterruptWaitsForWhatHoldsItOff() throws InterruptedException {
+    void defersInterruptUntilProtectedWorkIsDone() throws InterruptedException {
         VerbThread thread = run(() -> {
             VerbThread self = (VerbThread) Thread.currentThread();
             Interrupts.holdOff(() -> {
@@ -39,7 +43,7 @@ class VerbThreadTest {
     }
 
     @Test
-    void nothingBeginsBehindAnInterrupt() throws InterruptedException {
+    void doesNotStartProtectedWorkAfterInterrupt() throws InterruptedException {
         run(() -> {
             Thread.currentThread().interrupt();
             assertThatThrownBy(() -> Interrupts.holdOff(() -> {
@@ -52,7 +56,7 @@ class VerbThreadTest {
     }
 
     @Test
-    void signalsOfAShellAreItsOwn() throws InterruptedException {
+    void interruptsCanBeOpenedAndClosedOnVerbThread() throws InterruptedException {
         run(() -> {
             Interrupts none = Interrupts.ofThisThread();
             none.close();

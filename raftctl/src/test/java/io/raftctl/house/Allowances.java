@@ -17,11 +17,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What may exceed a limit, from allowed.txt: a line each of rule, place and size. It may only
- * shrink: what has become smaller must be entered with its new size, or struck off.
+ * The exceptions to the size limits of {@link TidyTest}, read from allowed.txt. Each line holds a
+ * rule, a location and the allowed size. When the code shrinks, its entry must be lowered or
+ * removed.
  */
 final class Allowances {
-    /** A place (a file, or file#member) and its size there. */
+    /** The measured size of a location, which is written as {@code file} or {@code file#member}. */
     record Measure(String where, long size) {}
 
     private record Allowance(String rule, Measure measure) {}
@@ -48,7 +49,7 @@ final class Allowances {
     }
 
     /**
-     * What of {@code measures} breaks {@code rule}, and which of its allowances are no longer true.
+     * Returns a message for each measure that exceeds its limit, and for each outdated allowance.
      */
     List<String> violations(String rule, long limit, Stream<Measure> measures) {
         var allowed = new TreeMap<>(byRule.getOrDefault(rule, Map.of()));
@@ -63,7 +64,7 @@ final class Allowances {
             }
         });
         allowed.forEach((where, size) ->
-                violations.add("%s: allowed %d, not needed: strike it".formatted(where, size)));
+                violations.add("%s: allowed %d, not needed: remove it".formatted(where, size)));
         return violations;
     }
 }

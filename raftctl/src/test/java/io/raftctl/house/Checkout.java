@@ -13,16 +13,18 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A copy of this checkout, and a machine around it: the launchers find the tools of {@code bin} on
- * the PATH, and Javas in {@code jvm} and locales in {@code locale} alone. The launchers are real,
- * Java and Maven are shell scripts that a test writes.
+ * A temporary checkout and a fake machine, for tests of the launcher scripts.
+ *
+ * <p>The launchers are copies of the real scripts. They see only the tools, JVMs and locales in the
+ * fake machine's directories {@code bin}, {@code jvm} and {@code locale}. Java and Maven are shell
+ * scripts that each test supplies.
  */
 final class Checkout {
     final Path root;
     private final Path machine;
     private final Map<String, String> environment = new HashMap<>();
 
-    /** How a program ended, and what it said. */
+    /** The exit code and output of a program. */
     record Outcome(int exit, String out, String err) {}
 
     /** A program that may still be running; its output goes to files. */
@@ -76,9 +78,7 @@ final class Checkout {
         return this;
     }
 
-    /**
-     * Puts a Java of {@code version} into {@code home}; {@code script} is what its bin/java does.
-     */
+    /** Installs a fake JDK in {@code home}. Its {@code bin/java} runs {@code script}. */
     Path java(String home, String version, String script) throws IOException {
         var directory = machine.resolve(home);
         script(directory.resolve("bin/java"), script);
@@ -89,7 +89,7 @@ final class Checkout {
         return directory;
     }
 
-    /** A pipe that holds its reader until something is written. */
+    /** Creates a named pipe. A script that reads it blocks until the test writes to it. */
     Path gate() throws IOException, InterruptedException {
         var gate = machine.resolve("gate");
         assertThat(new ProcessBuilder("mkfifo", gate.toString()).start().waitFor())
@@ -106,7 +106,7 @@ final class Checkout {
         script(machine.resolve("bin").resolve(name), script);
     }
 
-    /** What a finished build leaves. */
+    /** Creates the files that a finished build leaves. */
     void built() throws IOException {
         for (var program : List.of("raftctl", "raftd")) {
             var lib = Files.createDirectories(root.resolve("raftctl/target/run/0123/lib"));
@@ -116,7 +116,7 @@ final class Checkout {
         Files.createSymbolicLink(root.resolve("raftctl/target/stage"), Path.of("run/0123"));
     }
 
-    /** Runs {@code program} in {@code directory}. */
+    /** Starts {@code program} with {@code directory} as its working directory. */
     Running start(Path directory, Path program, String... arguments) throws IOException {
         var command = new ArrayList<>(List.of(program.toString()));
         command.addAll(List.of(arguments));

@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The launchers give each Java only flags that it takes, and none that contradict the operator's.
+ * Tests that the launcher scripts pass only flags that the Java version supports, and that the
+ * operator's flags take precedence.
  */
 class JavaFlagsIT {
     private static final String CTL = "raftctl/bin/raftctl";
@@ -22,9 +23,9 @@ class JavaFlagsIT {
     private static final String TRIM = "-XX:TrimNativeHeapInterval=1000";
 
     /**
-     * A Java that ends as the real one does when it is given a flag that it does not know, or one
-     * that is locked. The first argument of the format is what it makes of the flag TRIM: unknown,
-     * experimental or product.
+     * A fake {@code java} that prints its flags and, like a real JVM, fails on an unknown or locked
+     * flag. The format argument is the status of {@link #TRIM} in this Java version: unknown,
+     * experimental, product or dropped.
      */
     private static final String STRICT = """
             refuse() {
@@ -56,7 +57,10 @@ class JavaFlagsIT {
                 echo "$flag"
             done""";
 
-    /** Says its version, as a Java without the file {@code release} has to be asked for it. */
+    /**
+     * A script fragment that answers {@code -version}. The launcher asks if the {@code release}
+     * file has no version.
+     */
     private static final String VERSION = """
             if [ "$*" = -version ]; then
                 echo 'openjdk version "%s" 2021-09-14' >&2
@@ -93,7 +97,7 @@ class JavaFlagsIT {
         "25-ea, product",
         "28, dropped"
     })
-    void eachJavaFrom17OnStartsBoth(String version, String trim) throws Exception {
+    void bothProgramsStartOnEveryJavaSince17(String version, String trim) throws Exception {
         var java =
                 checkout.java("home", version, VERSION.formatted(version) + STRICT.formatted(trim));
         checkout.having("sed").with("JAVA_HOME", java);
@@ -113,7 +117,7 @@ class JavaFlagsIT {
     }
 
     @Test
-    void theOperatorsFlagsComeLast() throws Exception {
+    void operatorFlagsComeLast() throws Exception {
         checkout.java("jvm/a", "17", STRICT.formatted("unknown"));
         checkout.with("RAFTD_JAVA_OPTS", "-XX:NewRatio=2 -ea");
         assertThat(flags(DAEMON)).containsSubsequence("-Xmx512m", "-XX:NewRatio=2", "-ea");
@@ -123,7 +127,7 @@ class JavaFlagsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
-    void theMachinesFlagsCountAsTheOperators(String variable) throws Exception {
+    void collectorFromJvmVariableReplacesDefault(String variable) throws Exception {
         checkout.java("jvm/a", "17", STRICT.formatted("unknown"));
         assertThat(flags(DAEMON)).contains("-XX:+UseSerialGC", "-XX:NewRatio=4", "-Xmx512m");
         assertThat(flags(CTL)).contains("-XX:+UseSerialGC");
@@ -136,16 +140,19 @@ class JavaFlagsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"-Xmx2g", "-Xms1g", "-XX:MaxRAMPercentage=50", "-XX:MaxHeapSize=1g"})
-    void theOperatorsHeapReplacesOurs(String heap) throws Exception {
+    void operatorHeapSizeReplacesDefault(String heap) throws Exception {
         checkout.java("jvm/a", "17", STRICT.formatted("unknown"));
         checkout.with("RAFTD_JAVA_OPTS", heap);
         assertThat(flags(DAEMON)).contains(heap, "-XX:+UseSerialGC").doesNotContain("-Xmx512m");
     }
 
-    /** These come before the flags of the launcher, and the JVM takes the last of two. */
+    /**
+     * The JVM reads these variables before the launcher's flags, and the last setting of a flag
+     * wins.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"})
-    void aFlagThatTheMachineSetsIsNotSetAgain(String variable) throws Exception {
+    void omitsFlagsThatJvmVariableAlreadySets(String variable) throws Exception {
         checkout.java("jvm/a", "17.0.15", STRICT.formatted("product"));
         checkout.with(variable, "-XX:NewRatio=2\n-XX:+UsePerfData -Dio.netty.jfr.enabled=true");
         assertThat(flags(DAEMON))
@@ -157,10 +164,10 @@ class JavaFlagsIT {
                 .doesNotContain("-XX:-UsePerfData");
     }
 
-    /** The JVM does not start with an archive of each kind. */
+    /** The JVM refuses to start with both a class-data archive and an ahead-of-time cache. */
     @ParameterizedTest
     @ValueSource(strings = {"-Xshare:auto", "-XX:SharedArchiveFile=/a.jsa", "-XX:AOTCache=/a.aot"})
-    void theOperatorsArchiveReplacesOurs(String archive) throws Exception {
+    void operatorArchiveReplacesDefault(String archive) throws Exception {
         checkout.java("jvm/a", "25", "printf '%s\\n' \"$@\"");
         for (var cache : List.of("raftd.25.aot", "raftctl.25.aot")) {
             Files.createFile(checkout.root.resolve("raftctl/target/stage").resolve(cache));

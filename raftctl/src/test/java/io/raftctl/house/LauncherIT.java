@@ -16,15 +16,18 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The launchers, as a shell runs them. */
+/**
+ * Tests the launcher scripts of raftd and raftctl with a fake Java and a fake Maven. It covers the
+ * choice of JVM, the program's environment and the build on first use.
+ */
 class LauncherIT {
     private static final String CTL = "raftctl/bin/raftctl";
     private static final String DAEMON = "raftd/bin/raftd";
 
-    /** A Java that says who it is and what it was told, a word a line. */
-    private static final String TELL = "echo \"$0\"; for word; do echo \"$word\"; done";
+    /** A fake {@code java} that prints its own path and then its arguments, one per line. */
+    private static final String PRINT_ARGS = "echo \"$0\"; for word; do echo \"$word\"; done";
 
-    /** A Maven that leaves a trace of having run, and a complete build. */
+    /** A fake Maven that logs its arguments and creates the files of a complete build. */
     private static final String BUILD = """
         echo "$@" >> ../maven-runs
         echo '[INFO] Building raftd 0.1.0       [3/4]'
@@ -45,9 +48,9 @@ class LauncherIT {
     }
 
     @Test
-    void anyDirectoryAndALinkWillDo() throws Exception {
+    void runsThroughSymlinkFromAnyDirectory() throws Exception {
         checkout.built();
-        checkout.with("JAVA_HOME", checkout.java("home", "17.0.1", TELL));
+        checkout.with("JAVA_HOME", checkout.java("home", "17.0.1", PRINT_ARGS));
         var link = Files.createSymbolicLink(machine.resolve("ctl"), checkout.root.resolve(CTL));
         var outcome = checkout.start(Path.of("/"), link, "put", "a  b", "", "*").outcome();
         assertThat(outcome.out().lines())
@@ -57,7 +60,7 @@ class LauncherIT {
     }
 
     @Test
-    void eachRunsOnTheJarsThatTheBuildNamesForIt() throws Exception {
+    void eachProgramGetsItsOwnClassPath() throws Exception {
         checkout.built();
         checkout.java("jvm/a", "17", "echo \"$CLASSPATH\"");
         checkout.with("CLASSPATH", "/a/user's");
@@ -69,7 +72,7 @@ class LauncherIT {
     }
 
     @Test
-    void theLauncherBecomesTheProgram() throws Exception {
+    void launcherExecsJvmInSameProcess() throws Exception {
         checkout.built();
         checkout.java("jvm/a", "17", "echo $$; exit 42");
         var running = checkout.start(DAEMON);
@@ -78,9 +81,9 @@ class LauncherIT {
     }
 
     @Test
-    void aBenchIsCompiledAsWellAsWhatItMeasures() throws Exception {
+    void benchEnablesOptimizingCompiler() throws Exception {
         checkout.built();
-        checkout.java("jvm/a", "17", TELL);
+        checkout.java("jvm/a", "17", PRINT_ARGS);
         assertThat(checkout.run(CTL, "-q", "bench", "put").out().lines())
                 .containsSubsequence(
                         "-XX:TieredStopAtLevel=1",
@@ -93,23 +96,23 @@ class LauncherIT {
     }
 
     @Test
-    void whatIsKnownOfAJavaIsToldToThatJavaAlone() throws Exception {
+    void usesAotCacheAndItsFlagsOnlyWithMatchingJava() throws Exception {
         checkout.built();
         Files.createFile(checkout.root.resolve("raftctl/target/run/0123/raftctl.25.aot"));
-        checkout.java("jvm/a", "17", TELL);
+        checkout.java("jvm/a", "17", PRINT_ARGS);
         assertThat(checkout.run(CTL).out())
                 .contains("-XX:SharedArchiveFile=")
                 .doesNotContain("SelectorProvider");
-        checkout.java("jvm/b", "25.0.1", TELL);
+        checkout.java("jvm/b", "25.0.1", PRINT_ARGS);
         assertThat(checkout.run(CTL).out())
                 .contains("-XX:AOTCache=", "-Djava.nio.channels.spi.SelectorProvider=")
                 .doesNotContain("SharedArchiveFile");
     }
 
     @Test
-    void theVerbsOfKvHaveACacheOfTheirOwn() throws Exception {
+    void kvVerbsUseTheirOwnAotCache() throws Exception {
         checkout.built();
-        checkout.java("jvm/a", "25.0.1", TELL);
+        checkout.java("jvm/a", "25.0.1", PRINT_ARGS);
         Path run = checkout.root.resolve("raftctl/target/run/0123");
         Files.createFile(run.resolve("raftctl.25.aot"));
         assertThat(checkout.run(CTL, "-q", "kv", "get", "k").out())
@@ -122,30 +125,30 @@ class LauncherIT {
     }
 
     @Test
-    void javaHomeComesFirst() throws Exception {
+    void prefersJavaHome() throws Exception {
         checkout.built();
-        checkout.java("jvm/newer", "99", TELL);
-        checkout.with("JAVA_HOME", checkout.java("home", "17", TELL));
+        checkout.java("jvm/newer", "99", PRINT_ARGS);
+        checkout.with("JAVA_HOME", checkout.java("home", "17", PRINT_ARGS));
         assertThat(checkout.run(CTL).out()).startsWith(machine + "/home/bin/java\n");
     }
 
     @Test
-    void theNewestOfTheOthersIsTaken() throws Exception {
+    void usesNewestJavaIfJavaHomeIsTooOld() throws Exception {
         checkout.built();
-        checkout.java("jvm/a", "9.0.4", TELL);
-        checkout.java("jvm/b", "21.0.2", TELL);
-        checkout.java("jvm/c", "17.0.15", TELL);
-        checkout.with("JAVA_HOME", checkout.java("home", "1.8.0_402", TELL));
+        checkout.java("jvm/a", "9.0.4", PRINT_ARGS);
+        checkout.java("jvm/b", "21.0.2", PRINT_ARGS);
+        checkout.java("jvm/c", "17.0.15", PRINT_ARGS);
+        checkout.with("JAVA_HOME", checkout.java("home", "1.8.0_402", PRINT_ARGS));
         assertThat(checkout.run(CTL).out()).startsWith(machine + "/jvm/b/bin/java\n");
-        var onPath = checkout.java("elsewhere", "25-ea", TELL);
+        var onPath = checkout.java("elsewhere", "25-ea", PRINT_ARGS);
         Files.createSymbolicLink(machine.resolve("bin/java"), onPath.resolve("bin/java"));
         assertThat(checkout.run(CTL).out()).startsWith(onPath + "/bin/java\n");
     }
 
     @Test
-    void withoutJavaItSaysSo() throws Exception {
+    void reportsMissingJava() throws Exception {
         checkout.built();
-        checkout.java("jvm/old", "11.0.2", TELL);
+        checkout.java("jvm/old", "11.0.2", PRINT_ARGS);
         for (var program : List.of(CTL, DAEMON)) {
             var outcome = checkout.run(program);
             assertThat(outcome.exit()).isEqualTo(2);
@@ -154,7 +157,7 @@ class LauncherIT {
     }
 
     @Test
-    void eachStreamIsSaidToBeATerminalOrNot() throws Exception {
+    void detectsTerminalForEachStream() throws Exception {
         checkout.built();
         checkout.java("jvm/a", "17", "echo $RAFTCTL_STDOUT_TTY$RAFTCTL_STDERR_TTY");
         assertThat(checkout.run(CTL).out()).isEqualTo("00\n");
@@ -173,7 +176,7 @@ class LauncherIT {
     }
 
     @Test
-    void theLocaleIsAlwaysUtf8AndTheUsersIsPassedOn() throws Exception {
+    void setsUtf8LocaleAndExportsOriginalLocale() throws Exception {
         checkout.built();
         checkout.java("jvm/a", "17", "echo \"$LC_ALL $RAFTCTL_LOCALE $LANGUAGE\"");
         assertThat(checkout.run(DAEMON).out()).isEqualTo("C.UTF-8  C\n");
@@ -190,7 +193,7 @@ class LauncherIT {
         "C POSIX de_DE.utf8 en_GB.utf8 fr_FR.utf8, en_GB.utf8",
         "C C.utf8 POSIX en_GB.utf8, C.utf8"
     })
-    void withoutCUtf8AnotherLocaleOfUtf8IsTaken(String installed, String taken) throws Exception {
+    void fallsBackToAnotherUtf8Locale(String installed, String taken) throws Exception {
         checkout.built();
         checkout.java("jvm/a", "17", "echo \"$LC_ALL\"");
         checkout.with("LC_ALL", "POSIX");
@@ -201,7 +204,7 @@ class LauncherIT {
     }
 
     @Test
-    void aClosedStreamStaysOfNoUse() throws Exception {
+    void attachesClosedStandardStreamsToDevNull() throws Exception {
         checkout.built();
         checkout.having("readlink").java("jvm/a", "17", """
                 input=$(readlink "/proc/$$/fd/0") output=$(readlink "/proc/$$/fd/1")
@@ -217,8 +220,8 @@ class LauncherIT {
     }
 
     @Test
-    void theFoldersThatBelongTogetherAreNamed() throws Exception {
-        checkout.java("jvm/a", "17", TELL);
+    void incompleteCopyReportsRequiredFolders() throws Exception {
+        checkout.java("jvm/a", "17", PRINT_ARGS);
         Files.delete(checkout.root.resolve("pom.xml"));
         var launch = checkout.root.resolve("common/bin/launch.sh");
         for (var program : List.of(CTL, DAEMON)) {
@@ -236,8 +239,8 @@ class LauncherIT {
     }
 
     @Test
-    void threeAtOnceMakeOneBuild() throws Exception {
-        checkout.java("jvm/a", "17", TELL);
+    void concurrentLaunchersBuildOnce() throws Exception {
+        checkout.java("jvm/a", "17", PRINT_ARGS);
         var gate = checkout.gate();
         checkout.maven(BUILD.replace("mkdir", "read _ <../gate\nmkdir"));
         var all = new ArrayList<Checkout.Running>();
@@ -267,7 +270,7 @@ class LauncherIT {
 
     @Test
     void aBuildShowsItsStepsAndKeepsItsLog() throws Exception {
-        checkout.java("jvm/a", "17", TELL);
+        checkout.java("jvm/a", "17", PRINT_ARGS);
         checkout.maven(BUILD);
         assertThat(checkout.run(CTL).err()).contains("building raftd 0.1.0 [3/4]\n");
         assertThat(checkout.root.resolve("raftctl/target/build.log"))
@@ -276,15 +279,15 @@ class LauncherIT {
     }
 
     @Test
-    void aFailedBuildEndsWithItsErrors() throws Exception {
-        checkout.java("jvm/a", "17", TELL);
+    void failedBuildPrintsMavenErrors() throws Exception {
+        checkout.java("jvm/a", "17", PRINT_ARGS);
         checkout.maven("echo '[ERROR] no such  thing'; exit 1");
         assertRefused(checkout.run(CTL), "no such thing", "build.log");
     }
 
     @Test
-    void whatItTakesToBuildIsNamed() throws Exception {
-        var java = checkout.java("jvm/a", "17", TELL);
+    void reportsMissingBuildTools() throws Exception {
+        var java = checkout.java("jvm/a", "17", PRINT_ARGS);
         assertRefused(checkout.run(CTL), "Maven");
         checkout.maven(BUILD);
         Files.delete(java.resolve("bin/javac"));
@@ -292,28 +295,29 @@ class LauncherIT {
     }
 
     @Test
-    void aCheckoutThatCantBeWrittenIsNamed() throws Exception {
-        checkout.java("jvm/a", "17", TELL);
+    void reportsUnwritableCheckout() throws Exception {
+        checkout.java("jvm/a", "17", PRINT_ARGS);
         checkout.maven(BUILD);
-        // Stands for a read-only file system, which root can write to all the same.
+        // A file in the way simulates a read-only checkout. Permissions would not stop root.
         Files.createFile(checkout.root.resolve("raftctl/target"));
         assertRefused(checkout.run(CTL), "can't be written");
     }
 
     @Test
-    void aTargetThatCantBeWrittenIsNamed() throws Exception {
-        checkout.java("jvm/a", "17", TELL);
+    void reportsUnwritableTargetDirectory() throws Exception {
+        checkout.java("jvm/a", "17", PRINT_ARGS);
         checkout.maven(BUILD);
-        // Stands for a file that can't be opened, which root can all the same.
+        // A directory in the way simulates an unwritable lock file. Permissions would not stop
+        // root.
         Files.createDirectories(checkout.root.resolve("raftctl/target/build.lock"));
         assertRefused(checkout.run(CTL), "can't be written");
     }
 
     @Test
-    void whatAShellAsksWhileSomebodyTypesIsWorthNoBuild() throws Exception {
+    void tabCompletionNeverStartsBuild() throws Exception {
         checkout.maven(BUILD);
         assertThat(checkout.run(CTL, "__complete", "members")).isEqualTo(new Outcome(0, "", ""));
-        checkout.java("jvm/a", "17", TELL);
+        checkout.java("jvm/a", "17", PRINT_ARGS);
         assertThat(checkout.run(CTL, "__complete", "members")).isEqualTo(new Outcome(0, "", ""));
         assertThat(machine.resolve("maven-runs")).doesNotExist();
         checkout.built();
@@ -322,8 +326,8 @@ class LauncherIT {
     }
 
     @Test
-    void theDaemonBuildsOnlyWhenAsked() throws Exception {
-        checkout.java("jvm/a", "17", TELL);
+    void daemonWithoutTerminalBuildsOnlyOnRequest() throws Exception {
+        checkout.java("jvm/a", "17", PRINT_ARGS);
         checkout.maven(BUILD);
         assertRefused(checkout.run(DAEMON), "RAFTD_BUILD=1");
         assertThat(machine.resolve("maven-runs")).doesNotExist();
@@ -332,8 +336,8 @@ class LauncherIT {
     }
 
     @Test
-    void theDaemonBuildsBeforeSomebodysEyes() throws Exception {
-        checkout.java("jvm/a", "17", TELL);
+    void daemonOnTerminalBuildsAutomatically() throws Exception {
+        checkout.java("jvm/a", "17", PRINT_ARGS);
         checkout.maven(BUILD);
         checkout.having("script").with("SHELL", "/bin/sh");
         assertThat(onTerminal(DAEMON)).contains("building raftd", "io.raftd.Main");

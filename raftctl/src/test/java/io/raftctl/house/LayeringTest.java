@@ -51,7 +51,14 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Who may know whom, judged by the compiled main classes of all modules. */
+/**
+ * Checks the dependencies of the compiled main classes in all modules. It restricts which layers
+ * and libraries each layer may use, forbids cycles, and keeps the simulated code deterministic.
+ *
+ * <p>A layer is a direct subpackage of {@code io.raftd} or {@code io.raftctl}, together with the
+ * packages below it. The two root packages, the event timeline and the dashboard's subpackages are
+ * separate layers.
+ */
 class LayeringTest {
     private static final String RAFT = "io.raftd.raft";
     private static final String NODE = "io.raftd.node";
@@ -151,7 +158,7 @@ class LayeringTest {
                     .map(module -> Sources.ROOT.resolve(Path.of(module, "target", "classes")))
                     .toList());
 
-    /** What runs in the simulator as it does in the daemon, and turns on one thread. */
+    /** The code that runs on a single thread, both in the daemon and in the simulator. */
     private static final DescribedPredicate<JavaClass> SIMULATED = in(RAFT, NODE, KV);
 
     @Test
@@ -210,7 +217,7 @@ class LayeringTest {
     }
 
     @Test
-    void transportKnowsOnlyTheFramesOfTheClientProtocol() {
+    void transportDoesNotUseClientRequestsOrResponses() {
         check(noClasses()
                 .that(in(TRANSPORT))
                 .should()
@@ -219,7 +226,7 @@ class LayeringTest {
     }
 
     @Test
-    void theCoreKnowsValuesOnly() {
+    void raftCoreUsesOnlyBasicJdkTypes() {
         check(classes()
                 .that(in(RAFT))
                 .should()
@@ -233,7 +240,7 @@ class LayeringTest {
                         "java.util.stream",
                         "java.util.zip",
                         "org.jspecify.annotations"))));
-        // System.arraycopy alone is a function of its arguments.
+        // System.arraycopy is allowed, because it depends only on its arguments.
         check(noClasses()
                 .that(in(RAFT))
                 .should()
@@ -242,9 +249,9 @@ class LayeringTest {
                         .and(JavaAccess.Predicates.target(not(name("arraycopy"))))));
     }
 
-    /** One seed, one run. */
+    /** The same seed must always produce the same simulation. */
     @Test
-    void theSimulatedDrawsNoChanceAndReadsNoClock() {
+    void simulatedCodeUsesNoRandomnessOrClock() {
         check(noClasses()
                 .that(SIMULATED)
                 .should()
@@ -261,7 +268,7 @@ class LayeringTest {
     }
 
     @Test
-    void theSimulatedHasOneThread() {
+    void simulatedCodeIsSingleThreaded() {
         check(noClasses()
                 .that(SIMULATED)
                 .should()
@@ -284,7 +291,7 @@ class LayeringTest {
     }
 
     @Test
-    void theCoreHasNoMonitors() {
+    void raftCoreHasNoSynchronizedBlocks() {
         var core = Path.of("raftd/src/main/java/io/raftd/raft");
         var sources = new Sources()
                 .main()
@@ -298,7 +305,7 @@ class LayeringTest {
     }
 
     @Test
-    void onlyMainEndsTheProcess() {
+    void onlyRootPackagesExitTheProcess() {
         check(noClasses()
                 .that(not(in(DAEMON, RAFTCTL)))
                 .should()

@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The programs, installed and used in folders with an umlaut and a blank, in the locales that cron,
- * ssh and containers give them. A shell script does it all, because the JVM of this test may itself
- * be in a locale that lacks such names.
+ * Tests that raftd and raftctl handle paths with umlauts and spaces in the locales that cron, ssh
+ * and containers typically set. The steps run in a shell script, because the test's own JVM may be
+ * unable to encode such paths.
  */
 class LocaleIT {
     private static final String INSTALL = """
@@ -67,7 +67,7 @@ class LocaleIT {
     private Path temp;
 
     @Test
-    void aNodeHasTheSameDataInEachLocale() throws Exception {
+    void nodeUsesSameDataDirectoryInEveryLocale() throws Exception {
         assertThat(run(INSTALL + DATA))
                 .containsExactly(
                         "1",
@@ -80,7 +80,7 @@ class LocaleIT {
     }
 
     @Test
-    void filesAreFoundByTheirNamesInEachLocale() throws Exception {
+    void findsNonAsciiFileNamesInEveryLocale() throws Exception {
         assertThat(run(INSTALL + FILES))
                 .hasSize(9)
                 .allMatch(line -> line.endsWith("/Müller will be")

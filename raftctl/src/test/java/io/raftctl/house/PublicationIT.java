@@ -10,35 +10,44 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the build has published for the Java that the launchers take here. */
+/**
+ * Tests that the real build produced usable ahead-of-time caches for the Java version that the
+ * launchers select. Without a cache the programs only start more slowly, so no other test would
+ * notice.
+ */
 class PublicationIT {
-    /** The first version whose ahead-of-time caches hold what a rehearsal has taught. */
-    private static final int CACHING = 25;
+    /** The first Java version whose ahead-of-time caches hold profiles from a training run. */
+    private static final int FIRST_AOT_VERSION = 25;
 
-    private static final String ASK = ". common/bin/launch.sh; find_java java && echo $major";
+    private static final String PRINT_JAVA_VERSION =
+            ". common/bin/launch.sh; find_java java && echo $major";
 
-    /** Ends at once if the cache can't be used, be it for another class path or other flags. */
-    private static final String OR_NOTHING = "-XX:AOTMode=on";
+    /**
+     * Makes the JVM exit if it cannot use the cache, for example because the class path or flags
+     * differ.
+     */
+    private static final String REQUIRE_CACHE = "-XX:AOTMode=on";
 
     @TempDir
     private Path temp;
 
     private int java;
 
-    /** Without a cache programs start, too, only later: nothing but this test would tell. */
     @BeforeEach
-    void needsAJavaThatMakesCaches() throws Exception {
-        Outcome asked = run("sh", "-c", "program=test root=$PWD operator_flags=; " + ASK);
+    void assumeJavaSupportsCaches() throws Exception {
+        Outcome asked =
+                run("sh", "-c", "program=test root=$PWD operator_flags=; " + PRINT_JAVA_VERSION);
         java = Integer.parseInt(asked.out().strip());
-        assumeTrue(java >= CACHING, "the launchers take Java " + java + ", not 25 or newer");
+        assumeTrue(
+                java >= FIRST_AOT_VERSION, "the launchers take Java " + java + ", not 25 or newer");
     }
 
     @Test
-    void theRehearsalHasLeftACacheOfEachProgramAndOneOfTheVerbsThatScriptsCall() throws Exception {
+    void buildCreatesCachesForBothProgramsAndKvVerbs() throws Exception {
         Path stage = Sources.ROOT.resolve("raftctl/target/stage");
         for (String name : new String[] {"raftctl", "raftctl-kv", "raftd"}) {
             assertThat(stage.resolve(name + "." + java + ".aot"))
-                    .as("made by the rehearsal in raftctl/src/build/publish")
+                    .as("made by the training run in raftctl/src/build/publish")
                     .isNotEmptyFile();
         }
     }
@@ -46,13 +55,13 @@ class PublicationIT {
     @Test
     void theProgramsStartFromTheirCaches() throws Exception {
         Outcome ctl =
-                run("env", "RAFTCTL_JAVA_OPTS=" + OR_NOTHING, "raftctl/bin/raftctl", "version");
+                run("env", "RAFTCTL_JAVA_OPTS=" + REQUIRE_CACHE, "raftctl/bin/raftctl", "version");
         assertThat(ctl.exit()).as("%s", ctl).isZero();
         Outcome kv = run(
-                "env", "RAFTCTL_JAVA_OPTS=" + OR_NOTHING, "raftctl/bin/raftctl", "kv", "--help");
+                "env", "RAFTCTL_JAVA_OPTS=" + REQUIRE_CACHE, "raftctl/bin/raftctl", "kv", "--help");
         assertThat(kv.exit()).as("%s", kv).isZero();
         Outcome daemon =
-                run("env", "RAFTD_JAVA_OPTS=" + OR_NOTHING, "raftd/bin/raftd", "--version");
+                run("env", "RAFTD_JAVA_OPTS=" + REQUIRE_CACHE, "raftd/bin/raftd", "--version");
         assertThat(daemon.exit()).as("%s", daemon).isZero();
     }
 

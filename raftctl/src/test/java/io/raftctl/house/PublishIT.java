@@ -12,7 +12,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The last step of a build: both programs in a directory of their own, and a link to it. */
+/**
+ * Tests the script {@code publish}, the last step of a build. It copies the jars of both programs
+ * to a new directory and points the link {@code target/stage} at that directory.
+ */
 class PublishIT {
     @TempDir
     private Path machine;
@@ -27,7 +30,7 @@ class PublishIT {
     }
 
     @Test
-    void theStageIsALinkToBothPrograms() throws Exception {
+    void stageLinksToJarsOfBothPrograms() throws Exception {
         var published = publish("one");
         assertThat(stage).isSymbolicLink();
         assertThat(published.resolve("lib")).isDirectoryContaining("glob:**/raftd-0.1.0.jar");
@@ -48,7 +51,7 @@ class PublishIT {
     }
 
     @Test
-    void theOneBeforeAndTheRunningStay() throws Exception {
+    void deletesOldBuildsExceptPreviousAndRunning() throws Exception {
         var one = publish("one");
         var gate = checkout.gate();
         var java = checkout.java("jvm/a", "17", "echo started; read -r _ <\"" + gate + "\"");
@@ -70,7 +73,7 @@ class PublishIT {
     }
 
     @Test
-    void anothersNodeOnThePortIsLeftAlone() throws Exception {
+    void sendsNoRequestsIfTrainingPortIsTaken() throws Exception {
         var asked = machine.resolve("asked");
         checkout.having("rm", "sed", "sleep", "sort");
         checkout.java("jvm/a", "17", """

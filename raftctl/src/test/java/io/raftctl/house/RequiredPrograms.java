@@ -8,14 +8,13 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * Programs that tests need, and that not every machine has: where one is missing the test is
- * skipped with the reason, but fails where {@code -Drequire.shells=true} says that nothing may be
- * missing.
+ * Skips a test if an external program that it needs is not installed. With
+ * {@code -Drequire.shells=true}, the test fails instead.
  */
 public final class RequiredPrograms {
     private RequiredPrograms() {}
 
-    /** Returns where the program is there. */
+    /** Skips or fails the current test unless the program is on the PATH. */
     public static void needs(String program) {
         boolean found = Stream.of(System.getenv().getOrDefault("PATH", "").split(":", -1))
                 .anyMatch(place -> Files.isExecutable(Path.of(place, program)));

@@ -18,17 +18,22 @@ import java.util.stream.StreamSupport;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 
-/** The checkout's own Java sources, parsed but not attributed. */
+/**
+ * The syntax trees of all Java sources in this checkout, for tests that check the code's style.
+ * Types are not resolved.
+ */
 public final class Sources {
     static final List<String> MODULES = List.of("common", "raftd", "raftctl");
 
-    /** The top of the checkout; tests run in a module's directory or in the top itself. */
+    /**
+     * The root directory of the checkout, found by searching upwards from the working directory.
+     */
     public static final Path ROOT = root();
 
     private final Trees trees;
     private final List<Source> all;
 
-    /** One file. */
+    /** One source file. Its path is relative to {@link #ROOT}. */
     record Source(Path path, List<String> lines, CompilationUnitTree unit) {
         boolean isMain() {
             return isIn("src/main");
@@ -78,7 +83,7 @@ public final class Sources {
         return all().filter(Source::isMain);
     }
 
-    /** The lines from {@code tree}'s first to its last, its doc comment left out. */
+    /** Returns the number of lines that {@code tree} spans, without its doc comment. */
     int length(Source source, Tree tree) {
         SourcePositions positions = trees.getSourcePositions();
         return line(source, positions.getEndPosition(source.unit, tree))

@@ -24,12 +24,12 @@ import javax.lang.model.element.Modifier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Holds the sources to the numbers and names that keep them readable. */
+/** Enforces the project's rules for sizes, names and documentation on all Java sources. */
 class TidyTest {
     private static final Pattern BANNED_NAME =
             Pattern.compile(".*(Impl|Utils?|Helper|Manager)|(Abstract|Base)[A-Z].*");
 
-    /** Split, or this file would hold what it looks for. */
+    /** The literals are split so that this file does not match its own pattern. */
     private static final Pattern BANNED_TEXT = Pattern.compile("\\b(TO" + "DO|FIX" + "ME|XX"
             + "X)\\b" + "|@Dis" + "abled\\b|\\bThread\\.sl" + "eep\\b|\\.printStack" + "Trace\\b");
 
@@ -38,16 +38,16 @@ class TidyTest {
                     + "|CONTRIBUTING\\.md|CHANGELOG\\.md|common|raftd|raftctl|completions|man");
 
     private static final Sources SOURCES = new Sources();
-    private static final List<Declared> DECLARED =
+    private static final List<Declaration> DECLARATIONS =
             SOURCES.all().flatMap(TidyTest::declarations).toList();
 
-    /** A type or a method. */
-    private record Declared(Source source, TreePath path) {
+    /** The declaration of a type or a method. */
+    private record Declaration(Source source, TreePath path) {
         Tree tree() {
             return path.getLeaf();
         }
 
-        /** The names of the types around it and its own, dotted. */
+        /** Returns the name, qualified by the enclosing declarations. */
         String name() {
             var names = new ArrayList<String>();
             path.forEach(tree -> {
@@ -64,7 +64,7 @@ class TidyTest {
             return source.path() + "#" + name();
         }
 
-        /** Visible wherever its package is: public itself and so all around it. */
+        /** Returns whether this type and all its enclosing types are public. */
         boolean isPublic() {
             return StreamSupport.stream(path.spliterator(), false).noneMatch(tree -> hides(tree));
         }
@@ -126,7 +126,10 @@ class TidyTest {
                                 ((MethodTree) method.tree()).getParameters().size())));
     }
 
-    /** Messages and other plain values do not count: records, enums, and sealed sets of them. */
+    /**
+     * Records, enums and sealed interfaces do not count, because they are plain values. raftctl is
+     * exempt, because it has one package per feature, whatever the feature's size.
+     */
     @Test
     void packagesHoldFewFiles() {
         var files = SOURCES.main()
@@ -153,11 +156,11 @@ class TidyTest {
     }
 
     @Test
-    void namesSayWhatATypeIs() {
+    void typeNamesHaveNoVaguePrefixOrSuffix() {
         assertThat(types().filter(type -> BANNED_NAME
                         .matcher(((ClassTree) type.tree()).getSimpleName())
                         .matches()))
-                .extracting(Declared::where)
+                .extracting(Declaration::where)
                 .isEmpty();
     }
 
@@ -176,12 +179,12 @@ class TidyTest {
     void publicTypesAreDescribed() {
         assertThat(types().filter(type -> !type.source().isTest() && type.isPublic()))
                 .filteredOn(type -> !isSentence(SOURCES.docComment(type.path())))
-                .extracting(Declared::where)
+                .extracting(Declaration::where)
                 .isEmpty();
     }
 
     @Test
-    void nothingIsLeftUndone() {
+    void sourcesHaveNoWorkMarkersSleepsOrDisabledTests() {
         assertThat(SOURCES.all()
                         .flatMap(source -> IntStream.range(0, source.lines().size())
                                 .filter(i -> BANNED_TEXT
@@ -196,7 +199,7 @@ class TidyTest {
     }
 
     @Test
-    void theTopLevelIsAsDrawn() throws IOException {
+    void rootDirectoryHoldsOnlyExpectedEntries() throws IOException {
         try (var entries = Files.list(Sources.ROOT)) {
             assertThat(entries.map(Path::getFileName).map(Path::toString))
                     .allSatisfy(name -> assertThat(name).matches(TOP_LEVEL));
@@ -220,26 +223,26 @@ class TidyTest {
         };
     }
 
-    private static Stream<Declared> methods() {
-        return DECLARED.stream().filter(declared -> declared.tree() instanceof MethodTree);
+    private static Stream<Declaration> methods() {
+        return DECLARATIONS.stream().filter(declared -> declared.tree() instanceof MethodTree);
     }
 
-    private static Stream<Declared> types() {
-        return DECLARED.stream().filter(declared -> declared.tree() instanceof ClassTree);
+    private static Stream<Declaration> types() {
+        return DECLARATIONS.stream().filter(declared -> declared.tree() instanceof ClassTree);
     }
 
-    private static Stream<Declared> declarations(Source source) {
-        var declarations = Stream.<Declared>builder();
+    private static Stream<Declaration> declarations(Source source) {
+        var declarations = Stream.<Declaration>builder();
         new TreePathScanner<@Nullable Void, @Nullable Void>() {
             @Override
             public @Nullable Void visitClass(ClassTree type, @Nullable Void unused) {
-                declarations.add(new Declared(source, getCurrentPath()));
+                declarations.add(new Declaration(source, getCurrentPath()));
                 return super.visitClass(type, null);
             }
 
             @Override
             public @Nullable Void visitMethod(MethodTree method, @Nullable Void unused) {
-                declarations.add(new Declared(source, getCurrentPath()));
+                declarations.add(new Declaration(source, getCurrentPath()));
                 return super.visitMethod(method, null);
             }
         }.scan(source.unit(), null);

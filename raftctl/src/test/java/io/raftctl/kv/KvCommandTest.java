@@ -27,6 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+/**
+ * Tests the requests, output and exit codes of the {@code raftctl kv} verbs against a fake cluster.
+ */
 class KvCommandTest {
     private final FakeCluster cluster = new FakeCluster();
     private final List<Request> requests = new CopyOnWriteArrayList<>();
@@ -66,7 +69,7 @@ class KvCommandTest {
     }
 
     @Test
-    void theValueIsTakenExactlyFromWhereItIs() throws IOException {
+    void putSendsExactBytesFromArgumentStdinOrFile() throws IOException {
         Path file = Files.write(dir.resolve("value"), new byte[] {0, (byte) 0xff, '\n'});
         Cli cli = answering(OpCase.PUT, written(1));
         cli.stdin("from stdin\n").run("kv", "put", "k", "-");
@@ -110,7 +113,7 @@ class KvCommandTest {
     }
 
     @Test
-    void bytesThatAreNoTextAreInBase64Only() {
+    void jsonShowsBinaryValueOnlyAsBase64() {
         Answer answer = new Answer(got("").response(), new byte[] {(byte) 0xff, 0});
         Result result = answering(OpCase.GET, answer).run("kv", "get", "k", "-o", "json");
         assertThat(result.json().get("value").isJsonNull()).isTrue();
@@ -119,7 +122,7 @@ class KvCommandTest {
     }
 
     @Test
-    void noSuchKeyIs7() {
+    void missingKeyExitsWith7() {
         Cli cli = answering(OpCase.GET, Answer.failed(ErrorCode.NOT_FOUND, "no"));
         Result result = cli.run("kv", "get", "k", "-o", "json");
         assertThat(result.exit()).isEqualTo(7);
@@ -128,7 +131,7 @@ class KvCommandTest {
     }
 
     @Test
-    void delIsUnchangedWhenThereWasNothing() {
+    void delPrintsUnchangedOnlyForMissingKey() {
         assertThat(answering(OpCase.DELETE, written(4)).run("kv", "del", "k").out())
                 .isEqualTo("unchanged\n");
         Answer existed = Answer.of(Response.newBuilder()
@@ -140,7 +143,7 @@ class KvCommandTest {
     }
 
     @Test
-    void casSendsWhatIsExpected() {
+    void casSendsItsCondition() {
         Cli cli = answering(OpCase.COMPARE_AND_SET, written(8));
         assertThat(cli.run("kv", "cas", "k", "--expect", "old", "new").out()).isEqualTo("8\n");
         cli.run("kv", "cas", "k", "--expect-revision", "4", "new");
@@ -152,7 +155,7 @@ class KvCommandTest {
     }
 
     @Test
-    void casThatDoesNotFitIs7() {
+    void failedCasExitsWith7() {
         Answer failed = Answer.failed(ErrorCode.COMPARE_FAILED, "the value is another");
         Result result =
                 answering(OpCase.COMPARE_AND_SET, failed).run("kv", "cas", "k", "--absent", "v");
@@ -188,7 +191,7 @@ class KvCommandTest {
     }
 
     @Test
-    void scanGoesOnPageByPage() {
+    void scanFetchesAllPages() {
         cluster.on(OpCase.SCAN, (node, request, body) -> {
             requests.add(request);
             boolean first = request.getScan().getAfter().isEmpty();
@@ -220,7 +223,7 @@ class KvCommandTest {
     }
 
     @Test
-    void aLongValueIsCutBetweenCharacters() {
+    void scanTruncatesLongValueAtCharacterBoundary() {
         ByteString value = ByteString.copyFromUtf8("a" + "é".repeat(60));
         Item item = item("k").toBuilder().setValue(value).build();
         Cli cli = answering(
@@ -231,7 +234,7 @@ class KvCommandTest {
     }
 
     @Test
-    void scanOfNothingIsAnEmptyListing() {
+    void scanWithoutMatchesPrintsEmptyListing() {
         Answer empty = Answer.of(Response.newBuilder().setPage(Page.newBuilder()));
         Cli cli = answering(OpCase.SCAN, empty);
         assertThat(cli.run("kv", "scan").out()).isEqualTo("KEY  REVISION  VERSION  VALUE\n");
@@ -241,7 +244,7 @@ class KvCommandTest {
     }
 
     @Test
-    void scanHasALimit() {
+    void scanStopsAtLimit() {
         Answer page = Answer.of(Response.newBuilder()
                 .setPage(Page.newBuilder().addItems(item("a")).setMore(true)));
         Cli cli = answering(OpCase.SCAN, page);
@@ -256,7 +259,7 @@ class KvCommandTest {
     @EnumSource(
             value = ErrorCode.class,
             names = {"TOO_LARGE", "INVALID", "NO_SPACE", "CORRUPT", "REFUSED"})
-    void aDefiniteAnswerIsTheExitCode(ErrorCode code) {
+    void serverErrorDeterminesExitCode(ErrorCode code) {
         Result result = answering(OpCase.PUT, Answer.failed(code, "because"))
                 .run("kv", "put", "k", "v", "-o", "json");
         assertThat(result.exit()).isEqualTo(code.exit());
@@ -265,14 +268,14 @@ class KvCommandTest {
     }
 
     @Test
-    void anOutcomeThatStaysUnknownIs10() {
+    void unknownOutcomeExitsWith10() {
         Result result = answering(OpCase.PUT, Answer.failed(ErrorCode.UNKNOWN_OUTCOME, "lost"))
                 .run("kv", "put", "k", "v");
         assertThat(result.exit()).isEqualTo(10);
     }
 
     @Test
-    void withoutALeaderWritesEndWith4() {
+    void writeWithoutLeaderExitsWith4() {
         Result result = answering(OpCase.PUT, Answer.failed(ErrorCode.NO_LEADER, "none"))
                 .run("kv", "put", "k", "v");
         assertThat(result.exit()).isEqualTo(4);

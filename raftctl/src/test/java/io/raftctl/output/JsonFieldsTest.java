@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
+/** Tests reading the members of a JSON object with {@link JsonFields}. */
 class JsonFieldsTest {
     @Test
-    void whatJsonWritesIsRead() {
+    void readsEveryTypeThatJsonWrites() {
         String text = Json.object(json -> json.put("text", "a\"\u00e9\n")
                 .put("none", (String) null)
                 .put("number", Long.MAX_VALUE)
@@ -37,7 +38,7 @@ class JsonFieldsTest {
     }
 
     @Test
-    void whatIsMissingOrOfAnotherKindIsNamed() {
+    void rejectsMissingMembersWrongTypesAndNonObjects() {
         JsonFields parsed =
                 JsonFields.of("{\"a\":1.5,\"b\":{},\"c\":[1,{}],\"d\":null,\"e\":1e99}");
         List<Consumer<JsonFields>> wrong = List.of(

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** Tests the exact text that raftctl's JSON writer produces. */
 class JsonTest {
     @Test
-    void whatIsUnknownIsNullNotMissing() {
+    void writesUnknownValuesAsNull() {
         assertThat(Json.object(json -> json.put("text", (String) null)
                         .put("number", (Long) null)
                         .put("whole", (Integer) null)
@@ -20,13 +21,13 @@ class JsonTest {
     }
 
     @Test
-    void numbersAreNumbers() {
+    void writesLongsExactlyAndRoundsDoubles() {
         assertThat(Json.object(json -> json.put("big", Long.MAX_VALUE).put("rate", 1234.56)))
                 .isEqualTo("{\"schema\":1,\"big\":9223372036854775807,\"rate\":1234.6}");
     }
 
     @Test
-    void nestedThingsKeepTheirOrder() {
+    void keepsOrderInNestedObjectsAndArrays() {
         assertThat(Json.object(json -> json.object("o", () -> json.put("b", 1).put("a", 2))
                         .array("rows", List.of(1, 2), (row, n) -> row.put("n", n))
                         .array("none", List.of(), (row, none) -> {})))
@@ -41,7 +42,7 @@ class JsonTest {
     }
 
     @Test
-    void bytesComeTwice() {
+    void writesBytesAsTextAndBase64() {
         assertThat(Json.object(json -> json.bytes("k", new byte[] {'a'})))
                 .isEqualTo("{\"schema\":1,\"k\":\"a\",\"kBase64\":\"YQ==\"}");
         assertThat(Json.object(json -> json.bytes("k", new byte[] {(byte) 0x80})))

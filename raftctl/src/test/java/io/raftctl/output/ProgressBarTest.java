@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/** Tests the text of the progress bar, including its edge cases. */
 class ProgressBarTest {
     @ParameterizedTest
     @CsvSource({
@@ -15,7 +16,7 @@ class ProgressBarTest {
         "0,0,[####################] 100%",
         "-1,10,[....................]   0%"
     })
-    void isOfOneWidthAndFullOnlyAtTheEnd(long done, long total, String bar) {
+    void hasFixedWidthAndIsFullOnlyWhenDone(long done, long total, String bar) {
         assertThat(ProgressBar.of(done, total)).isEqualTo(bar);
     }
 }

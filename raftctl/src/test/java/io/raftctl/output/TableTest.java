@@ -6,6 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
+/** Tests the layout of text tables: column widths, headers, empty cells and colours. */
 class TableTest {
     private record Pet(String name, @Nullable Integer legs) {}
 
@@ -30,19 +31,19 @@ class TableTest {
     }
 
     @Test
-    void wideHasItsOwnColumns() {
+    void wideFormatReplacesNarrowColumns() {
         assertThat(table(true, false, false).render(List.of(new Pet("salamander", 4))))
                 .isEqualTo("salamander  4  a longer note\n");
     }
 
     @Test
-    void whatIsNotThereShowsAsADash() {
+    void printsDashForNullOrEmptyCell() {
         assertThat(table(false, false, false).render(List.of(new Pet("", null))))
                 .isEqualTo("-  -  short\n");
     }
 
     @Test
-    void headersComeOnceAndColumnsOnlyGrow() {
+    void laterBatchesOmitHeadersAndKeepColumnWidths() {
         Table<Pet> table = table(false, true, false);
         assertThat(table.render(List.of(new Pet("elephant", 4))))
                 .isEqualTo("NAME      LEGS  NOTE\nelephant  4     short\n");
@@ -57,7 +58,7 @@ class TableTest {
     }
 
     @Test
-    void charactersCountNotTheirCodeUnits() {
+    void measuresWidthInCodePoints() {
         assertThat(table(false, false, false).render(List.of(new Pet("🦔", 4), new Pet("ox", 4))))
                 .isEqualTo("🦔   4  short\nox  4  short\n");
     }

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+/** Tests how bytes, sizes, durations and times are formatted for display. */
 class TextTest {
     @Test
-    void noByteReachesTheTerminalAsACommand() {
+    void escapesControlCharactersAndInvalidUtf8() {
         assertThat(printable("plain é 世")).isEqualTo("plain é 世");
         assertThat(printable("\033[2J\r\n\t\0")).isEqualTo("\\x1b[2J\\x0d\\x0a\\x09\\x00");
         assertThat(printable("a\\b")).isEqualTo("a\\x5cb");
@@ -20,7 +21,7 @@ class TextTest {
     }
 
     @Test
-    void sizesHaveTwoDigitsOrMore() {
+    void formatsSizesInBinaryUnits() {
         assertThat(Text.size(0)).isEqualTo("0B");
         assertThat(Text.size(1023)).isEqualTo("1023B");
         assertThat(Text.size(1024)).isEqualTo("1.0KiB");
@@ -39,7 +40,7 @@ class TextTest {
     }
 
     @Test
-    void whatIsExactIsNotRounded() {
+    void exactDurationsAreNotRounded() {
         assertThat(Text.exactly(990)).isEqualTo("990ms");
         assertThat(Text.exactly(2000)).isEqualTo("2s");
         assertThat(Text.exactly(2001)).isEqualTo("2001ms");

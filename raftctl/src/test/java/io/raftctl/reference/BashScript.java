@@ -9,14 +9,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Completion in bash: tables of what there is, and a walk along the words. */
+/**
+ * Generates the bash completion script of a program, by filling a template with tables of its
+ * verbs, options and values.
+ */
 final class BashScript {
     private BashScript() {}
 
     static String of(Program program) {
         return new ScriptTemplate("bash", program)
-                .block("TAKES", takes(program))
-                .block("PLACES", program.verbs().flatMap(v -> place(program, v)).toList())
+                .block("TAKES", valueCases(program))
+                .block(
+                        "PLACES",
+                        program.verbs().flatMap(v -> verbCase(program, v)).toList())
                 .word("GLOBALS", names(program.globals()))
                 .word("KEPT", program.isLive() ? "kept=() " : "")
                 .word(
@@ -33,17 +38,20 @@ final class BashScript {
                 .filled();
     }
 
-    /** The options of a verb's own first, as they are what is meant there. */
-    private static List<String> takes(Program program) {
+    /**
+     * Returns the case branches for options that take a value. A verb's own options come first, so
+     * that they override global options of the same name.
+     */
+    private static List<String> valueCases(Program program) {
         List<String> lines = new ArrayList<>();
         program.verbs()
                 .forEach(verb -> program.own(verb)
-                        .forEach(flag -> takes(lines, "'" + verb.path() + ":%s'", flag)));
-        program.globals().forEach(flag -> takes(lines, "*:%s", flag));
+                        .forEach(flag -> valueCases(lines, "'" + verb.path() + ":%s'", flag)));
+        program.globals().forEach(flag -> valueCases(lines, "*:%s", flag));
         return lines;
     }
 
-    private static void takes(List<String> lines, String pattern, Flag flag) {
+    private static void valueCases(List<String> lines, String pattern, Flag flag) {
         if (flag.takesValue()) {
             lines.add("    %s) values='%s' ;;"
                     .formatted(
@@ -52,7 +60,7 @@ final class BashScript {
         }
     }
 
-    private static Stream<String> place(Program program, Verb verb) {
+    private static Stream<String> verbCase(Program program, Verb verb) {
         List<String> parts = new ArrayList<>();
         if (!verb.verbs().isEmpty()) {
             parts.add("verbs='%s'"

@@ -13,11 +13,14 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** What picocli knows of a command, in a manual page. */
+/** Converts picocli's model of a command into parts of a manual page. */
 final class CommandPage {
     private CommandPage() {}
 
-    /** For the heading: the first sentence, beginning small and without its full stop. */
+    /**
+     * Returns the first line of the description for the NAME section, with a lower-case initial and
+     * no full stop.
+     */
     static String summary(CommandSpec spec) {
         String text = spec.usageMessage().description()[0];
         return text.substring(0, 1).toLowerCase(Locale.ROOT)
@@ -37,7 +40,7 @@ final class CommandPage {
                 .strip();
     }
 
-    /** The lines behind "Examples:", without their indentation. */
+    /** Returns the help lines after "Examples:", without their indentation. */
     static List<String> examples(CommandSpec spec) {
         return Arrays.stream(spec.usageMessage().footer())
                 .dropWhile(line -> !line.equals("Examples:"))
@@ -66,7 +69,10 @@ final class CommandPage {
         });
     }
 
-    /** As picocli has formatted it, unlike what it knows of commands. */
+    /**
+     * Returns the description of an argument. Unlike a command's description, it is already
+     * formatted by picocli.
+     */
     private static String text(ArgSpec arg) {
         return String.join(" ", arg.description());
     }

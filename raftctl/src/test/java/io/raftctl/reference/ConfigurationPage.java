@@ -4,9 +4,9 @@ import io.raftd.DaemonFacts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The manual page raftd.toml(5). */
+/** Generates the manual page raftd.toml(5) from the daemon's list of settings. */
 final class ConfigurationPage {
-    /** A whole file. */
+    /** A complete configuration file for the EXAMPLES section. */
     static final List<String> EXAMPLE = List.of(
             "id = \"n1\"",
             "listen = \"10.0.0.1:7001\"",
@@ -38,7 +38,7 @@ final class ConfigurationPage {
         for (DaemonFacts.Key key : DaemonFacts.keys()) {
             page.item(
                     Roff.bold(key.name()) + " = " + form(key.parameter()),
-                    (key.description() + " " + more(key)).strip());
+                    (key.description() + " " + defaultAndBounds(key)).strip());
         }
         page.section("UNITS")
                 .paragraph("A duration is a whole number and one of "
@@ -72,7 +72,7 @@ final class ConfigurationPage {
                 };
     }
 
-    private static String more(DaemonFacts.Key key) {
+    private static String defaultAndBounds(DaemonFacts.Key key) {
         String fallback = key.fallback() == null
                 ? key.parameter() == null ? "Default: false." : ""
                 : "Default: " + key.fallback() + ".";

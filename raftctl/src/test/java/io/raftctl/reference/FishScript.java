@@ -8,7 +8,10 @@ import io.raftctl.reference.Program.Verb;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Completion in fish: tables of what there is, and a walk along the words. */
+/**
+ * Generates the fish completion script of a program, by filling a template with tables of its
+ * verbs, options and values.
+ */
 final class FishScript {
     private FishScript() {}
 
@@ -24,7 +27,7 @@ final class FishScript {
         List<String> globals = new ArrayList<>();
         program.globals().forEach(flag -> option(globals, "    ", flag));
         return new ScriptTemplate("fish", program)
-                .block("TAKES", takes(program))
+                .block("TAKES", valueCases(program))
                 .block("VERBS", verbs)
                 .block("OPTIONS", options)
                 .block("GLOBALS", globals)
@@ -42,16 +45,16 @@ final class FishScript {
                 .filled();
     }
 
-    private static List<String> takes(Program program) {
+    private static List<String> valueCases(Program program) {
         List<String> lines = new ArrayList<>();
         program.verbs()
                 .forEach(verb -> program.own(verb)
-                        .forEach(flag -> takes(lines, "'" + verb.path() + ":%s'", flag)));
-        program.globals().forEach(flag -> takes(lines, "'*:%s'", flag));
+                        .forEach(flag -> valueCases(lines, "'" + verb.path() + ":%s'", flag)));
+        program.globals().forEach(flag -> valueCases(lines, "'*:%s'", flag));
         return lines;
     }
 
-    private static void takes(List<String> lines, String pattern, Flag flag) {
+    private static void valueCases(List<String> lines, String pattern, Flag flag) {
         if (flag.takesValue()) {
             lines.add(flag.names().stream()
                     .map(pattern::formatted)

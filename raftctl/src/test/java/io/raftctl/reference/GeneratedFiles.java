@@ -4,11 +4,11 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The files that are made from the commands. */
+/** Generates all completion scripts and manual pages from the command definitions. */
 final class GeneratedFiles {
     private GeneratedFiles() {}
 
-    /** Their contents, by their paths below the top of the checkout. */
+    /** Returns the content of each file, keyed by its path relative to the checkout. */
     static Map<Path, String> files() {
         Map<Path, String> files = new LinkedHashMap<>();
         for (Program program : new Program[] {Programs.raftctl(), Programs.raftd()}) {

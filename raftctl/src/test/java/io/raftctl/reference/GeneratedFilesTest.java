@@ -16,15 +16,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is generated from the commands is in the checkout as they are now. */
+/**
+ * Tests that the checked-in completion scripts and manual pages match the current command
+ * definitions.
+ */
 class GeneratedFilesTest {
-    /** Makes the files anew, to be read before they are kept. */
+    /** The command that regenerates the files. Review its changes before you commit them. */
     private static final String COMMAND = "mvn -q -B -pl raftctl -am test"
             + " -Dtest=GeneratedFilesTest -Dsurefire.failIfNoSpecifiedTests=false"
             + " -Dgenerated.update=true";
 
     @TestFactory
-    Stream<DynamicTest> theFilesAreAsTheCommands() {
+    Stream<DynamicTest> checkedInFilesAreUpToDate() {
         return GeneratedFiles.files().entrySet().stream()
                 .map(file -> dynamicTest(
                         file.getKey().toString(), () -> check(file.getKey(), file.getValue())));
@@ -37,12 +40,12 @@ class GeneratedFilesTest {
             Files.writeString(file, content);
         }
         assertThat(Files.exists(file) ? Files.readString(file) : "")
-                .as("%s is not what the commands make of it; make it anew with: %s", path, COMMAND)
+                .as("%s is out of date; regenerate it with: %s", path, COMMAND)
                 .isEqualTo(content);
     }
 
     @Test
-    void nothingElseIsThere() throws IOException {
+    void directoriesHoldOnlyGeneratedFiles() throws IOException {
         for (String directory : new String[] {"completions", "man"}) {
             try (Stream<Path> files = Files.list(Sources.ROOT.resolve(directory))) {
                 assertThat(files.map(Sources.ROOT::relativize))
@@ -52,14 +55,17 @@ class GeneratedFilesTest {
     }
 
     @Test
-    void theExampleOfAConfigurationIsOne(@TempDir Path directory) throws IOException {
+    void exampleConfigurationIsValid(@TempDir Path directory) throws IOException {
         Path file = Files.write(directory.resolve("raftd.toml"), ConfigurationPage.EXAMPLE);
         DaemonFacts.checkConfiguration(file);
     }
 
-    /** A flag's variable is named where the flag is read. */
+    /**
+     * Compares the manual page with the environment variables that the source of {@code Globals}
+     * reads.
+     */
     @Test
-    void everyVariableIsOnThePage() throws IOException {
+    void manualPageListsEveryEnvironmentVariable() throws IOException {
         Path globals = Path.of("raftctl/src/main/java/io/raftctl/cli/Globals.java");
         TreeSet<String> read = new TreeSet<>();
         Pattern.compile("\\b(?:or\\(\\w+, |variable\\()\"([A-Z_]+)\"")

@@ -9,22 +9,23 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * A command line as a shell completes it.
+ * The verbs, options and arguments of a program, from which its completion scripts are generated.
  *
- * @param section of its manual page
- * @param conditions what can be waited for
+ * @param section the section number of the program's manual page
+ * @param conditions the conditions that {@code raftctl wait} accepts; empty for raftd
  */
 record Program(String name, int section, Verb root, List<String> conditions) {
-    /** Tells what may be given to an option or argument of the verb at a path. */
-    interface Knowledge {
+    /** Decides how to complete the value of an option or argument of the verb at {@code path}. */
+    interface ValueRules {
         ValueCompletion values(String path, ArgSpec arg);
     }
 
     /**
-     * A command.
+     * A command and its subcommands.
      *
-     * @param path the words behind the program's name that lead to it
-     * @param summary a sentence without its full stop
+     * @param path the words after the program's name that select the command, such as {@code kv
+     *     put}
+     * @param summary one sentence, without its full stop
      */
     record Verb(
             String path,
@@ -36,7 +37,7 @@ record Program(String name, int section, Verb root, List<String> conditions) {
             return path.substring(path.lastIndexOf(' ') + 1);
         }
 
-        /** This one and all below it, each before those below. */
+        /** Returns this verb and all its descendants, parents first. */
         Stream<Verb> all() {
             return Stream.concat(Stream.of(this), verbs.stream().flatMap(Verb::all));
         }
@@ -45,7 +46,7 @@ record Program(String name, int section, Verb root, List<String> conditions) {
     /**
      * An option.
      *
-     * @param label of its value; empty: it takes none
+     * @param label the placeholder for its value, or empty if it takes no value
      */
     record Flag(List<String> names, String label, ValueCompletion values, String summary) {
         boolean takesValue() {
@@ -53,31 +54,31 @@ record Program(String name, int section, Verb root, List<String> conditions) {
         }
     }
 
-    /** What is neither verb nor option. */
+    /** A positional argument. */
     record Argument(String label, boolean optional, boolean repeated, ValueCompletion values) {}
 
-    static Program of(CommandSpec spec, int section, List<String> conditions, Knowledge knowledge) {
-        return new Program(spec.name(), section, verb("", spec, knowledge), conditions);
+    static Program of(CommandSpec spec, int section, List<String> conditions, ValueRules rules) {
+        return new Program(spec.name(), section, verb("", spec, rules), conditions);
     }
 
-    /** The options of the root, which go with most verbs. */
+    /** Returns the options of the root command, which most verbs inherit. */
     List<Flag> globals() {
         return root.flags;
     }
 
-    /** The options of a verb that are not the root's, or not as the root has them. */
+    /** Returns the options that a verb adds or redefines. */
     List<Flag> own(Verb verb) {
         return verb.path.isEmpty()
                 ? List.of()
                 : verb.flags.stream().filter(flag -> !globals().contains(flag)).toList();
     }
 
-    /** Whether the verb takes all of the root's options. */
+    /** Returns whether the verb accepts all global options unchanged. */
     boolean hasGlobals(Verb verb) {
         return verb.flags.containsAll(globals());
     }
 
-    /** Whether it has values that the cluster is asked for. */
+    /** Returns whether completion fetches some values from a running cluster. */
     boolean isLive() {
         return !conditions.isEmpty();
     }
@@ -86,15 +87,20 @@ record Program(String name, int section, Verb root, List<String> conditions) {
         return root.all();
     }
 
-    /** What can be waited for and takes a value: with a node's id, or with something else. */
-    List<String> conditions(boolean ofNodes) {
+    /**
+     * Returns the names of the wait conditions that take a value.
+     *
+     * @param withNodeId true selects the conditions that take a node id, and false selects the
+     *     others
+     */
+    List<String> conditions(boolean withNodeId) {
         return conditions.stream()
-                .filter(form -> form.contains("=") && form.endsWith("=ID") == ofNodes)
+                .filter(form -> form.contains("=") && form.endsWith("=ID") == withNodeId)
                 .map(form -> form.substring(0, form.indexOf('=')))
                 .toList();
     }
 
-    /** The same program, with one verb in another's stead. */
+    /** Returns a copy in which {@code verb} replaces the top-level verb with the same path. */
     Program with(Verb verb) {
         List<Verb> verbs = root.verbs.stream()
                 .map(old -> old.path.equals(verb.path) ? verb : old)
@@ -106,12 +112,12 @@ record Program(String name, int section, Verb root, List<String> conditions) {
                 conditions);
     }
 
-    private static Verb verb(String path, CommandSpec spec, Knowledge knowledge) {
+    private static Verb verb(String path, CommandSpec spec, ValueRules rules) {
         List<Verb> verbs = new ArrayList<>();
         for (CommandLine line : spec.subcommands().values()) {
             CommandSpec below = line.getCommandSpec();
             if (!below.usageMessage().hidden()) {
-                verbs.add(verb((path + " " + below.name()).strip(), below, knowledge));
+                verbs.add(verb((path + " " + below.name()).strip(), below, rules));
             }
         }
         return new Verb(
@@ -119,27 +125,27 @@ record Program(String name, int section, Verb root, List<String> conditions) {
                 summary(spec.usageMessage().description()),
                 spec.options().stream()
                         .filter(option -> !option.hidden())
-                        .map(option -> flag(path, option, knowledge))
+                        .map(option -> flag(path, option, rules))
                         .toList(),
                 spec.positionalParameters().stream()
                         .map(arg -> new Argument(
                                 arg.paramLabel(),
                                 arg.arity().min() == 0,
                                 arg.arity().max() > 1,
-                                knowledge.values(path, arg)))
+                                rules.values(path, arg)))
                         .toList(),
                 verbs);
     }
 
-    private static Flag flag(String path, OptionSpec option, Knowledge knowledge) {
+    private static Flag flag(String path, OptionSpec option, ValueRules rules) {
         List<String> names = List.of(option.names());
         String summary = summary(option.description());
         return option.arity().max() == 0
                 ? new Flag(names, "", ValueCompletion.UNKNOWN, summary)
-                : new Flag(names, option.paramLabel(), knowledge.values(path, option), summary);
+                : new Flag(names, option.paramLabel(), rules.values(path, option), summary);
     }
 
-    /** The first sentence, without what is in parentheses at its end. */
+    /** Returns the first sentence, without a trailing remark in parentheses. */
     private static String summary(String[] description) {
         String text = description.length == 0 ? "" : description[0];
         return text.replaceFirst("(?s)[.] .*|[.]$", "").replaceFirst(" \\([^)]*\\)$", "");

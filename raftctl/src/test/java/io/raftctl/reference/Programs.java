@@ -10,12 +10,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.ArgSpec;
 
-/** Our programs, and what their values are. */
+/**
+ * Describes raftctl and raftd for the generators of completion scripts, and defines how each kind
+ * of value is completed.
+ */
 final class Programs {
-    /** The shells that there are scripts for. */
+    /** The shells that have completion scripts. */
     static final List<String> SHELLS = List.of("bash", "zsh", "fish");
 
-    /** What of raftctl's values a shell can't know: new, numbers, and places in the network. */
+    /** The labels of values that cannot be completed, such as new names, numbers and addresses. */
     private static final Set<String> OPAQUE = Set.of(
             "ADDR",
             "B",
@@ -61,7 +64,7 @@ final class Programs {
                 .orElseThrow();
     }
 
-    /** A verb as something to be explained. */
+    /** Returns a verb as a topic of {@code raftctl help}, without its options and arguments. */
     private static Verb topic(String above, Verb verb) {
         String path = above + " " + verb.name();
         return new Verb(

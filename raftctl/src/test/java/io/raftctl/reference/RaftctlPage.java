@@ -13,9 +13,9 @@ import java.util.TreeMap;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** The manual page raftctl(1). */
+/** Generates the manual page raftctl(1) from the command definitions. */
 final class RaftctlPage {
-    /** What is read of the environment, and what for. */
+    /** The environment variables that raftctl reads, with their descriptions. */
     static final Map<String, String> VARIABLES = new TreeMap<>(Map.ofEntries(
             Map.entry("RAFTCTL_ENDPOINTS", "As `--endpoints`."),
             Map.entry("RAFTCTL_CLUSTER", "As `--cluster`."),

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** The manual page raftd(8). */
+/** Generates the manual page raftd(8) from the daemon's options and exit codes. */
 final class RaftdPage {
     private RaftdPage() {}
 

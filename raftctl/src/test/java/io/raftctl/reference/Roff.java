@@ -7,28 +7,28 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A manual page under way, in the man macros that groff and mandoc share. Text is plain: what
- * stands between backquotes is set in bold.
+ * Builds a manual page with the man macros that both groff and mandoc support. The input is plain
+ * text, in which backquotes mark bold words.
  */
 final class Roff {
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
-    /** What a verb's usage puts in capitals is filled in by the reader. */
+    /** Matches an upper-case placeholder in a usage line, such as {@code FILE}. */
     private static final Pattern PLACEHOLDER = Pattern.compile("[A-Z]{2,}|\\b[A-Z]\\b");
 
-    /** A word or more, and at some distance what is said of it. */
+    /** Matches a term and its explanation, separated by two or more spaces. */
     private static final Pattern EXPLAINED = Pattern.compile("(\\S.*?) {2,}(\\S.*)");
 
     /** The width of text on a terminal of 80 columns. */
     private static final int WIDTH = 71;
 
-    /** Of the lines of the page's source. */
+    /** The maximum length of a text line in the roff source. */
     private static final int SOURCE_WIDTH = 79;
 
     private final StringBuilder page = new StringBuilder();
     private boolean atHeading;
 
-    /** {@code section} as in raftctl(1). */
+    /** Starts a page. {@code section} is the manual section, such as the 1 in raftctl(1). */
     Roff(String name, int section, String summary) {
         page.append(".\\\" Generated from the commands, and compared with them by a test.\n")
                 .append(".TH %s %d \"\" raftd \"raftd manual\"\n"
@@ -50,17 +50,17 @@ final class Roff {
         return this;
     }
 
-    /** The next paragraph. */
+    /** Adds a paragraph. */
     Roff paragraph(String text) {
         return gap().text(text);
     }
 
-    /** Below a heading there is one anyway. */
+    /** Adds a paragraph break, except directly after a heading. */
     private Roff gap() {
         return atHeading ? this : line(".PP");
     }
 
-    /** Text that goes on where the page is; a sentence begins a line of the source. */
+    /** Adds text to the current paragraph. Each sentence starts a new source line. */
     Roff text(String text) {
         for (String sentence : rich(text).split("(?<=[.]) (?=[A-Z])", -1)) {
             String rest = sentence;
@@ -75,7 +75,10 @@ final class Roff {
         return this;
     }
 
-    /** A description of picocli's: prose, with tables that are indented. */
+    /**
+     * Adds the description of a command. Indented lines form tables, and the other lines form
+     * paragraphs.
+     */
     Roff description(List<String> lines) {
         List<String> prose = new ArrayList<>();
         List<String> table = new ArrayList<>();
@@ -119,7 +122,7 @@ final class Roff {
         }
     }
 
-    /** A command line, with what the reader fills in in italics. */
+    /** Adds a usage line, with its placeholders in italics. */
     Roff synopsis(String usage) {
         String[] words = usage.split(" ", -1);
         StringBuilder line = new StringBuilder();
@@ -133,12 +136,15 @@ final class Roff {
         return gap().line(guarded(line.toString()));
     }
 
-    /** An option, or something else that is explained; {@code tag} comes from this class. */
+    /**
+     * Adds a list item, such as an option. {@code tag} must already be roff, for example from
+     * {@link #bold}.
+     */
     Roff item(String tag, String text) {
         return line(".TP").line(guarded(tag)).text(text);
     }
 
-    /** Lines as they are. */
+    /** Adds preformatted lines. */
     Roff verbatim(List<String> lines) {
         gap().line(".EX");
         lines.forEach(line -> line(guarded(escaped(line))));
@@ -146,8 +152,8 @@ final class Roff {
     }
 
     /**
-     * Command lines, some with a comment at some distance. Where one would not fit, the comments
-     * stand above, and a command goes on in the next line.
+     * Adds example commands, which may have trailing comments. If any line is too wide, all
+     * comments move above their commands, and long commands wrap with a backslash.
      */
     Roff commands(List<String> lines) {
         if (lines.stream().allMatch(line -> line.length() <= WIDTH)) {
@@ -172,7 +178,10 @@ final class Roff {
         return verbatim(all);
     }
 
-    /** The space before an option or behind an operator, if it is far enough, else the last. */
+    /**
+     * Returns the index of the space at which to wrap a command. It prefers a space before an
+     * option or after {@code &&}, unless that leaves a very short line.
+     */
     private static int breakOf(String command) {
         int option = command.lastIndexOf(" -", WIDTH - 2);
         int operator = command.lastIndexOf("&& ", WIDTH - 4) + 2;
@@ -180,7 +189,7 @@ final class Roff {
         return good > WIDTH / 3 ? good : command.lastIndexOf(' ', WIDTH - 2);
     }
 
-    /** What is typed, but for what the reader fills in. */
+    /** Formats literal text in bold and placeholders in italics. */
     private static String tag(String text) {
         return "\\fB" + placeholders(text).replace("\\fR", "\\fB") + "\\fR";
     }
@@ -193,7 +202,7 @@ final class Roff {
         return "\\fI" + escaped(text) + "\\fR";
     }
 
-    /** The words in capitals in italics. */
+    /** Formats upper-case words in italics. */
     static String placeholders(String text) {
         Matcher matcher = PLACEHOLDER.matcher(text);
         StringBuilder all = new StringBuilder();
@@ -227,7 +236,7 @@ final class Roff {
                 .replace("~", "\\(ti");
     }
 
-    /** What begins with a dot would be a request. */
+    /** Escapes a leading dot, which roff would treat as a command. */
     private static String guarded(String line) {
         return line.startsWith(".") ? "\\&" + line : line;
     }

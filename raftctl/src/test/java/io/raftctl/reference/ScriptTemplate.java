@@ -11,9 +11,11 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The part of a shell's script that is the same for every program. A line that is one word in
- * capitals gives way to a block, other words in capitals to a text. What is between {@code #if
- * live} and {@code #end}, or {@code #else}, is only for programs that can be asked for values.
+ * Fills in the template of a completion script for one shell and one program.
+ *
+ * <p>Placeholders are upper-case words. {@link #block} replaces a whole line, and {@link #word}
+ * replaces text within lines. The directives {@code #if live}, {@code #else} and {@code #end}
+ * select lines depending on whether the program can fetch values from a cluster.
  */
 final class ScriptTemplate {
     private final List<String> lines;

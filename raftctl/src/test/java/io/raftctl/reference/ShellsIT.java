@@ -23,9 +23,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The scripts in real shells, and the pages in man. */
+/**
+ * Tests the completion scripts in real bash, zsh and fish, and renders the manual pages with man.
+ */
 class ShellsIT {
-    /** A raftctl that writes down how it was called, and knows one value of each kind. */
+    /** A fake raftctl that logs its arguments, and answers {@code __complete} with one value. */
     private static final String FAKE = """
         #!/bin/sh
         if [ "$1" = __complete ]; then
@@ -38,7 +40,10 @@ class ShellsIT {
         echo >>"$CALLS"
         """;
 
-    /** What is typed, and what the shell makes of it. Files only come where they belong. */
+    /**
+     * Pairs of typed keys and the arguments that raftctl must receive. File names must be completed
+     * only where a file is expected.
+     */
     private static final List<Map.Entry<String, String>> TYPED = List.of(
             Map.entry("mem\tli\t", "<member><list>"),
             Map.entry("member can\t\t", "<member><can-stop><members-here>"),
@@ -61,7 +66,7 @@ class ShellsIT {
     private Path screen;
 
     @BeforeEach
-    void machine() throws IOException {
+    void setUp() throws IOException {
         Path program = Files.createDirectories(directory.resolve("bin")).resolve("raftctl");
         Files.writeString(program, FAKE);
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -123,7 +128,7 @@ class ShellsIT {
         keys.flush();
     }
 
-    /** Types a line and returns what raftctl was called with for the {@code count}th time. */
+    /** Types a line, waits for call number {@code count} of raftctl, and returns its arguments. */
     private String called(OutputStream keys, String line, int count) throws IOException {
         type(keys, line);
         await(line)
@@ -135,7 +140,7 @@ class ShellsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"raftctl.1", "raftd.8", "raftd.toml.5"})
-    void manFindsNothingWrong(String page) throws Exception {
+    void manualPageRendersWithoutWarningsIn80Columns(String page) throws Exception {
         needs("man");
         needs("groff");
         String file = Sources.ROOT.resolve("man").resolve(page).toString();
@@ -148,7 +153,7 @@ class ShellsIT {
     }
 
     @Test
-    void theScriptsAreSoundToTheShells() throws Exception {
+    void completionScriptsHaveValidSyntax() throws Exception {
         for (String shell : Programs.SHELLS) {
             needs(shell);
             for (String name : List.of("raftctl", "raftd")) {
@@ -159,7 +164,10 @@ class ShellsIT {
         }
     }
 
-    /** All that a program says, which ends well. */
+    /**
+     * Runs a command, checks that it succeeds, and returns its standard output and standard error
+     * together.
+     */
     private static String output(String... command) throws Exception {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -5,10 +5,10 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * What an option or an argument may be, as far as a shell can tell.
+ * Specifies how a completion script completes the value of an option or argument.
  *
- * @param text the words themselves with a space between, or what starts with an at sign: files,
- *     directories, conditions, or what raftctl's hidden verb is asked for; empty: nobody can tell
+ * @param text either a space-separated list of words, or an at sign followed by a kind of value,
+ *     such as files or members. Empty text means that the value cannot be completed.
  */
 record ValueCompletion(String text) {
     static final ValueCompletion UNKNOWN = new ValueCompletion("");
@@ -24,7 +24,7 @@ record ValueCompletion(String text) {
         return new ValueCompletion(String.join(" ", words));
     }
 
-    /** The names of an enumeration's values, as the command line has them. */
+    /** Completes the constants of an enum, in lower case. */
     static ValueCompletion of(Class<?> enumeration) {
         return words(Stream.of(enumeration.getEnumConstants())
                 .map(value -> value.toString().toLowerCase(Locale.ROOT))

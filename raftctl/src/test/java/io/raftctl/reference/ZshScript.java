@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Completion in zsh: one function a verb, on zsh's own {@code _arguments}. */
+/**
+ * Generates the zsh completion script of a program. Each verb gets a function that calls zsh's
+ * {@code _arguments}.
+ */
 final class ZshScript {
     private final Program program;
 
@@ -44,7 +47,7 @@ final class ZshScript {
                 .filled();
     }
 
-    /** What is below help is not asked for more. */
+    /** Returns false for a help topic without subtopics, because nothing can follow it. */
     private boolean hasFunction(Verb verb) {
         return !verb.flags().isEmpty() || !verb.verbs().isEmpty();
     }
@@ -131,7 +134,7 @@ final class ZshScript {
             case "@files" -> "_files";
             case "@directories" -> "_files -/";
             case "@conditions" -> "_" + program.name() + "_conditions";
-            // Behind a space, it is called with nothing but these words.
+            // The leading space makes zsh call the function without extra arguments.
             default ->
                 text.startsWith("@")
                         ? " _" + program.name() + "_live " + text.substring(1)

@@ -1,7 +1,8 @@
 /**
- * Makes the completion scripts and the manual pages from the commands themselves. {@link Program}
- * is a command line as shells see it, and each shell has a class that writes it down; each page has
- * one that writes it in {@link Roff}. {@link GeneratedFiles} lists the files.
+ * Generates the completion scripts and manual pages from the command definitions.
+ *
+ * <p>One class per shell turns a {@link Program} into a completion script. One class per manual
+ * page writes that page with {@link Roff}. {@link GeneratedFiles} lists all the files.
  */
 @NullMarked
 package io.raftctl.reference;

@@ -24,10 +24,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/**
+ * Tests {@code raftctl completion}, and the hidden verb {@code __complete} that the completion
+ * scripts call for node ids.
+ */
 class CompletionCommandTest {
     @ParameterizedTest
     @CsvSource({"bash, raftctl.bash", "zsh, _raftctl", "fish, raftctl.fish"})
-    void theScriptOfAShellIsTheFile(String shell, String file) throws IOException {
+    void printsCheckedInScriptForEachShell(String shell, String file) throws IOException {
         Result result = new Cli().run("completion", shell);
         assertThat(result.exit()).isZero();
         assertThat(result.out())
@@ -35,7 +39,7 @@ class CompletionCommandTest {
     }
 
     @Test
-    void anotherShellIsMisuse() {
+    void unknownShellIsUsageError() {
         Result result = new Cli().run("completion", "ksh");
         assertThat(result.exit()).isEqualTo(2);
         assertThat(result.out()).isEmpty();
@@ -44,39 +48,43 @@ class CompletionCommandTest {
     }
 
     @Test
-    void membersAreAskedOfTheCluster() {
+    void completesMembersFromCluster() {
         try (FakeCluster cluster = new FakeCluster()) {
             String first = "n1\tvoter at " + cluster.node(1).address() + "\n";
-            assertThat(patiently(cluster.cli(), "members").lines())
+            assertThat(completeWithLongLimit(cluster.cli(), "members").lines())
                     .extracting(line -> line.replaceFirst("\t.*", ""))
                     .containsExactly("n1", "n2", "n3");
-            assertThat(patiently(cluster.cli(), "voters")).startsWith(first);
-            assertThat(patiently(cluster.cli(), "learners")).isEmpty();
-            assertThat(patiently(new Cli(), "members", "-e", cluster.node(2).address()))
+            assertThat(completeWithLongLimit(cluster.cli(), "voters")).startsWith(first);
+            assertThat(completeWithLongLimit(cluster.cli(), "learners")).isEmpty();
+            assertThat(completeWithLongLimit(
+                            new Cli(), "members", "-e", cluster.node(2).address()))
                     .startsWith(first);
-            assertThat(patiently(cluster.cli().with("RAFTCTL_OUTPUT", "json"), "members"))
+            assertThat(completeWithLongLimit(
+                            cluster.cli().with("RAFTCTL_OUTPUT", "json"), "members"))
                     .startsWith(first);
         }
     }
 
-    /** A shell would run what it is given here, or a terminal obey it. */
+    /**
+     * A hostile node could send shell code as an id, or terminal escape sequences as an address.
+     */
     @Test
-    void whatIsNoIdIsLeftOut() {
+    void omitsInvalidIdsAndUnprintableAddresses() {
         try (FakeCluster cluster = new FakeCluster()) {
             cluster.on(
                     OpCase.STATUS,
                     (node, request, body) -> Answer.of(Response.newBuilder()
                             .setStatus(node.status()
-                                    .addVoters(stranger("$(reboot)", "127.0.0.1:1"))
-                                    .addVoters(stranger("n9", "\033[2J:1")))));
-            assertThat(patiently(cluster.cli(), "members"))
+                                    .addVoters(voter("$(reboot)", "127.0.0.1:1"))
+                                    .addVoters(voter("n9", "\033[2J:1")))));
+            assertThat(completeWithLongLimit(cluster.cli(), "members"))
                     .contains("n1\t")
                     .endsWith("\nn9\tvoter\n")
                     .doesNotContain("reboot", "\033");
         }
     }
 
-    private static MemberInfo stranger(String id, String address) {
+    private static MemberInfo voter(String id, String address) {
         return MemberInfo.newBuilder()
                 .setNode(id)
                 .setDisk(ByteString.copyFromUtf8("%-16.16s".formatted("disk of " + id)))
@@ -86,10 +94,10 @@ class CompletionCommandTest {
     }
 
     @Test
-    void nodesAreThoseOfThePlayground(@TempDir Path directory) throws IOException {
+    void completesNodesFromPlayground(@TempDir Path directory) throws IOException {
         Files.writeString(
                 directory.resolve("playground.properties"), "format=1\nports=17001,17002\n");
-        assertThat(patiently(new Cli(), "nodes", "--dir", directory.toString()))
+        assertThat(completeWithLongLimit(new Cli(), "nodes", "--dir", directory.toString()))
                 .isEqualTo("n1\t127.0.0.1:17001\nn2\t127.0.0.1:17002\n");
     }
 
@@ -109,35 +117,38 @@ class CompletionCommandTest {
                 "",
                 "members -o json -e 127.0.0.1:1"
             })
-    void whateverIsWrongNothingIsSaid(String words) {
+    void printsNothingOnAnyError(String words) {
         Cli cli = new Cli().with("RAFTCTL_ENDPOINTS", "127.0.0.1:1");
-        assertThat(asked(cli, words.split(" "))).isEmpty();
+        assertThat(complete(cli, words.split(" "))).isEmpty();
     }
 
     @Test
     @Timeout(60)
-    void whoeverTypesIsNotKeptWaiting() throws IOException {
+    void givesUpOnSilentNodeDespiteLongTimeout() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Cli patient = new Cli().with("RAFTCTL_TIMEOUT", "1h");
-            assertThat(asked(patient, "members", "-e", "127.0.0.1:" + silent.getLocalPort()))
+            Cli cli = new Cli().with("RAFTCTL_TIMEOUT", "1h");
+            assertThat(complete(cli, "members", "-e", "127.0.0.1:" + silent.getLocalPort()))
                     .isEmpty();
         }
     }
 
     @Test
-    void nobodyIsToldOfIt() {
+    void helpOmitsHiddenVerb() {
         assertThat(new Cli().run("--help").out()).doesNotContain("__complete");
     }
 
-    /** On a busy machine no node may answer in so short a time as there is otherwise. */
-    private static String patiently(Cli cli, String... words) {
-        return asked(
+    /**
+     * Runs {@code __complete} with a long time limit, because the default can expire on a busy
+     * machine.
+     */
+    private static String completeWithLongLimit(Cli cli, String... words) {
+        return complete(
                 cli,
                 Stream.concat(Stream.of("--within", "60s"), Stream.of(words))
                         .toArray(String[]::new));
     }
 
-    private static String asked(Cli cli, String... words) {
+    private static String complete(Cli cli, String... words) {
         Result result = cli.run(
                 Stream.concat(Stream.of("__complete"), Stream.of(words)).toArray(String[]::new));
         assertThat(result.exit()).isZero();

@@ -9,12 +9,13 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests that the shell's history file keeps commands, stays private and is limited in size. */
 class HistoryFileTest {
     @TempDir
     private Path dir;
 
     @Test
-    void linesAreThereAgain() throws IOException {
+    void reloadsCommandsFromPrivateFile() throws IOException {
         Path file = dir.resolve("raftctl/history");
         HistoryFile history = HistoryFile.open(file);
         history.add("kv put a 'b\nc'");
@@ -29,7 +30,7 @@ class HistoryFileTest {
     }
 
     @Test
-    void itDoesNotGrowForEver() throws IOException {
+    void trimsLongFileToNewestCommands() throws IOException {
         HistoryFile history = HistoryFile.open(dir.resolve("history"));
         for (int i = 0; i < 2 * HistoryFile.KEPT; i++) {
             history.add("kv get " + i);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An operator at a terminal that is no real one. */
+/** Tests the interactive shell by typing into a simulated terminal, with a fake cluster. */
 class InteractiveShellTest {
     private static final String CTRL_D = "\004";
 
@@ -39,8 +39,8 @@ class InteractiveShellTest {
     private final ByteArrayOutputStream screen = new ByteArrayOutputStream();
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
-    private final CountDownLatch asked = new CountDownLatch(1);
-    private final CountDownLatch answer = new CountDownLatch(1);
+    private final CountDownLatch requestArrived = new CountDownLatch(1);
+    private final CountDownLatch mayRespond = new CountDownLatch(1);
 
     @TempDir
     private Path state;
@@ -76,7 +76,7 @@ class InteractiveShellTest {
 
     @AfterEach
     void close() throws IOException {
-        answer.countDown();
+        mayRespond.countDown();
         terminal.close();
         cluster.close();
     }
@@ -85,7 +85,7 @@ class InteractiveShellTest {
         terminal.processInputBytes(text.getBytes(UTF_8));
     }
 
-    private static void shows(ByteArrayOutputStream stream, String text) {
+    private static void awaitText(ByteArrayOutputStream stream, String text) {
         until(() -> stream.toString(UTF_8).contains(text));
     }
 
@@ -96,8 +96,11 @@ class InteractiveShellTest {
                 .until(condition);
     }
 
-    /** Until then, a prompt may change where it stands. */
-    private void seesTheCluster() {
+    /**
+     * Waits until the prompt shows the cluster's state. Before that, the prompt may be redrawn at
+     * any time.
+     */
+    private void awaitClusterInPrompt() {
         Awaitility.await()
                 .atMost(Duration.ofSeconds(60))
                 .pollInterval(Duration.ofMillis(200))
@@ -117,16 +120,16 @@ class InteractiveShellTest {
     }
 
     @Test
-    void verbsRunUntilTheEnd() throws Exception {
-        seesTheCluster();
+    void runsCommandsUntilCtrlDAndSavesHistory() throws Exception {
+        awaitClusterInPrompt();
         type("version\r");
-        shows(out, "raftctl unpackaged");
+        awaitText(out, "raftctl unpackaged");
         type("kv frobnicate\r");
-        shows(err, "frobnicate");
+        awaitText(err, "frobnicate");
         type("version | cat\r");
-        shows(err, "column 9: '|' is no operator here");
+        awaitText(err, "column 9: '|' is no operator here");
         type("member list -o jsonl\r");
-        shows(out, "\"n3\"");
+        awaitText(out, "\"n3\"");
         type(CTRL_D);
         assertThat(exit()).isZero();
         assertThat(Files.readAllLines(state.resolve("raftctl/history")))
@@ -135,63 +138,63 @@ class InteractiveShellTest {
     }
 
     @Test
-    void anInterruptEndsTheVerbAndNotTheShell() throws Exception {
+    void ctrlCCancelsVerbButKeepsShellRunning() throws Exception {
         cluster.on(OpCase.PUT, (node, request, body) -> {
-            asked.countDown();
-            pass(answer);
+            requestArrived.countDown();
+            awaitLatch(mayRespond);
             return Answer.of(Response.newBuilder().setWritten(Written.getDefaultInstance()));
         });
         type("kv put a 1\r");
-        assertThat(asked.await(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(requestArrived.await(60, TimeUnit.SECONDS)).isTrue();
         terminal.raise(Signal.INT);
-        shows(err, "raftctl: interrupted after the request was sent; it may still");
-        answer.countDown();
+        awaitText(err, "raftctl: interrupted after the request was sent; it may still");
+        mayRespond.countDown();
         type("wait member-count=9\r");
         until(() -> {
             terminal.raise(Signal.INT);
             return err.toString(UTF_8).contains("raftctl: interrupted\n");
         });
         type("version\r");
-        shows(out, "raftctl unpackaged");
+        awaitText(out, "raftctl unpackaged");
         type("exit\r");
         assertThat(exit()).isZero();
     }
 
     @Test
-    void anInterruptClearsTheLine() throws Exception {
-        seesTheCluster();
+    void ctrlCAtPromptClearsLine() throws Exception {
+        awaitClusterInPrompt();
         type("kv frobnicate");
-        shows(screen, "kv frobnicate");
+        awaitText(screen, "kv frobnicate");
         int before = prompts();
         terminal.raise(Signal.INT);
         until(() -> prompts() > before);
         type("version\r");
-        shows(out, "raftctl unpackaged");
+        awaitText(out, "raftctl unpackaged");
         type("quit\r");
         assertThat(exit()).isZero();
         assertThat(err.toString(UTF_8)).doesNotContain("frobnicate");
     }
 
     @Test
-    void questionsAreAnsweredAtTheTerminal() throws Exception {
+    void readsConfirmationsFromTerminal() throws Exception {
         type("member remove n3\r");
-        shows(screen, "remove n3? [y/N]");
+        awaitText(screen, "remove n3? [y/N]");
         type("n\r");
-        shows(err, "not confirmed");
+        awaitText(err, "not confirmed");
         type("member remove n3\r");
         until(() -> screen.toString(UTF_8).split("\\[y/N]", -1).length > 2);
         terminal.raise(Signal.INT);
-        shows(err, "interrupted: nothing done");
+        awaitText(err, "interrupted: nothing done");
         assertThat(cluster.members(true)).containsExactly("n1", "n2", "n3");
         type("member remove n3\r");
         until(() -> screen.toString(UTF_8).split("\\[y/N]", -1).length > 3);
         type("y\r");
-        shows(out, "removed n3");
+        awaitText(out, "removed n3");
         type("exit\r");
         assertThat(exit()).isZero();
     }
 
-    private static void pass(CountDownLatch latch) {
+    private static void awaitLatch(CountDownLatch latch) {
         try {
             assertThat(latch.await(60, TimeUnit.SECONDS)).isTrue();
         } catch (InterruptedException e) {

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests tab completion in the raftctl shell. */
 class LineCompleterTest {
     private final FakeCluster cluster = new FakeCluster();
 
@@ -40,11 +41,11 @@ class LineCompleterTest {
         cluster.close();
     }
 
-    /** What is offered at the end of each line, as it would be written there. */
+    /** Returns the completions for the end of each line, quoted as the editor would insert them. */
     private static Map<String, List<String>> offered(Cli cli, String... lines) {
         Map<String, List<String>> all = new LinkedHashMap<>();
         try (ShellSession session = new ShellSession(cli.globals())) {
-            // The first look may take longer than somebody who types would wait.
+            // The first probe can take longer than the completion timeout, so wait for it here.
             session.refresh(Duration.ofSeconds(20));
             try (DumbTerminal terminal = new DumbTerminal(
                     InputStream.nullInputStream(), OutputStream.nullOutputStream())) {
@@ -52,7 +53,7 @@ class LineCompleterTest {
                         LineReaderBuilder.builder().terminal(terminal).build();
                 LineCompleter completer = new LineCompleter(session);
                 for (String line : lines) {
-                    LineParser.Before parsed = (LineParser.Before)
+                    LineParser.PartialLine parsed = (LineParser.PartialLine)
                             new LineParser().parse(line, line.length(), ParseContext.COMPLETE);
                     List<Candidate> candidates = new ArrayList<>();
                     completer.complete(reader, parsed, candidates);
@@ -72,7 +73,7 @@ class LineCompleterTest {
     }
 
     @Test
-    void verbsAndOptions() {
+    void completesVerbsAndOptions() {
         Map<String, List<String>> all = offered(
                 new Cli().with("RAFTCTL_ENDPOINTS", "127.0.0.1:1"),
                 "",
@@ -102,7 +103,7 @@ class LineCompleterTest {
     }
 
     @Test
-    void membersAndKeysOfTheCluster() {
+    void completesMembersAndKeysFromCluster() {
         cluster.on(OpCase.SCAN, (node, request, body) -> {
             Page.Builder page = Page.newBuilder();
             for (String key : List.of("two words", "two'quotes", "x\ny")) {
@@ -133,14 +134,14 @@ class LineCompleterTest {
     }
 
     @Test
-    void aClusterThatIsNotThereOffersNothing() {
+    void offersNothingIfClusterIsUnreachable() {
         Map<String, List<String>> all = offered(
                 new Cli().with("RAFTCTL_ENDPOINTS", "127.0.0.1:1"), "kv get a", "member remove ");
         assertThat(all.values()).allSatisfy(each -> assertThat(each).isEmpty());
     }
 
     @Test
-    void files() throws IOException {
+    void completesFilesAndDirectories() throws IOException {
         Files.createFile(dir.resolve("one file"));
         Files.createFile(dir.resolve(".hidden"));
         Files.createDirectory(dir.resolve("one-dir"));

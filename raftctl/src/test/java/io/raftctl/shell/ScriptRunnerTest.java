@@ -27,6 +27,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests {@code raftctl shell} with scripts from a file or standard input, against a fake cluster.
+ */
 class ScriptRunnerTest {
     private final FakeCluster cluster = new FakeCluster();
     private final Map<ByteString, byte[]> store = new ConcurrentHashMap<>();
@@ -83,7 +86,7 @@ class ScriptRunnerTest {
     }
 
     @Test
-    void theFirstFailureEndsIt() throws IOException {
+    void stopsAtFirstFailureAndReportsItsLine() throws IOException {
         Result result = file("kv put a 1\n\nkv get nope\nkv get a\n");
         assertThat(result.exit()).isEqualTo(7);
         assertThat(result.out()).isEqualTo("1\n");
@@ -95,7 +98,7 @@ class ScriptRunnerTest {
     }
 
     @Test
-    void aVerbThatOnlyTellsByItsExitCodeIsNamedToo() {
+    void reportsLineOfVerbThatFailsWithoutMessage() {
         cluster.lag(cluster.node(2), 20_000);
         Result result = stdin("version\nhealth\nversion\n");
         assertThat(result.exit()).isEqualTo(5);
@@ -103,7 +106,7 @@ class ScriptRunnerTest {
     }
 
     @Test
-    void scriptsOfScriptsGetOneObjectAnError() {
+    void printsErrorAsOneObjectInJsonMode() {
         Result result = stdin("kv put a 1\nkv get nope\n", "-o", "json");
         assertThat(result.exit()).isEqualTo(7);
         assertThat(result.error().get("error").getAsString()).isEqualTo("NOT_FOUND");
@@ -111,7 +114,7 @@ class ScriptRunnerTest {
     }
 
     @Test
-    void aLineThatIsNoneIsMisuseAndSaysWhere() {
+    void reportsSyntaxErrorWithLineAndColumn() {
         Result open = stdin("version\nkv put a 'x\ny\n");
         assertThat(open.exit()).isEqualTo(2);
         assertThat(open.err()).isEqualTo("raftctl: stdin:2: column 10: the ' is not closed\n");
@@ -124,7 +127,7 @@ class ScriptRunnerTest {
     }
 
     @Test
-    void whatIsNotUtf8IsMisuse() throws IOException {
+    void invalidUtf8IsUsageError() throws IOException {
         Path script = dir.resolve("seed");
         Files.write(script, "version\nkv put a \u00e9\n".getBytes(StandardCharsets.ISO_8859_1));
         Result result = new Cli().run("shell", "-f", script.toString());
@@ -133,7 +136,7 @@ class ScriptRunnerTest {
     }
 
     @Test
-    void aFileThatIsNotThereIsNamed() {
+    void reportsMissingOrUnreadableScript() {
         Result result = new Cli().run("shell", "-f", "/no/such");
         assertThat(result.exit()).isEqualTo(7);
         assertThat(result.err()).isEqualTo("raftctl: no file /no/such\n");
@@ -143,7 +146,7 @@ class ScriptRunnerTest {
     }
 
     @Test
-    void aVerbReadsWhatFollowsItsLine() {
+    void verbCanReadRestOfStdinAsItsInput() {
         Result result = stdin("kv put a -\nthe rest\nis a value");
         assertThat(result.err()).isEmpty();
         assertThat(store.get(ByteString.copyFromUtf8("a")))
@@ -152,7 +155,7 @@ class ScriptRunnerTest {
     }
 
     @Test
-    void aScriptInAFileLeavesTheInputToItsVerbs() throws IOException {
+    void verbsInScriptFileShareStdin() throws IOException {
         Result result = file("kv put a -\nkv put b -\nkv get a\n");
         assertThat(result.err()).isEmpty();
         assertThat(result.out()).isEqualTo("1\n2\nfrom outside\n");
@@ -160,7 +163,7 @@ class ScriptRunnerTest {
     }
 
     @Test
-    void nobodyIsAskedInAScript() {
+    void confirmationInScriptRequiresYesFlag() {
         Result result = stdin("member remove n3\n");
         assertThat(result.exit()).isEqualTo(2);
         assertThat(result.err()).startsWith("raftctl: stdin:1: ").contains("--yes");
@@ -169,7 +172,7 @@ class ScriptRunnerTest {
     }
 
     @Test
-    void exitEndsItWithZero() {
+    void exitStopsScriptWithCodeZero() {
         assertThat(stdin("version\nexit\nkv frobnicate\n").exit()).isZero();
         assertThat(stdin("quit\n").exit()).isZero();
         assertThat(stdin("").exit()).isZero();
@@ -179,7 +182,7 @@ class ScriptRunnerTest {
     }
 
     @Test
-    void optionsOfTheShellAreThoseOfItsLines() {
+    void shellOptionsAreDefaultsForEachLine() {
         Result result = stdin("version\nversion -o table\nversion\n", "-o", "jsonl");
         assertThat(result.out().lines().toList())
                 .satisfiesExactly(
@@ -192,7 +195,7 @@ class ScriptRunnerTest {
     }
 
     @Test
-    void thereIsNoShellInAShell() {
+    void rejectsNestedShell() {
         Result result = stdin("shell\n");
         assertThat(result.exit()).isEqualTo(2);
         assertThat(result.err()).contains("this is a shell already");
@@ -200,7 +203,7 @@ class ScriptRunnerTest {
     }
 
     @Test
-    void aScriptEndsWhenNobodyReadsItsOutputAnyMore() {
+    void stopsWhenOutputPipeIsClosed() {
         OutputStream head = new OutputStream() {
             @Override
             public void write(int b) throws IOException {

@@ -9,22 +9,23 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Tests that the raftctl shell splits and quotes words as POSIX sh does, but without expansion. */
 class WordSplitterTest {
     private static List<String> words(String line) {
         WordSplitter.Split split = WordSplitter.split(line);
-        assertThat(split.trouble()).as(line).isNull();
+        assertThat(split.error()).as(line).isNull();
         return split.words();
     }
 
     @Test
-    void blanksStandBetweenWords() {
+    void splitsAtSpacesAndTabs() {
         assertThat(words("")).isEmpty();
         assertThat(words(" \t ")).isEmpty();
         assertThat(words("  kv\tput  a 1 ")).containsExactly("kv", "put", "a", "1");
     }
 
     @Test
-    void quotesAreAsInSh() {
+    void handlesQuotesAndBackslashesLikeSh() {
         assertThat(words("'a b' \"c d\" e' f'\"g\"h")).containsExactly("a b", "c d", "e fgh");
         assertThat(words("'' \"\"")).containsExactly("", "");
         assertThat(words("'\\n' 'a\"b' \"it's\"")).containsExactly("\\n", "a\"b", "it's");
@@ -35,7 +36,7 @@ class WordSplitterTest {
     }
 
     @Test
-    void aCommentBeginsAWord() {
+    void hashStartsCommentOnlyAtStartOfWord() {
         assertThat(words("# all of it | 'too")).isEmpty();
         assertThat(words("kv get a#b # rest")).containsExactly("kv", "get", "a#b");
     }
@@ -51,26 +52,28 @@ class WordSplitterTest {
             delimiter = '!',
             quoteCharacter = '@',
             value = {"kv put a 'b!9!quote", "kv put \"b!7!quote", "kv put a\\!8!more"})
-    void whatIsOpenMayGoOn(String line, int at, String missing) {
-        WordSplitter.Trouble trouble = requireNonNull(WordSplitter.split(line).trouble());
-        assertThat(trouble.at()).isEqualTo(at);
-        assertThat(trouble.missing()).isEqualTo(missing);
-        assertThat(trouble.mayGoOn()).isTrue();
+    void openQuoteOrTrailingBackslashNeedsMoreInput(String line, int at, String missing) {
+        WordSplitter.SyntaxProblem error =
+                requireNonNull(WordSplitter.split(line).error());
+        assertThat(error.at()).isEqualTo(at);
+        assertThat(error.missing()).isEqualTo(missing);
+        assertThat(error.isIncomplete()).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"a | b", "a > b", "a;b", "a &", "a < b", "(a)"})
     void operatorsAreRefusedUnlessQuoted(String line) {
-        WordSplitter.Trouble trouble = requireNonNull(WordSplitter.split(line).trouble());
-        assertThat(trouble.message()).contains("no operator here: quote it");
-        assertThat(trouble.mayGoOn()).isFalse();
+        WordSplitter.SyntaxProblem error =
+                requireNonNull(WordSplitter.split(line).error());
+        assertThat(error.message()).contains("no operator here: quote it");
+        assertThat(error.isIncomplete()).isFalse();
         assertThat(words("'" + line + "'")).containsExactly(line);
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"", "a", "a b", "it's", "\"q\"", "a\\b", "#x", "a#", "a|b;c", "$x`y", "é"})
-    void aQuotedWordIsReadBack(String word) {
+    void quotingRoundTrips(String word) {
         for (char quote : new char[] {0, '\'', '"'}) {
             assertThat(words("x " + WordSplitter.quoted(word, quote, true)))
                     .containsExactly("x", word);

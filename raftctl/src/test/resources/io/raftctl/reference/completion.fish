@@ -1,6 +1,6 @@
 # fish completion of PROGRAM, generated from its commands: see PROGRAM(SECTION).
 
-# Prints what the option $argv[2] takes at the place $argv[1]; fails if it takes none.
+# Prints the values of option $argv[2] of verb $argv[1]. Fails if the option takes no value.
 function __PROGRAM_takes
     switch "$argv[1]:$argv[2]"
 TAKES
@@ -9,14 +9,14 @@ TAKES
     end
 end
 
-# Prints the verbs below the place $argv[1].
+# Prints the subcommands of verb $argv[1].
 function __PROGRAM_verbs
     switch "$argv[1]"
 VERBS
     end
 end
 
-# Prints the options at the place $argv[1].
+# Prints the options of verb $argv[1].
 function __PROGRAM_options
     switch "$argv[1]"
 OPTIONS
@@ -24,7 +24,7 @@ OPTIONS
 GLOBALS
 end
 
-# Prints what argument number $argv[2], from 0, is at the place $argv[1].
+# Prints the values of argument number $argv[2], counted from 0, of verb $argv[1].
 function __PROGRAM_argument
     switch "$argv[1]:$argv[2]"
 ARGUMENTS
@@ -32,7 +32,7 @@ ARGUMENTS
 end
 
 #if live
-# Prints the option $argv[1] with its value $argv[2], if whoever is asked for values needs it.
+# Prints option $argv[1] and its value $argv[2] if the __complete verb needs them.
 function __PROGRAM_keep
     switch "$argv[1]"
         case -e --endpoints --dir
@@ -41,8 +41,8 @@ function __PROGRAM_keep
 end
 
 #end
-# Prints what there is of the values $argv[1]; $argv[2] is what has been typed of one, and the
-# others are for whoever is asked.
+# Prints the completions for the values $argv[1]. $argv[2] is the text typed so far. Any further
+# arguments are options for fetching values from a cluster.
 function __PROGRAM_values
     switch "$argv[1]"
         case ''

@@ -2,14 +2,14 @@
 # zsh completion of PROGRAM, generated from its commands: see PROGRAM(SECTION).
 
 #if live
-# Completes what only PROGRAM can tell: $1 says of what kind.
+# Completes values of kind $1, which PROGRAM looks up while the user types.
 _PROGRAM_live() {
   local -a found=(${(f)"$($asked[1] __complete $1 $asked[2,-1] 2>/dev/null </dev/null)"})
   found=(${${found//:/\\:}/$'\t'/:})
   _describe -t values "$1" found
 }
 
-# Completes what can be waited for.
+# Completes the conditions of the wait verb.
 _PROGRAM_conditions() {
   local ret=1
   if compset -P '(MEMBERED)='; then
