@@ -6,7 +6,7 @@ import io.raftd.node.StateMachine.Result;
 import io.raftd.raft.Entry;
 import org.jspecify.annotations.Nullable;
 
-/** The state machine, and how far it has come. */
+/** Holds the node's state machine, and tracks the last log entry applied to it. */
 final class AppliedState {
     private StateMachine machine;
     private long applied;
@@ -14,7 +14,7 @@ final class AppliedState {
     private long digest;
     private long digestIndex;
 
-    /** A machine to which all up to {@code applied} has been applied. */
+    /** Wraps a state machine that has applied all entries up to index {@code applied}. */
     AppliedState(StateMachine machine, long applied) {
         this.machine = machine;
         this.applied = applied;
@@ -29,18 +29,21 @@ final class AppliedState {
         return applied;
     }
 
-    /** The entry applied last; null since the start, or since a snapshot took its place. */
+    /**
+     * Returns the last applied entry, or null if no entry has been applied since the node started
+     * or installed a snapshot.
+     */
     @Nullable
     Entry last() {
         return last;
     }
 
-    /** Of the state at {@link #digestIndex}. */
+    /** Returns the hash that the state had at {@link #digestIndex}. */
     long recordedDigest() {
         return digest;
     }
 
-    /** The newest multiple of {@value Node#DIGEST_EVERY} at which the state was seen. */
+    /** Returns the index of the last recorded digest, a multiple of {@value Node#DIGEST_EVERY}. */
     long digestIndex() {
         return digestIndex;
     }
@@ -60,9 +63,9 @@ final class AppliedState {
         return machine.query(query);
     }
 
-    /** A machine with the state after {@code index} takes the place of this one. */
-    void replace(StateMachine by, long index) {
-        machine = by;
+    /** Replaces the state machine with one that has applied all entries up to {@code index}. */
+    void replace(StateMachine replacement, long index) {
+        machine = replacement;
         applied = index;
         last = null;
         digest();

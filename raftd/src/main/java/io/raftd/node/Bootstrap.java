@@ -20,16 +20,20 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How nodes without a cluster come by one, once. All of a bootstrap list greet each other. Its
- * first node alone decides, when every listed node is empty, has the same list and has heard all
- * the others: it draws the cluster id and writes the first entry, which names every (id, disk id,
- * address), to its own disk. From then on any node that has the entry gives it to an empty node
- * that the entry lists, and to no other. Whoever a later configuration names is told so by the
- * leader, once that is committed, and begins with an empty log.
+ * Finds a cluster for an empty node, either by forming a new cluster or by waiting to be admitted.
  *
- * <p>Why there are never two live clusters of the same disks: a disk joins at most one cluster, for
- * its identity names the cluster before it answers as a member; and two clusters would need two
- * majorities of those disks.
+ * <p>All nodes of the bootstrap list send greetings to each other. Only the first node of the list
+ * may form the cluster. It waits until every listed node is empty, has the same list and has heard
+ * from all the others. It then picks a random cluster id and writes the first log entry (the
+ * genesis entry) to its own disk. That entry holds each member's node id, disk id and address. Any
+ * node that has the entry passes it on, but only to empty nodes that the entry lists.
+ *
+ * <p>A node that is added later starts with an empty log. The leader notifies it once the new
+ * configuration is committed.
+ *
+ * <p>The same disks can never form two live clusters. A disk joins at most one cluster, because it
+ * records the cluster id before its node answers as a member. Two clusters would therefore need two
+ * disjoint majorities of those disks.
  */
 final class Bootstrap {
     private static final long GREETING_INTERVAL = 100_000_000;
@@ -40,12 +44,14 @@ final class Bootstrap {
     private final List<String> list;
     private final Map<String, Greeting> heard = new TreeMap<>();
     private String hint;
-    private boolean met;
-    private @Nullable Found found;
+    private boolean sawExistingCluster;
+    private @Nullable Target target;
     private long greetAt;
 
-    /** A cluster to enter, whose log begins with {@code genesis}; null: with what comes. */
-    record Found(UUID cluster, @Nullable Entry genesis) {}
+    /**
+     * The cluster to enter. {@code genesis} is its first entry, or null if the log starts empty.
+     */
+    record Target(UUID cluster, @Nullable Entry genesis) {}
 
     Bootstrap(ReplicaId self, NodeOptions options, Transport transport, long now) {
         this.self = self;
@@ -56,36 +62,36 @@ final class Bootstrap {
         this.hint = list.isEmpty()
                 ? "waits to be admitted: raftctl member add " + self.node() + " "
                         + options.address()
-                : missing();
+                : waitingHint();
     }
 
     void receive(BootstrapMessage m) {
         if (m instanceof Bootstrapped b) {
             if (lists(b.genesis(), self)) {
-                found = new Found(b.cluster(), b.genesis());
+                target = new Target(b.cluster(), b.genesis());
             }
         } else if (m instanceof Admitted a) {
             if (a.admitted().equals(self)) {
-                found = new Found(a.cluster(), null);
+                target = new Target(a.cluster(), null);
             }
         } else if (m instanceof Greeting g) {
             if (g.cluster() != null) {
-                meet(g, g.cluster());
+                onExistingCluster(g, g.cluster());
             } else if (!g.bootstrap().equals(list)) {
                 hint = g.from().node() + " at " + g.address()
                         + " was started with another --bootstrap list: "
                         + String.join(",", g.bootstrap());
             } else if (list.contains(new Listed(g.from().node(), g.address()).toString())) {
-                if (heard.put(g.from().node(), g) == null && !met) {
-                    hint = missing();
+                if (heard.put(g.from().node(), g) == null && !sawExistingCluster) {
+                    hint = waitingHint();
                 }
             }
         }
     }
 
-    /** A cluster lives already, and this directory is none of its members'. */
-    private void meet(Greeting g, UUID cluster) {
-        met = true;
+    /** Handles a greeting from an existing cluster that does not know this data directory. */
+    private void onExistingCluster(Greeting g, UUID cluster) {
+        sawExistingCluster = true;
         String place = self.node() + " " + options.address();
         hint = ("%s belongs to cluster %s, which does not know this directory; as a new member:"
                         + " raftctl member add %s; in place of %s, if that lost its disk:"
@@ -97,11 +103,13 @@ final class Bootstrap {
         return ConfigurationCodec.decode(genesis.payload()).member(replica) != null;
     }
 
-    /** Greets when it is time, and returns the cluster to enter, null while there is none. */
+    /**
+     * Sends greetings if they are due. Returns the cluster to enter, or null if there is none yet.
+     */
     @Nullable
-    Found turn(long now, long wallMillis, Supplier<UUID> ids) {
-        if (found != null) {
-            return found;
+    Target turn(long now, long wallMillis, Supplier<UUID> ids) {
+        if (target != null) {
+            return target;
         }
         if (now - greetAt >= 0) {
             greetAt = now + GREETING_INTERVAL;
@@ -112,10 +120,10 @@ final class Bootstrap {
                 }
             }
         }
-        return mayDecide() ? decide(wallMillis, ids.get()) : null;
+        return mayFormCluster() ? formCluster(wallMillis, ids.get()) : null;
     }
 
-    /** Everybody heard so far, this node included. */
+    /** Returns this replica and all replicas that it has heard from, sorted. */
     private List<ReplicaId> replicas() {
         List<ReplicaId> all = new ArrayList<>();
         all.add(self);
@@ -124,9 +132,11 @@ final class Bootstrap {
         return all;
     }
 
-    private boolean mayDecide() {
+    private boolean mayFormCluster() {
         List<Listed> bootstrap = options.bootstrap();
-        if (met || bootstrap.isEmpty() || !bootstrap.get(0).node().equals(self.node())) {
+        if (sawExistingCluster
+                || bootstrap.isEmpty()
+                || !bootstrap.get(0).node().equals(self.node())) {
             return false;
         }
         List<ReplicaId> all = replicas();
@@ -134,14 +144,14 @@ final class Bootstrap {
                 && heard.values().stream().allMatch(g -> g.heard().equals(all));
     }
 
-    private Found decide(long wallMillis, UUID cluster) {
+    private Target formCluster(long wallMillis, UUID cluster) {
         List<Member> members = new ArrayList<>();
         for (Listed l : options.bootstrap()) {
             ReplicaId replica = l.node().equals(self.node()) ? self : heardFrom(l.node());
             members.add(new Member(replica, l.address()));
         }
         Entry genesis = Entry.genesis(cluster, Configuration.of(members), wallMillis);
-        return new Found(cluster, genesis);
+        return new Target(cluster, genesis);
     }
 
     private ReplicaId heardFrom(String node) {
@@ -154,17 +164,17 @@ final class Bootstrap {
     }
 
     NodeStatus.State state() {
-        return met || options.bootstrap().isEmpty()
+        return sawExistingCluster || options.bootstrap().isEmpty()
                 ? NodeStatus.State.WAITING
                 : NodeStatus.State.FORMING;
     }
 
-    /** What holds the birth up. */
+    /** Returns a message for the operator that says what the node is waiting for. */
     String hint() {
         return hint;
     }
 
-    private String missing() {
+    private String waitingHint() {
         List<String> missing = options.bootstrap().stream()
                 .filter(l -> !l.node().equals(self.node()) && !heard.containsKey(l.node()))
                 .map(Listed::toString)

@@ -6,17 +6,20 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** What nodes say to each other before they have a cluster. */
+/** A message that helps an empty node to form or join a cluster. */
 public sealed interface BootstrapMessage {
     ReplicaId from();
 
-    /** The address under which the sender is reached: of the bootstrap list, or its own. */
+    /** Returns the address at which the sender can be reached. */
     String address();
 
     /**
-     * I am here. An empty node tells its bootstrap list, as sorted {@code id=address}, and the
-     * listed replicas it has heard, itself included; a node with a cluster tells the cluster's id
-     * instead, and that the receiver is not part of it.
+     * Announces the sender. Empty nodes greet each other to form a cluster. A member of a cluster
+     * sends a greeting to say that the receiver is not part of that cluster.
+     *
+     * @param cluster the sender's cluster id, or null if the sender is empty
+     * @param bootstrap an empty sender's bootstrap list, as sorted {@code id=address} strings
+     * @param heard the listed replicas that an empty sender has heard from, including itself
      */
     record Greeting(
             ReplicaId from,
@@ -26,15 +29,13 @@ public sealed interface BootstrapMessage {
             List<ReplicaId> heard)
             implements BootstrapMessage {}
 
-    /**
-     * The cluster is born and lists the receiver: here is its id and the first entry of its log.
-     */
+    /** Gives the cluster id and the first log entry to one of the cluster's initial members. */
     record Bootstrapped(ReplicaId from, String address, UUID cluster, Entry genesis)
             implements BootstrapMessage {}
 
     /**
-     * By a committed configuration {@code admitted} is a member of the cluster; the leader sends it
-     * the log from now on.
+     * Says that a committed configuration has made {@code admitted} a member. The leader replicates
+     * the log to that member from now on.
      */
     record Admitted(ReplicaId from, String address, UUID cluster, ReplicaId admitted)
             implements BootstrapMessage {}

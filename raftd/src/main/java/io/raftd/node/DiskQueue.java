@@ -9,10 +9,11 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What waits for the disk. One job is under way at a time; it takes all that has gathered, so that
- * many writes share one fsync. Within a job reads come first: what they ask for was on the disk
- * when they were asked, and a later write may cut it off. Last of all what no longer is needed is
- * removed.
+ * Batches the node's log reads and writes into jobs for the disk thread.
+ *
+ * <p>Only one job runs at a time. Each job takes everything that is queued, so many writes share
+ * one fsync. A job does its reads first, because a write queued later may truncate the requested
+ * entries. It compacts the log last.
  */
 final class DiskQueue {
     private final Ports ports;
@@ -27,7 +28,9 @@ final class DiskQueue {
 
     private record Read(long from, int maxBytes, Consumer<List<Entry>> then) {}
 
-    /** {@code persisted} hears the id of the last write of each job that is done. */
+    /**
+     * Creates a queue that calls {@code persisted} with the id of each finished job's last write.
+     */
     DiskQueue(Ports ports, LongConsumer persisted) {
         this.ports = ports;
         this.persisted = persisted;
@@ -45,17 +48,17 @@ final class DiskQueue {
         return busy;
     }
 
-    /** This entry is committed: the storage hears of it with the next job. */
+    /** Records that the entry is committed. The next job reports this to the storage. */
     void committed(Entry entry) {
         committed = entry;
     }
 
-    /** From now on the log begins at {@code firstIndex}: what lies before may be removed. */
+    /** Allows the next job to remove the entries before {@code firstIndex}. */
     void compact(long firstIndex) {
         compactTo = firstIndex;
     }
 
-    /** Gives the disk what has gathered, unless it is at work. */
+    /** Starts a job for the queued work, unless a job is already running. */
     void start() {
         if (busy || (writes.isEmpty() && reads.isEmpty() && compactTo == compacted)) {
             return;
@@ -67,7 +70,7 @@ final class DiskQueue {
         List<Read> nextReads = reads;
         writes = new ArrayList<>();
         reads = new ArrayList<>();
-        Runnable tell = tellCommitted();
+        Runnable report = reportCommitted();
         dirty |= !nextWrites.isEmpty();
         run(() -> {
             List<List<Entry>> found = new ArrayList<>();
@@ -77,7 +80,7 @@ final class DiskQueue {
             if (!nextWrites.isEmpty()) {
                 ports.storage().persist(nextWrites);
             }
-            tell.run();
+            report.run();
             if (compact) {
                 ports.storage().compact(firstIndex);
             }
@@ -93,8 +96,8 @@ final class DiskQueue {
     }
 
     /**
-     * True when the disk is at rest, and its last batch has not been vouched for yet, or it was
-     * full and may have room again.
+     * Returns whether {@link #idle} has work to do and no job is running. There is work if the last
+     * batch has not yet been marked as fsynced, or if a full disk must be checked for free space.
      */
     boolean wantsIdle() {
         return !busy && (dirty || ports.storage().isFull());
@@ -102,26 +105,28 @@ final class DiskQueue {
 
     void idle() {
         dirty = false;
-        Runnable tell = tellCommitted();
+        Runnable report = reportCommitted();
         run(() -> {
-            tell.run();
+            report.run();
             ports.storage().idle();
             return () -> {};
         });
     }
 
-    private Runnable tellCommitted() {
+    private Runnable reportCommitted() {
         Entry entry = committed;
         committed = null;
         return entry == null ? () -> {} : () -> ports.storage().committed(entry);
     }
 
-    /** Work for the disk; what it returns is done on the loop. */
+    /** A task for the disk thread. It returns a callback to run on the event loop. */
     interface Job {
         Runnable run();
     }
 
-    /** Runs a job off the loop; whatever it throws is thrown on the loop, and ends the node. */
+    /**
+     * Runs a job on the disk thread. An exception is rethrown on the event loop and stops the node.
+     */
     void run(Job job) {
         busy = true;
         ports.disk().execute(() -> {

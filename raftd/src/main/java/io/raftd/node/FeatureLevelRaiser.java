@@ -10,9 +10,12 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Raises the cluster's feature level when a command needs that, and never by itself: until then an
- * upgrade can be undone. The commands wait here until the raise is committed. They are refused when
- * a member, whether a learner or dead, has not said that it supports the level.
+ * Raises the cluster's feature level when a command needs a higher one. The feature level
+ * determines which kinds of entry the cluster may write. It is raised only on demand, because a
+ * software upgrade can be rolled back until then.
+ *
+ * <p>Commands wait here until the new level is committed. They are refused unless every member has
+ * reported support for the level. This includes learners and members that are down.
  */
 final class FeatureLevelRaiser {
     private final Raft raft;
@@ -25,12 +28,15 @@ final class FeatureLevelRaiser {
         this.capabilities = capabilities;
     }
 
-    /** Whether a command can't be proposed before the level is raised. */
+    /** Returns whether the level must be raised before the command can be proposed. */
     boolean isNeeded(Input.Propose request) {
         return request.featureLevel() > committedLevel();
     }
 
-    /** It never falls, so a change of members that is not committed yet says nothing new. */
+    /**
+     * Returns the last level known to be committed. Levels never fall, so this value stays safe to
+     * use while a newer configuration is uncommitted.
+     */
     private int committedLevel() {
         if (raft.configurationIndex() <= raft.commit()) {
             committed = raft.configuration().featureLevel();
@@ -42,15 +48,15 @@ final class FeatureLevelRaiser {
         waiting.add(request);
     }
 
-    /** Bytes of the entries that the waiting commands will become. */
+    /** Returns the total size of the log entries that the waiting commands will become. */
     long bytes() {
         return waiting.stream().mapToLong(Input.Propose::bytes).sum();
     }
 
     /**
-     * Raises the level if it must, and returns the commands that need not wait any more.
+     * Raises the level if necessary, and returns the commands that can now be proposed.
      *
-     * @param notLeader why, when this node takes no commands now, and who may
+     * @param notLeader supplies the refusal to send if this node cannot act as leader
      */
     List<Input.Propose> submit(Supplier<Refusal> notLeader) {
         List<Input.Propose> requests = waiting;
@@ -66,7 +72,7 @@ final class FeatureLevelRaiser {
         return ready;
     }
 
-    /** Lets the command wait on, or refuses it. */
+    /** Tries to raise the level for a command. The command either keeps waiting or is refused. */
     private void raise(Input.Propose request, Supplier<Refusal> notLeader) {
         int level = request.featureLevel();
         if (!raft.self().equals(raft.leader())) {
@@ -92,11 +98,11 @@ final class FeatureLevelRaiser {
 
     private Refusal heldBack(Member m, int level) {
         String node = m.replica().node();
-        PeerCapabilities said = capabilities.known().get(m.replica());
-        String why = said == null
+        PeerCapabilities reported = capabilities.known().get(m.replica());
+        String why = reported == null
                 ? node + " has not said since " + raft.self().node()
                         + " started whether it supports that; start " + node
-                : node + " supports only " + said.featureLevel()
+                : node + " supports only " + reported.featureLevel()
                         + "; install the newer release of raftd there";
         return new Refusal(
                 Reason.UNSAFE,

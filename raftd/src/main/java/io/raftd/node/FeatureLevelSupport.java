@@ -8,17 +8,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How high the cluster's feature level can be.
+ * Describes how far the cluster's feature level can be raised. The feature level determines which
+ * kinds of entry the cluster may write.
  *
- * @param highest that all members support; never less than the present one
- * @param heldBackBy the members that do not support the highest level that any member supports; one
- *     that does not even support the present level gets no entries
+ * @param highest the highest level that all members support, but at least the current level
+ * @param heldBackBy the members that support a lower level than some other member. A member that
+ *     does not even support the current level receives no entries.
  */
 public record FeatureLevelSupport(int highest, List<Laggard> heldBackBy) {
     /**
-     * A member that supports less than others.
+     * A member that supports a lower level than other members.
      *
-     * @param featureLevel the highest that it supports; 0: it has not said so since this node
+     * @param featureLevel its highest level, or 0 if it has not reported one since this node
      *     started
      */
     public record Laggard(String node, int featureLevel) {}
@@ -27,7 +28,7 @@ public record FeatureLevelSupport(int highest, List<Laggard> heldBackBy) {
         heldBackBy = List.copyOf(heldBackBy);
     }
 
-    /** {@code traits}: of the members that have spoken. */
+    /** Computes the supported level from the capabilities that members have reported so far. */
     public static FeatureLevelSupport of(
             Configuration c, Map<ReplicaId, PeerCapabilities> capabilities) {
         int newest = c.featureLevel();
@@ -38,7 +39,7 @@ public record FeatureLevelSupport(int highest, List<Laggard> heldBackBy) {
         List<Laggard> laggards = new ArrayList<>();
         for (Member m : c.members()) {
             PeerCapabilities t = capabilities.get(m.replica());
-            // A member that has not spoken can only hold back a further raise.
+            // Assume that a member that has not reported supports exactly the current level.
             int supported = t == null ? c.featureLevel() : t.featureLevel();
             if (supported < newest) {
                 laggards.add(new Laggard(m.replica().node(), t == null ? 0 : supported));

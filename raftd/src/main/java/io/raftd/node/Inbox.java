@@ -1,14 +1,14 @@
 package io.raftd.node;
 
 /**
- * Where a loop's own thread leaves inputs for the node; a turn follows once all that is ready has
- * been offered.
+ * Accepts inputs for the node. Only the event loop's thread may call it. The node processes the
+ * inputs in one batch, after all available inputs have been offered.
  */
 @FunctionalInterface
 public interface Inbox {
     /**
-     * False when the inbox is full by bytes and nothing was taken; only requests of clients are
-     * ever turned away.
+     * Queues an input. Returns false and drops the input if the inbox has reached its byte limit.
+     * The limit applies only to client requests.
      */
     boolean offer(Input input);
 }

@@ -12,57 +12,57 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** What can happen to a node. */
+/** An event for a node to process: a peer's message, a client's request or a finished disk job. */
 public sealed interface Input {
     /** An input from a client, which gets exactly one reply. */
     sealed interface Request extends Input {
         Reply<?> reply();
     }
 
-    /** A message of another replica, its entries verified. */
+    /** A message from another replica. Its entries have already been verified. */
     record Received(Message message) implements Input {}
 
-    /** Bytes of a message of another replica have come, and the rest is under way. */
+    /** Part of a message from another replica has arrived, and the rest is still in transit. */
     record Receiving(ReplicaId from) implements Input {}
 
-    /** A message about the cluster's birth. */
+    /** A message about forming or joining the cluster. */
     record ReceivedBootstrap(BootstrapMessage message) implements Input {}
 
     /**
      * A command for the replicated state machine.
      *
-     * @param featureLevel that all members must support to carry it out
+     * @param featureLevel the feature level that all members must support to apply the command
      */
     record Propose(byte[] command, int featureLevel, Reply<Result> reply) implements Request {
-        /** A command that every release knows. */
+        /** Creates a command that every release supports. */
         public Propose(byte[] command, Reply<Result> reply) {
             this(command, Configuration.FIRST_LEVEL, reply);
         }
 
-        /** Of the entry that it becomes. */
+        /** Returns the size of the log entry that will hold the command. */
         int bytes() {
             return Entry.HEADER + command.length;
         }
     }
 
     /**
-     * A question to the state machine: linearizable, or, when stale, of whatever state this node
-     * has.
+     * A query of the state machine. It is linearizable unless {@code stale} is set. A stale read
+     * uses this node's current state.
      */
     record Read(Query query, boolean stale, Reply<Answer> reply) implements Request {}
 
     /**
-     * Hand leadership to the named node, or, when null, to the best follower. Answers with the term
-     * that it leads then; refused when in the end another leads.
+     * Transfers leadership to {@code target}, or to the best follower if the target is null. The
+     * reply is the new leader's term. The request is refused if a different node ends up as leader.
      */
     record TransferLeadership(@Nullable String target, Reply<Long> reply) implements Request {}
 
     /**
-     * Change who takes part; answers when that is committed.
+     * Changes the membership. The reply is sent when the change is committed.
      *
-     * @param ifConfig only while the configuration in force has this index; null: whichever it has
-     * @param dryRun plan and check it, and do nothing
-     * @param force without the check for a live quorum
+     * @param ifConfig the index that the current configuration must have, or null for any
+     * @param dryRun whether to only plan and check the change
+     * @param force whether to skip the check that a quorum is reachable
      */
     record ChangeMembers(
             MembershipChange change,
@@ -73,50 +73,49 @@ public sealed interface Input {
             implements Request {}
 
     /**
-     * Take a snapshot of what is applied now, unless the newest one stands at {@code enough} or
-     * later; answers with the newest there is then. So it may be asked again without taking
-     * another.
+     * Takes a snapshot of the applied state, and replies with the newest snapshot. No snapshot is
+     * taken if the newest one has an index of at least {@code enough}, so a retry does not take a
+     * second one.
      */
     record TakeSnapshot(long enough, Reply<Snapshot> reply) implements Request {
-        /** Of what is applied now, whatever there is already. */
+        /** Requests a snapshot that includes everything applied so far. */
         public TakeSnapshot(Reply<Snapshot> reply) {
             this(Long.MAX_VALUE, reply);
         }
     }
 
     /**
-     * Bytes {@code offset} and following of the stored snapshot at an index and term, at most so
-     * many, fewer only at its end. It is kept for a while after each read, if not too many others
-     * are; NOT_FOUND when it is gone.
+     * Reads {@code maxBytes} of a stored snapshot from {@code offset}, or fewer at its end. Each
+     * read protects the snapshot from deletion for a while, unless too many snapshots are protected
+     * already. The request is refused with NOT_FOUND if the snapshot is gone.
      */
     record ReadSnapshot(long index, long term, long offset, int maxBytes, Reply<SnapshotPart> reply)
             implements Request {}
 
     /**
-     * The leader is to send its newest snapshot to the peer of that id, and disk unless null, which
-     * has not acknowledged all that is in it. Answered at once; asked again, it tells whether that
-     * is so now.
+     * Asks the leader to send its newest snapshot to a peer, unless the peer has acknowledged all
+     * entries that the snapshot covers. The reply is immediate. Clients repeat the request to learn
+     * whether the peer has caught up.
+     *
+     * @param disk the peer's disk id, or null for any
      */
     record SendSnapshot(String node, @Nullable UUID disk, Reply<SnapshotSendResult> reply)
             implements Request {}
 
-    /**
-     * A member says that the cluster, as it knows by a committed configuration, has removed this
-     * replica.
-     */
+    /** A member reports that a committed configuration has removed this replica. */
     record Removed(String byWhom) implements Input {}
 
-    /** A replica of this cluster has said this of itself in a handshake. */
+    /** A replica of this cluster has reported its capabilities in a handshake. */
     record Met(ReplicaId replica, PeerCapabilities capabilities) implements Input {}
 
-    /** The connection to a replica was reset, and a new one refused. */
+    /** The connection to a replica was reset, and a new connection was refused. */
     record Gone(ReplicaId replica) implements Input {}
 
-    /** Stored entries from an index on, at most so many bytes; see {@link Storage#read}. */
+    /** Reads stored log entries, starting at index {@code from}. See {@link Storage#read}. */
     record ReadLog(long from, int maxBytes, Reply<List<Entry>> reply) implements Request {}
 
     /**
-     * The disk executor finished something; the effect tells the node, or throws what made it fail.
+     * A disk job has finished. {@code effect} delivers the job's result or throws its exception.
      */
     record Completed(Runnable effect) implements Input {}
 }

@@ -8,14 +8,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What the members of the configuration in force have said of themselves since this process
- * started. A member that has died since is still known; one that has not spoken yet is not.
+ * Remembers the feature level and state size limit that each member reported in its last handshake.
+ * The data is kept in memory only. A member is unknown until its first handshake with this process,
+ * and stays known if it goes down.
  */
 final class MemberCapabilities {
     private final ReplicaId self;
 
-    /** Also of replicas that have left, because they still get the entry that says so. */
-    private final Map<ReplicaId, PeerCapabilities> heard = new TreeMap<>();
+    /** Includes removed replicas, because they still receive the entry that removes them. */
+    private final Map<ReplicaId, PeerCapabilities> reported = new TreeMap<>();
 
     private Configuration configuration;
     private Map<ReplicaId, PeerCapabilities> known = Map.of();
@@ -24,22 +25,22 @@ final class MemberCapabilities {
     MemberCapabilities(ReplicaId self, PeerCapabilities own, Configuration configuration) {
         this.self = self;
         this.configuration = configuration;
-        heard.put(self, own);
+        reported.put(self, own);
         use(configuration);
     }
 
-    /** The smallest limit of the state that any of them has said. */
+    /** Returns the smallest state size limit that any member has reported. */
     long maxStateBytes() {
         return maxStateBytes;
     }
 
-    /** The configuration that is in force from now on. */
+    /** Sets the current configuration. */
     void use(Configuration next) {
         configuration = next;
         Map<ReplicaId, PeerCapabilities> members = new TreeMap<>();
-        members.put(self, heard.get(self));
+        members.put(self, reported.get(self));
         for (Member m : next.members()) {
-            PeerCapabilities capabilities = heard.get(m.replica());
+            PeerCapabilities capabilities = reported.get(m.replica());
             if (capabilities != null) {
                 members.put(m.replica(), capabilities);
             }
@@ -52,22 +53,25 @@ final class MemberCapabilities {
                 .orElse(Long.MAX_VALUE);
     }
 
-    /** Ignores strangers: once one is a member, this node connects to it and hears it again. */
+    /**
+     * Records a handshake. Non-members are ignored. If such a replica becomes a member, this node
+     * connects to it and gets a new handshake.
+     */
     void met(ReplicaId replica, PeerCapabilities capabilities) {
-        boolean member = configuration.member(replica) != null || heard.containsKey(replica);
-        if (member && !capabilities.equals(heard.put(replica, capabilities))) {
+        boolean member = configuration.member(replica) != null || reported.containsKey(replica);
+        if (member && !capabilities.equals(reported.put(replica, capabilities))) {
             use(configuration);
         }
     }
 
-    /** Of this node and of each member that has spoken; never changed afterwards. */
+    /** Returns an immutable map of the capabilities of this node and of all known members. */
     Map<ReplicaId, PeerCapabilities> known() {
         return known;
     }
 
-    /** Whether a replica can read what a cluster of that feature level writes. */
+    /** Returns whether the replica can read data written at the given feature level. */
     boolean supports(ReplicaId replica, int featureLevel) {
-        PeerCapabilities capabilities = heard.get(replica);
+        PeerCapabilities capabilities = reported.get(replica);
         return featureLevel == Configuration.FIRST_LEVEL
                 || capabilities != null && capabilities.featureLevel() >= featureLevel;
     }

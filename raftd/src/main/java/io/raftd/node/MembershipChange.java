@@ -7,15 +7,17 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an operator wants of the configuration. Each names the state to be brought about, so that
- * asking twice does no harm.
+ * A change to the cluster's configuration, requested by an operator. Each change describes the
+ * desired end state, so repeating it is harmless.
  */
 public sealed interface MembershipChange {
     <R> R accept(Handler<R> handler);
 
     /**
-     * A member by its node id, and by its disk id where two are of one node id; null: whichever is
-     * meant by the change.
+     * Identifies a member.
+     *
+     * @param disk distinguishes two members with the same node id. If it is null, the kind of
+     *     change determines which member is meant.
      */
     record Name(String node, @Nullable UUID disk) {
         @Override
@@ -24,18 +26,19 @@ public sealed interface MembershipChange {
         }
     }
 
-    /** A voter at an address. */
+    /** A voter and its address. */
     record Seat(Name name, String address) {}
 
     /**
-     * A new replica follows, and counts nowhere.
+     * Adds a learner, which receives the log but counts towards no quorum.
      *
-     * @param inPlace of the voter with the same node id, whose disk is lost: it is to be replaced
-     * @param featureLevel the highest that it supports; 0: whoever asks does not know
+     * @param inPlace whether the learner will replace a voter that has the same node id and has
+     *     lost its disk
+     * @param featureLevel the highest feature level that the learner supports, or 0 if unknown
      */
     record AddLearner(Member member, boolean inPlace, int featureLevel)
             implements MembershipChange {
-        /** Of whom it is not known what it supports. */
+        /** Adds a learner whose feature level is unknown. */
         public AddLearner(Member member, boolean inPlace) {
             this(member, inPlace, 0);
         }
@@ -46,7 +49,7 @@ public sealed interface MembershipChange {
         }
     }
 
-    /** A learner becomes a voter. */
+    /** Makes a learner a voter. */
     record Promote(Name name) implements MembershipChange {
         @Override
         public <R> R accept(Handler<R> handler) {
@@ -54,7 +57,7 @@ public sealed interface MembershipChange {
         }
     }
 
-    /** A voter becomes a learner. */
+    /** Makes a voter a learner. */
     record Demote(Name name) implements MembershipChange {
         @Override
         public <R> R accept(Handler<R> handler) {
@@ -62,7 +65,7 @@ public sealed interface MembershipChange {
         }
     }
 
-    /** A member leaves for good. */
+    /** Removes a member permanently. */
     record Remove(Name name) implements MembershipChange {
         @Override
         public <R> R accept(Handler<R> handler) {
@@ -70,7 +73,7 @@ public sealed interface MembershipChange {
         }
     }
 
-    /** A voter leaves for good, and a learner votes in its place, in one step. */
+    /** Removes a voter permanently and promotes a learner, in one step. */
     record Replace(Name old, Name successor) implements MembershipChange {
         @Override
         public <R> R accept(Handler<R> handler) {
@@ -79,9 +82,9 @@ public sealed interface MembershipChange {
     }
 
     /**
-     * A member is reached at another address.
+     * Changes a member's address.
      *
-     * @param answers it has been found to answer there
+     * @param answers whether the caller has verified that the member answers at the new address
      */
     record Update(Name name, String address, boolean answers) implements MembershipChange {
         @Override
@@ -90,7 +93,9 @@ public sealed interface MembershipChange {
         }
     }
 
-    /** These members are the voters, at these addresses, and there is no other member. */
+    /**
+     * Makes the listed members the voters, at the given addresses, and removes all other members.
+     */
     record Reconfigure(List<Seat> voters) implements MembershipChange {
         public Reconfigure {
             voters = List.copyOf(voters);
@@ -102,7 +107,9 @@ public sealed interface MembershipChange {
         }
     }
 
-    /** Reads are answered on this lease; null: on none, so that a quorum is asked. */
+    /**
+     * Sets the leader's read lease. Null turns the lease off, so a quorum must confirm each read.
+     */
     record SetLease(@Nullable ReadLease lease) implements MembershipChange {
         @Override
         public <R> R accept(Handler<R> handler) {
@@ -110,7 +117,7 @@ public sealed interface MembershipChange {
         }
     }
 
-    /** One method a kind of change. */
+    /** A visitor with one method for each kind of change. */
     interface Handler<R> {
         R addLearner(AddLearner change);
 

@@ -20,11 +20,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes of members that are in the node's hands. One comes here once a quorum has confirmed
- * that this node led when the change was asked for; so whatever it is told, that it is done already
- * included, is true of the newest configuration, and what an earlier leader began is settled. It is
- * planned, proposed, and answered when the new configuration is committed, or when the leadership
- * ends before that.
+ * Plans, proposes and answers membership changes on the leader.
+ *
+ * <p>A request arrives here only after a quorum has confirmed that this node was the leader when it
+ * received the request. Any change that an earlier leader began is settled by then. Every answer,
+ * including "unchanged", therefore reflects the newest configuration.
+ *
+ * <p>A proposed change is answered when its configuration is committed, or when this node loses
+ * leadership.
  */
 final class MembershipChanges {
     private final Raft raft;
@@ -34,13 +37,13 @@ final class MembershipChanges {
 
     private record Started(Input.ChangeMembers request, Next plan, long term) {}
 
-    /** {@code notLeader}: why, when this node takes no changes now, and who may. */
+    /** {@code notLeader} supplies the refusal to send if this node cannot act as leader. */
     MembershipChanges(Raft raft, Supplier<Refusal> notLeader) {
         this.raft = raft;
         this.notLeader = notLeader;
     }
 
-    /** Takes a request for the next {@link #submit}. */
+    /** Queues a request for the next call of {@link #submit}. */
     void confirmed(Input.ChangeMembers request) {
         confirmed.add(request);
     }
@@ -49,7 +52,7 @@ final class MembershipChanges {
         return !confirmed.isEmpty();
     }
 
-    /** Plans and proposes what has been confirmed. */
+    /** Plans and proposes the queued requests. */
     void submit() {
         List<Input.ChangeMembers> requests = List.copyOf(confirmed);
         confirmed.clear();
@@ -132,7 +135,7 @@ final class MembershipChanges {
         };
     }
 
-    /** The end of a turn: answers what is done, or will not be known to be. */
+    /** Answers the change in progress if it has been committed or if leadership was lost. */
     void settle() {
         Started s = started;
         if (s == null) {

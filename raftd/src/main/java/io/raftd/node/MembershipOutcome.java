@@ -5,14 +5,14 @@ import io.raftd.raft.Configuration;
 import java.util.List;
 
 /**
- * What became of a change that was not refused.
+ * The result of a membership change that was not refused.
  *
- * @param unchanged it was so already
- * @param index of the configuration in force
- * @param configuration the one in force; of a dry run, as it would be
- * @param before as the leader counted when it planned
- * @param after the same of the configuration that was planned
- * @param checks what was found to be in order, a sentence each
+ * @param unchanged whether the cluster was already in the requested state
+ * @param index the log index of the current configuration
+ * @param configuration the current configuration, or the planned one after a dry run
+ * @param before the quorum of the old configuration, as the leader saw it while planning
+ * @param after the quorum of the planned configuration
+ * @param checks one sentence for each safety check that passed
  */
 public record MembershipOutcome(
         boolean unchanged,

@@ -6,19 +6,20 @@ import io.raftd.raft.ReadLease;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a {@link MembershipPlanner} makes of a change. */
+/** The decision of the {@link MembershipPlanner} on a requested membership change. */
 sealed interface MembershipPlan {
-    /** It is so already. */
+    /** The cluster is already in the requested state. */
     record Unchanged() implements MembershipPlan {}
 
-    /** It must not be done, or can't. */
+    /** The change is unsafe or impossible. */
     record Refused(Refusal refusal) implements MembershipPlan {}
 
     /**
-     * To be proposed.
+     * The configuration to propose.
      *
-     * @param lease as it is now, unless it is what changes
-     * @param checks what was found to be in order, a sentence each
+     * @param half the new voters and learners
+     * @param lease the read lease after the change, or null for none
+     * @param checks one sentence for each safety check that passed
      */
     record Next(
             Half half, @Nullable ReadLease lease, Quorum before, Quorum after, List<String> checks)

@@ -31,29 +31,33 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a leader makes of a change of members. Pure; one planner plans one change. What it plans
- * always keeps to these, whatever is asked:
+ * Checks a requested membership change and computes the next configuration. The planner has no side
+ * effects, and each instance plans one change. Every plan obeys these rules (section numbers refer
+ * to the Raft dissertation):
  *
  * <ul>
- *   <li>there is a voter; a node id is that of one member, or of a voter without its disk and the
- *       learner that is to replace it; an address is that of one member, or of such a pair;
- *   <li>who becomes a voter has answered lately and has nearly the whole log (4.2.1);
- *   <li>a replica that was removed does not come back: the others may have forgotten what it knows;
- *   <li>unless it is forced, a majority of the old voters and one of the new can be reached: while
- *       the voters change, both are needed (4.3).
+ *   <li>There is at least one voter.
+ *   <li>Node ids and addresses are unique. The only exception is a voter that has lost its disk,
+ *       which may share them with the learner that will replace it.
+ *   <li>A new voter has answered recently and has nearly the whole log (4.2.1).
+ *   <li>A removed replica never returns, because it may remember things that the others have
+ *       forgotten.
+ *   <li>Majorities of both the old and the new voters are reachable, because joint consensus needs
+ *       both (4.3). {@code --force} skips this rule.
  * </ul>
  */
 final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan> {
     /**
-     * Entries that a learner may lack to become a voter. Should the commit depend on it, writes
-     * wait until it has them: a small part of an election timeout.
+     * The maximum number of entries that a learner may lack when it is promoted. If the quorum
+     * needs the new voter, writes wait until it has caught up. This limit keeps the wait to a small
+     * part of an election timeout.
      */
     static final long MAX_LAG = 1_000;
 
-    /** So many fit a configuration. */
+    /** The maximum number of members that a configuration can hold. */
     static final int MAX_MEMBERS = 255;
 
-    private static final String FORCED = "--force overrides this check";
+    private static final String FORCE_HINT = "--force overrides this check";
 
     private final LeaderView view;
     private final boolean force;
@@ -62,12 +66,11 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
     private final Set<ReplicaId> moved = new HashSet<>();
 
     /**
-     * What the leader knows when it plans.
+     * The leader's view of the cluster at planning time.
      *
-     * @param self the leader, which always reaches itself
-     * @param configuration in force, and not joint
-     * @param matches up to where each replica has the log that has answered this leader within an
-     *     election timeout
+     * @param self the leader, which always counts as reachable
+     * @param configuration the current configuration, which must not be joint
+     * @param matches the match index of each replica that has answered within an election timeout
      */
     record LeaderView(
             ReplicaId self,
@@ -81,7 +84,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         this.current = view.configuration().current();
     }
 
-    /** The plan; {@code force} leaves the check for a live quorum out, and nothing else. */
+    /** Plans a change. {@code force} skips only the check that a quorum is reachable. */
     static MembershipPlan plan(LeaderView view, MembershipChange change, boolean force) {
         if (view.configuration().isJoint()) {
             throw new IllegalArgumentException("planned on a joint configuration");
@@ -89,7 +92,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         return change.accept(new MembershipPlanner(view, force));
     }
 
-    /** The quorum as it is, before any change. */
+    /** Returns the quorum of the current configuration. */
     static Quorum now(LeaderView view) {
         return new MembershipPlanner(view, false).before();
     }
@@ -101,7 +104,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         if (present != null) {
             return present(present, added.address());
         }
-        Refusal refusal = stranger(change);
+        Refusal refusal = checkNewMember(change);
         if (refusal == null) {
             refusal = addressTaken(added.address(), change.inPlace() ? added.replica() : null);
         }
@@ -125,8 +128,8 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
                 : new Unchanged();
     }
 
-    /** Why a replica that is not a member may not become one. */
-    private @Nullable Refusal stranger(AddLearner change) {
+    /** Returns the reason why a new replica may not join, or null if it may. */
+    private @Nullable Refusal checkNewMember(AddLearner change) {
         ReplicaId replica = change.member().replica();
         String node = replica.node();
         if (view.configuration().removed().contains(replica)) {
@@ -145,7 +148,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
                     + " at most, and the cluster has level " + level
                     + ", which never falls; install the newer release of raftd on it first");
         }
-        List<Member> namesakes = called(new Name(node, null));
+        List<Member> namesakes = membersNamed(new Name(node, null));
         if (change.inPlace() && namesakes.isEmpty()) {
             return new Refusal(
                     Reason.NOT_FOUND, node + " is not a member, so nothing is in its place");
@@ -173,7 +176,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
 
     @Override
     public MembershipPlan promote(Promote change) {
-        List<Member> found = called(change.name());
+        List<Member> found = membersNamed(change.name());
         if (found.isEmpty()) {
             return unknown(change.name());
         }
@@ -181,7 +184,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         if (!isLearner(m)) {
             return new Unchanged();
         }
-        Member namesake = voterCalled(m.replica().node());
+        Member namesake = voterNamed(m.replica().node());
         if (namesake != null) {
             return refused(m.replica() + " is to replace the voter " + namesake.replica()
                     + "; that is: raftctl member replace " + m.replica().node() + " "
@@ -196,7 +199,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
                         "promoting " + show(m));
     }
 
-    /** Why the learner can't vote yet. */
+    /** Returns the reason why the learner cannot be promoted yet, or null if it can. */
     private @Nullable Refusal notReady(Member m) {
         Long match = view.matches().get(m.replica());
         if (match == null) {
@@ -214,7 +217,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
 
     @Override
     public MembershipPlan demote(Demote change) {
-        List<Member> found = called(change.name());
+        List<Member> found = membersNamed(change.name());
         if (found.isEmpty()) {
             return unknown(change.name());
         }
@@ -222,7 +225,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         if (isLearner(m)) {
             return new Unchanged();
         }
-        if (called(new Name(m.replica().node(), null)).size() > 1) {
+        if (membersNamed(new Name(m.replica().node(), null)).size() > 1) {
             return refused("a learner is to replace " + m.replica() + "; that is: raftctl member "
                     + "replace " + m.replica().node() + " " + m.replica().node());
         }
@@ -236,7 +239,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
 
     @Override
     public MembershipPlan remove(Remove change) {
-        List<Member> found = called(change.name());
+        List<Member> found = membersNamed(change.name());
         if (found.isEmpty()) {
             return wasRemoved(change.name()) ? new Unchanged() : unknown(change.name());
         }
@@ -264,18 +267,19 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
 
     @Override
     public MembershipPlan replace(Replace change) {
-        List<Member> successors = called(change.successor());
+        List<Member> successors = membersNamed(change.successor());
         if (successors.isEmpty()) {
-            boolean strange = called(change.old()).isEmpty() && !wasRemoved(change.old());
-            return unknown(strange ? change.old() : change.successor());
+            boolean oldIsUnknown =
+                    membersNamed(change.old()).isEmpty() && !wasRemoved(change.old());
+            return unknown(oldIsUnknown ? change.old() : change.successor());
         }
         Member successor = successors.get(successors.size() - 1);
-        List<Member> found = minus(called(change.old()), successor);
+        List<Member> found = minus(membersNamed(change.old()), successor);
         if (found.isEmpty()) {
             if (!isLearner(successor) && wasRemoved(change.old())) {
                 return new Unchanged();
             }
-            return called(change.old()).isEmpty()
+            return membersNamed(change.old()).isEmpty()
                     ? unknown(change.old())
                     : refused(show(successor) + " can't replace itself; add a learner first");
         }
@@ -287,7 +291,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         if (!isLearner(successor)) {
             return next(minus(current.voters(), old), current.learners(), "removing " + show(old));
         }
-        Member namesake = voterCalled(successor.replica().node());
+        Member namesake = voterNamed(successor.replica().node());
         if (namesake != null && !namesake.equals(old)) {
             return refused(successor.replica() + " is to replace " + namesake.replica() + ", not "
                     + show(old));
@@ -303,7 +307,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
 
     @Override
     public MembershipPlan update(Update change) {
-        List<Member> found = called(change.name());
+        List<Member> found = membersNamed(change.name());
         if (found.isEmpty()) {
             return unknown(change.name());
         }
@@ -318,25 +322,25 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         if (refusal != null) {
             return new Refused(refusal);
         }
-        Member there = new Member(m.replica(), change.address());
+        Member updated = new Member(m.replica(), change.address());
         if (!change.answers()) {
             moved.add(m.replica());
         }
         return next(
-                exchanged(current.voters(), m, there),
-                exchanged(current.learners(), m, there),
+                exchanged(current.voters(), m, updated),
+                exchanged(current.learners(), m, updated),
                 "moving " + show(m));
     }
 
     @Override
     public MembershipPlan reconfigure(Reconfigure change) {
-        Refusal refusal = flaw(change.voters());
+        Refusal refusal = checkVoterList(change.voters());
         if (refusal != null) {
             return new Refused(refusal);
         }
         List<Member> voters = new ArrayList<>();
         for (Seat seat : change.voters()) {
-            List<Member> found = called(seat.name());
+            List<Member> found = membersNamed(seat.name());
             if (found.isEmpty()) {
                 return unknown(seat.name());
             }
@@ -366,8 +370,11 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
                 : next(current, change.lease(), "this");
     }
 
-    /** What is wrong with the list itself. */
-    private static @Nullable Refusal flaw(List<Seat> seats) {
+    /**
+     * Returns a refusal if the list is empty, is too long or has duplicates. Otherwise returns
+     * null.
+     */
+    private static @Nullable Refusal checkVoterList(List<Seat> seats) {
         Set<String> nodes = new HashSet<>();
         Set<String> addresses = new HashSet<>();
         for (Seat seat : seats) {
@@ -405,7 +412,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         return replica.equals(view.self()) || view.matches().containsKey(replica);
     }
 
-    /** Reached now, and where it will be looked for. */
+    /** Returns whether the replica answers now and is not moving to an unverified address. */
     private boolean willAnswer(ReplicaId replica) {
         return replica.equals(view.self()) || !moved.contains(replica) && answers(replica);
     }
@@ -414,7 +421,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         return next(new Half(voters, learners), view.configuration().lease(), what);
     }
 
-    /** The plan, if it leaves a live quorum. */
+    /** Returns the plan, or a refusal if the old or the new voters lack a reachable quorum. */
     private MembershipPlan next(Half half, @Nullable ReadLease lease, String what) {
         List<Member> voters = half.voters();
         Quorum before = before();
@@ -424,15 +431,15 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
             return refused(
                     before.isThere()
                             ? what + " would leave " + describe(after) + silent(voters)
-                                    + "; bring voters back or add one first; " + FORCED
+                                    + "; bring voters back or add one first; " + FORCE_HINT
                             : "there are only " + describe(before) + silent(current.voters()) + "; "
-                                    + FORCED);
+                                    + FORCE_HINT);
         }
         checks.add("it leaves " + describe(after) + (live ? "" : "; forced"));
         return new Next(half, lease, before, after, checks);
     }
 
-    /** Who of the voters would be missing. */
+    /** Lists the voters that would be unreachable, for use in a message. */
     private String silent(List<Member> voters) {
         String names = voters.stream()
                 .filter(m -> !willAnswer(m.replica()))
@@ -441,7 +448,10 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         return names.isEmpty() ? "" : " (without " + names + ")";
     }
 
-    /** Somebody else's address; a pair of one node id may share one. */
+    /**
+     * Returns a refusal if another member has the address. Members with the same node id as
+     * {@code mover} may share it.
+     */
     private @Nullable Refusal addressTaken(String address, @Nullable ReplicaId mover) {
         for (Member m : members()) {
             boolean same = mover != null && mover.node().equals(m.replica().node());
@@ -457,8 +467,8 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         return view.configuration().members();
     }
 
-    /** The members of that name, voters first. */
-    private List<Member> called(Name name) {
+    /** Returns the members that match the name, voters first. */
+    private List<Member> membersNamed(Name name) {
         return members().stream()
                 .filter(m -> m.replica().node().equals(name.node())
                         && (name.disk() == null
@@ -466,7 +476,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
                 .toList();
     }
 
-    private @Nullable Member voterCalled(String node) {
+    private @Nullable Member voterNamed(String node) {
         for (Member m : current.voters()) {
             if (m.replica().node().equals(node)) {
                 return m;
@@ -501,10 +511,10 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
                 + "; name one of them so");
     }
 
-    /** By its node id, and with the beginning of its disk id where that is not enough. */
+    /** Returns the member's node id, plus the start of its disk id if the node id is ambiguous. */
     private String show(Member m) {
         String node = m.replica().node();
-        return called(new Name(node, null)).size() > 1 ? m.replica().toString() : node;
+        return membersNamed(new Name(node, null)).size() > 1 ? m.replica().toString() : node;
     }
 
     private static MembershipPlan refused(String message) {

@@ -32,22 +32,24 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node: the consensus core joined to its ports. {@link #offer} leaves an input; {@link #turn}
- * takes all that was offered to the core, once, and carries out the one {@link Ready} that comes of
- * it. All calls are made on the loop; none blocks. What a turn throws is fatal, and the node is not
- * used again.
+ * Connects the Raft core to the disk, the network and the state machine.
+ *
+ * <p>The node has no thread of its own. An event loop queues inputs with {@link #offer} and then
+ * calls {@link #turn}. A turn passes all queued inputs to the core and carries out the resulting
+ * {@link Ready}. All methods run on the event loop, and none blocks. An exception from a turn is
+ * fatal, and the node must not be used afterwards.
  */
 public final class Node {
-    /** Entries between two recorded digests, so that nodes can be compared at the same index. */
+    /** The state's digest is recorded at multiples of this index, so that nodes can be compared. */
     public static final int DIGEST_EVERY = 256;
 
-    /** How long the disk rests before it vouches for its last batch, in ns. */
+    /** How long the disk must be idle before its last batch is marked as fsynced, in ns. */
     private static final long IDLE_AFTER = 100_000_000;
 
-    /** How long, in ns, until the next turn when only a completion of the disk is waited for. */
-    private static final long RESTING = 1_000_000_000;
+    /** The time between turns while the node has no timers to serve, in ns. */
+    private static final long IDLE_TURN_INTERVAL = 1_000_000_000;
 
-    /** How often, in ns, a leader calls members that have never answered it. */
+    /** How often a leader invites members that have never answered it, in ns. */
     private static final long ADMIT_INTERVAL = 100_000_000;
 
     private final ReplicaId self;
@@ -64,7 +66,7 @@ public final class Node {
     private long diskBusyAt;
     private long now;
 
-    /** What a node has from its birth on. */
+    /** The parts of a node that exist only once it belongs to a cluster. */
     private static final class Cluster {
         final UUID id;
         final @Nullable Entry genesis;
@@ -74,12 +76,12 @@ public final class Node {
         final PendingRequests requests;
         final SnapshotCoordinator snapshots;
         final MemberCapabilities capabilities;
-        /** When a leader calls again those that have never answered, in ns. */
+        /** When the leader next invites members that have never answered, in ns. */
         long admitAt;
 
-        /** The configuration in force says that this replica was removed. */
+        /** Whether the current configuration lists this replica as removed. */
         boolean listedRemoved;
-        /** A member has said so, of a committed one. */
+        /** Whether another member has reported that this replica's removal is committed. */
         boolean mustRetire;
 
         boolean retiring;
@@ -93,8 +95,8 @@ public final class Node {
             capabilities = new MemberCapabilities(
                     raft.self(), options.capabilities(), raft.configuration());
             limit = new StateLimit(raft, machine, options.state(), capabilities::maxStateBytes);
-            FeatureLevelRaiser levelRaise = new FeatureLevelRaiser(raft, capabilities);
-            requests = new PendingRequests(raft, machine, options.inboxBytes(), limit, levelRaise);
+            FeatureLevelRaiser levelRaiser = new FeatureLevelRaiser(raft, capabilities);
+            requests = new PendingRequests(raft, machine, options.inboxBytes(), limit, levelRaiser);
             snapshots = new SnapshotCoordinator(ports, raft, machine, options.snapshots());
         }
     }
@@ -151,13 +153,13 @@ public final class Node {
     }
 
     /**
-     * Leaves an input for the next turn. False when it is a command and the commands in hand fill
-     * the inbox: not taken.
+     * Queues an input for the next turn. Returns false and drops the input if it is a command that
+     * would exceed the byte limit for pending commands.
      */
     public boolean offer(Input input) {
         if (input instanceof Input.Propose p) {
-            long inHand = inboxBytes + (cluster == null ? 0 : cluster.requests.bytes());
-            if (inHand > 0 && inHand + p.bytes() > options.inboxBytes()) {
+            long pending = inboxBytes + (cluster == null ? 0 : cluster.requests.bytes());
+            if (pending > 0 && pending + p.bytes() > options.inboxBytes()) {
                 return false;
             }
             inboxBytes += p.bytes();
@@ -167,7 +169,7 @@ public final class Node {
     }
 
     /**
-     * Takes everything offered so far; {@code nowNs} is monotonic and sampled after the last offer.
+     * Processes all queued inputs. {@code nowNs} is a monotonic time, read after the last offer.
      */
     public void turn(long nowNs, long wallMillis) {
         now = nowNs;
@@ -182,9 +184,9 @@ public final class Node {
         if (cluster != null) {
             turn(cluster);
         } else if (!forming) {
-            Bootstrap.Found found = bootstrap.turn(now, wallMillis, ports.ids());
-            if (found != null) {
-                form(found);
+            Bootstrap.Target target = bootstrap.turn(now, wallMillis, ports.ids());
+            if (target != null) {
+                form(target);
             }
         }
         disk.start();
@@ -216,7 +218,7 @@ public final class Node {
         }
     }
 
-    /** A leader tells those members that have never answered it which cluster is theirs. */
+    /** If this node leads, sends the cluster id to the members that have never answered it. */
     private void admit(Cluster c) {
         if (c.raft.roleName() != RoleName.LEADER
                 || c.raft.configurationIndex() > c.raft.commit()
@@ -232,7 +234,9 @@ public final class Node {
         }
     }
 
-    /** Whom the first entry lists is given it, for with that it may vote. */
+    /**
+     * Builds an invitation. An initial member also gets the first entry, which allows it to vote.
+     */
     private BootstrapMessage invitation(Cluster c, ReplicaId member) {
         Entry genesis = c.genesis;
         return genesis != null && Bootstrap.lists(genesis, member)
@@ -240,17 +244,17 @@ public final class Node {
                 : new Admitted(self, options.address(), c.id, member);
     }
 
-    /** When the next turn is due at the latest, in ns, even if nothing is offered. */
+    /** Returns the time in ns at which the next turn is due, even if no input arrives. */
     public long nextTurn() {
         if (removed) {
-            return now + RESTING;
+            return now + IDLE_TURN_INTERVAL;
         }
         if (cluster != null
                 && (cluster.raft.hasMoreToApply() || cluster.requests.hasMoreToSubmit())) {
             return now;
         }
         if (cluster == null && forming) {
-            return now + RESTING;
+            return now + IDLE_TURN_INTERVAL;
         }
         long next = cluster == null ? bootstrap.nextTurn() : cluster.raft.nextTick();
         long idle = diskBusyAt + IDLE_AFTER;
@@ -265,9 +269,9 @@ public final class Node {
         } else if (input instanceof Input.ReceivedBootstrap b) {
             receive(b.message());
         } else if (cluster == null) {
-            turnAway(input);
+            refuseWithoutCluster(input);
         } else if (input instanceof Input.Received r) {
-            cluster.raft.step(fitting(cluster.raft, r.message()));
+            cluster.raft.step(fitToDisk(cluster.raft, r.message()));
         } else if (input instanceof Input.Receiving r) {
             cluster.raft.receiving(r.from());
         } else if (input instanceof Input.Propose p) {
@@ -296,10 +300,10 @@ public final class Node {
     }
 
     /**
-     * The message without its entries when the disk has no room for them. They count as lost on the
-     * way, so the leader sends them again until there is room.
+     * Strips the entries from a message if the disk has no space for them. The leader treats them
+     * as lost, and resends them until there is space.
      */
-    private Message fitting(Raft raft, Message message) {
+    private Message fitToDisk(Raft raft, Message message) {
         long room = ports.storage().room();
         if (room == Long.MAX_VALUE || !(message instanceof AppendEntries a)) {
             return message;
@@ -308,7 +312,7 @@ public final class Node {
         return raft.undurableBytes() + bytes <= room ? message : a.withoutEntries();
     }
 
-    private void turnAway(Input input) {
+    private void refuseWithoutCluster(Input input) {
         if (input instanceof Input.Request request) {
             String message = self.node() + " has no cluster: " + bootstrap.hint();
             request.reply().refused(new Refusal(Reason.NO_LEADER, message));
@@ -327,16 +331,16 @@ public final class Node {
         }
     }
 
-    private void form(Bootstrap.Found found) {
+    private void form(Bootstrap.Target target) {
         forming = true;
-        Entry genesis = found.genesis();
+        Entry genesis = target.genesis();
         disk.run(() -> {
-            ports.storage().form(found.cluster(), genesis);
+            ports.storage().form(target.cluster(), genesis);
             return () -> {
                 LogSummary log = genesis == null
-                        ? LogSummary.empty(Entry.chainSeed(found.cluster()))
+                        ? LogSummary.empty(Entry.chainSeed(target.cluster()))
                         : LogSummary.of(genesis);
-                Raft raft = enter(found.cluster(), new StoredState(HardState.NONE, null, log));
+                Raft raft = enter(target.cluster(), new StoredState(HardState.NONE, null, log));
                 if (genesis != null) {
                     ports.events()
                             .accept(new Event.ConfigurationChanged(
@@ -384,8 +388,8 @@ public final class Node {
     }
 
     /**
-     * The feature level that the receiver of a message needs. A member may have said that it
-     * supports the cluster's, and then have been restarted with an older release.
+     * Returns the feature level that the receiver needs to read a message. The level is checked for
+     * each message, because a member may have been restarted with an older release.
      */
     private static int levelOf(Message m, Raft raft) {
         boolean isStored = m instanceof Message.InstallSnapshot
@@ -393,7 +397,7 @@ public final class Node {
         return isStored ? raft.configuration().featureLevel() : Configuration.FIRST_LEVEL;
     }
 
-    /** The node as it is after the last turn. */
+    /** Returns the node's status after the last turn. */
     public NodeStatus status() {
         return cluster == null ? statusWithoutCluster() : status(cluster);
     }

@@ -4,16 +4,16 @@ import io.raftd.raft.Settings;
 import java.util.List;
 
 /**
- * How a node was started.
+ * The settings with which a node starts.
  *
- * @param address under which the others reach it
- * @param bootstrap the nodes that a new cluster is born of, this one among them; empty to wait for
- *     a cluster that admits it. Without meaning on a directory that belongs to a cluster
- * @param inboxBytes of clients' commands, as entries, that may be in the node's hands, unanswered,
- *     or before its disk; what comes beyond is turned away
- * @param snapshots when the node takes one by itself
- * @param traits what the node says of itself in handshakes
- * @param state how large it may become
+ * @param address where other nodes reach this node
+ * @param bootstrap the nodes of a new cluster, including this one. If the list is empty, the node
+ *     waits to be admitted. The list is ignored once the node belongs to a cluster.
+ * @param inboxBytes the size limit for the entries of commands that are unanswered or not yet
+ *     durable. Further commands are refused.
+ * @param snapshots when the node takes a snapshot automatically
+ * @param capabilities the capabilities that the node reports in handshakes
+ * @param state the size limit of the replicated state
  */
 public record NodeOptions(
         String address,
@@ -32,8 +32,8 @@ public record NodeOptions(
     }
 
     public NodeOptions {
-        // A comparator of Comparator's own would be serializable, and such a lambda gets into no
-        // cache.
+        // Comparator.comparing creates a serializable lambda, which the JVM's start-up cache cannot
+        // store.
         bootstrap = bootstrap.stream()
                 .sorted((a, b) -> a.node().compareTo(b.node()))
                 .toList();

@@ -91,21 +91,29 @@ public record NodeStatus(
     public record Alarms(
             boolean full, boolean diverged, @Nullable String hint) {}
 
-    /** Where the node stands between birth and removal. */
+    /** The node's place in the life cycle from bootstrap to removal. */
     public enum State {
-        /** Its bootstrap list has not met yet. */
+        /** The node is waiting for the nodes of its bootstrap list to form a cluster. */
         FORMING,
-        /** It has no cluster and waits until one admits it. */
+        /** The node is waiting for an existing cluster to admit it. */
         WAITING,
-        /** It belongs to a cluster. */
+        /** The node belongs to a cluster. */
         MEMBER,
-        /** It belongs to a cluster, has lost its log, and does not vote until it has it again. */
+        /**
+         * The node is a member that has lost its log. It does not vote until the log is rebuilt.
+         */
         REBUILDING,
-        /** The cluster has removed it; its directory says so, and it does nothing any more. */
+        /**
+         * The cluster has removed the node. The data directory records this, and the node is
+         * inactive.
+         */
         REMOVED
     }
 
-    /** firstIndex - 1 <= applied <= commit <= lastIndex; durable <= lastIndex. */
+    /**
+     * The extent of the log. Invariants: {@code firstIndex - 1 <= appliedIndex <= commitIndex <=
+     * lastIndex} and {@code durableIndex <= lastIndex}.
+     */
     public record LogPosition(
             long firstIndex,
             long lastIndex,
@@ -115,12 +123,13 @@ public record NodeStatus(
             long appliedIndex) {}
 
     /**
-     * What a leader knows of another replica.
+     * The leader's view of another replica.
      *
-     * @param lastContactMs since the replica last answered this leader; null when it never has
-     * @param recentlyActive it answered within an election timeout
-     * @param windowBytes of the entries sent to it and not acknowledged
-     * @param installing the snapshot that is being sent to it; null for none
+     * @param lastContactMs the time since the replica last answered this leader, or null if it
+     *     never has
+     * @param recentlyActive whether the replica answered within an election timeout
+     * @param windowBytes the size of the entries that were sent but not yet acknowledged
+     * @param installing the snapshot being sent to the replica, or null
      */
     public record Peer(
             ReplicaId replica,
@@ -131,28 +140,28 @@ public record NodeStatus(
             @Nullable SnapshotProgress installing) {}
 
     /**
-     * A snapshot on its way.
+     * The progress of a snapshot transfer.
      *
-     * @param doneBytes so many have arrived
-     * @param etaMs how long the others will take; null when that cannot be told
+     * @param doneBytes the number of bytes that have arrived
+     * @param etaMs the estimated remaining time, or null if unknown
      */
     public record SnapshotProgress(
             Snapshot snapshot, long doneBytes, @Nullable Long etaMs) {}
 
     /**
-     * How much of the heap the replicated state takes.
+     * The heap usage and limits of the replicated state.
      *
-     * @param bytes see {@link StateMachine#heapBytes}
+     * @param bytes the estimated current size
      * @param maxBytes the smallest limit of all members
-     * @param twiceBytes see {@link StateBudget}
+     * @param twiceBytes the largest state that fits into this node's heap twice
      */
     public record StateSize(long bytes, long maxBytes, long twiceBytes) {}
 
     /**
-     * What the node keeps in memory of work that is not done.
+     * Unfinished work that the node holds in memory.
      *
-     * @param commandBytes of the entries that commands without an answer have become
-     * @param reads without an answer
+     * @param commandBytes the size of the entries of unanswered commands
+     * @param reads the number of unanswered reads
      */
     public record PendingWork(long commandBytes, int reads, Backlog backlog) {
         public static final PendingWork NONE = new PendingWork(0, 0, Backlog.NONE);

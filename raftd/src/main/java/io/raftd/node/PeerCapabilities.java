@@ -3,13 +3,13 @@ package io.raftd.node;
 import io.raftd.raft.Configuration;
 
 /**
- * What a node says of itself in each handshake, and other members must know.
+ * The capabilities that a node reports to other members in each handshake.
  *
- * @param featureLevel the highest that it supports
- * @param maxStateBytes the limit of its replicated state; 0: it does not say
+ * @param featureLevel the highest feature level that the node supports
+ * @param maxStateBytes the node's size limit for the replicated state, or 0 if not reported
  */
 public record PeerCapabilities(int featureLevel, long maxStateBytes) {
-    /** Of a node of this release; its limit is a matter of its configuration. */
+    /** The feature level of this release. The size limit is omitted, because it is configurable. */
     public static final PeerCapabilities THIS_RELEASE =
             new PeerCapabilities(Configuration.NEWEST_LEVEL, 0);
 }

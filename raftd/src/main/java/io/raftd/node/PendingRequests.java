@@ -21,9 +21,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clients' requests that are in the node's hands; each leaves with exactly one answer. Commands
- * gathered in a turn are proposed together and wait for their index to be applied; reads gathered
- * in a turn share one read index, as do the changes of members that are to be planned.
+ * Tracks the client requests that a node has accepted, and answers each exactly once.
+ *
+ * <p>Requests are batched per turn (one iteration of the event loop). The commands of a turn are
+ * proposed together, and each is answered when its entry is applied. The reads and membership
+ * changes of a turn share one read index.
  */
 final class PendingRequests {
     private final Raft raft;
@@ -36,7 +38,7 @@ final class PendingRequests {
     private final PriorityQueue<Granted> granted =
             new PriorityQueue<>((a, b) -> Long.compare(a.index(), b.index()));
     private final MembershipChanges changes;
-    private final FeatureLevelRaiser levelRaise;
+    private final FeatureLevelRaiser levelRaiser;
     private List<Waiting> reads = new ArrayList<>();
     private @Nullable Transferring transferring;
     private long nextRead = 1;
@@ -45,12 +47,15 @@ final class PendingRequests {
 
     private record Proposed(long index, long term, Input.Propose request) {}
 
-    /** What is to be done when a read would be linearizable, and who hears that it will not be. */
+    /**
+     * A linearizable read. {@code serve} runs once the read is safe, or {@code reply} gets a
+     * refusal.
+     */
     private record Waiting(Runnable serve, Reply<?> reply) {}
 
     private record Granted(long index, List<Waiting> reads) {}
 
-    /** Away from this leader of {@code term}; null: to whom it may be. */
+    /** A leadership transfer that began in {@code term}. A null target means any follower. */
     private record Transferring(long term, @Nullable ReplicaId target, Reply<Long> reply) {}
 
     PendingRequests(
@@ -58,21 +63,21 @@ final class PendingRequests {
             AppliedState machine,
             long maxUndurableBytes,
             StateLimit limit,
-            FeatureLevelRaiser levelRaise) {
+            FeatureLevelRaiser levelRaiser) {
         this.raft = raft;
         this.machine = machine;
         this.maxUndurableBytes = maxUndurableBytes;
         this.limit = limit;
-        this.levelRaise = levelRaise;
+        this.levelRaiser = levelRaiser;
         this.changes = new MembershipChanges(raft, this::notLeader);
     }
 
-    /** Bytes of the entries of commands that were accepted and have no answer yet. */
+    /** Returns the size of the entries of all accepted but unanswered commands. */
     long bytes() {
-        return bytes + levelRaise.bytes();
+        return bytes + levelRaiser.bytes();
     }
 
-    /** Reads that have no answer yet. */
+    /** Returns the number of unanswered reads. */
     int reads() {
         return unanswered;
     }
@@ -85,8 +90,8 @@ final class PendingRequests {
             refuse(request, Reason.NO_SPACE, "no disk space left on " + names(full));
         } else if (raft.undurableBytes() > maxUndurableBytes) {
             refuse(request, Reason.BUSY, "the leader's disk is behind");
-        } else if (levelRaise.isNeeded(request)) {
-            levelRaise.await(request);
+        } else if (levelRaiser.isNeeded(request)) {
+            levelRaiser.await(request);
         } else {
             accept(request);
         }
@@ -177,7 +182,7 @@ final class PendingRequests {
         }
     }
 
-    /** True when {@link #submit} has something to hand to the core at once. */
+    /** Returns whether {@link #submit} has work to do right away. */
     boolean hasMoreToSubmit() {
         return changes.hasConfirmed();
     }
@@ -212,10 +217,10 @@ final class PendingRequests {
         };
     }
 
-    /** Hands the core what the turn has gathered. */
+    /** Passes the requests collected in this turn to the Raft core. */
     void submit() {
         changes.submit();
-        levelRaise.submit(this::notLeader).forEach(this::accept);
+        levelRaiser.submit(this::notLeader).forEach(this::accept);
         if (!commands.isEmpty()) {
             if (raft.canPropose()) {
                 long index = raft.propose(
@@ -279,8 +284,8 @@ final class PendingRequests {
     }
 
     /**
-     * The end of a turn: serves the reads whose index is applied, and settles what the loss of
-     * leadership has decided.
+     * Finishes a turn. Serves the reads whose index has been applied, and answers the requests
+     * affected by a loss of leadership.
      */
     void settle() {
         long applied = machine.applied();

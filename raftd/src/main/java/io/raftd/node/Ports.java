@@ -7,15 +7,14 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * All that a node reaches the world through.
+ * The interfaces through which a node reaches the outside world.
  *
- * @param machine with all applied that the recovered snapshot holds
- * @param disk runs what it is given one by one, in order, off the loop; only there storage is used
- * @param background the same, for what may take long; only there snapshots are used
- * @param completions takes an input from any thread to the node's loop, as if offered there; never
- *     full
- * @param ids random ids, for a cluster that is born
- * @param events hears what the core decided, on the loop
+ * @param machine the state machine, already loaded from the newest snapshot
+ * @param disk runs calls to {@code storage} one at a time and in order, off the event loop
+ * @param background runs calls to {@code snapshots} in the same way; these may take long
+ * @param completions delivers an input from any thread to the event loop, and never rejects it
+ * @param ids supplies the random id of a new cluster
+ * @param events receives the Raft core's events, on the event loop
  */
 public record Ports(
         Storage storage,

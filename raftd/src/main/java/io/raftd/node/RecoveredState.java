@@ -8,13 +8,14 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a data directory held when it was opened.
+ * The state that was read from a data directory at start-up.
  *
  * @param self the node id and the directory's random disk id
- * @param cluster null while the directory belongs to no cluster; then hard state and log are empty
- * @param snapshot the newest one, null when there is none; firstIndex of the log <= its index + 1
- *     <= lastIndex of the log + 1
- * @param rebuilding the log was lost, and what is there may lack what was acknowledged
+ * @param cluster the cluster id, or null if there is none. Without a cluster, the hard state and
+ *     the log are empty.
+ * @param snapshot the newest snapshot, or null. Its index is between the log's first index minus
+ *     one and the log's last index.
+ * @param rebuilding whether the log was lost, so that acknowledged entries may be missing
  */
 public record RecoveredState(
         ReplicaId self,

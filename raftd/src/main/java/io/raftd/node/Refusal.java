@@ -4,9 +4,9 @@ import io.raftd.raft.Member;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a request was not carried out.
+ * The reason why a node did not complete a request.
  *
- * @param leader where to go instead, null when unknown
+ * @param leader the node to try instead, or null if unknown
  */
 public record Refusal(
         Reason reason, String message, @Nullable Member leader) {
@@ -15,27 +15,33 @@ public record Refusal(
         this(reason, message, null);
     }
 
-    /** All but {@link #UNKNOWN} mean that the request never took and never will take effect. */
+    /**
+     * The kind of refusal. Except for {@link #UNKNOWN}, the request is guaranteed to have no
+     * effect.
+     */
     public enum Reason {
-        /** Another node leads, or may. */
+        /** Another node is, or may be, the leader. */
         NOT_LEADER,
         /** No leader is known. */
         NO_LEADER,
-        /** The inbox is full; try again. */
+        /** The node cannot accept the request now. The client should retry. */
         BUSY,
-        /** The disk has no room for new entries. */
+        /** The disk has no space for new entries. */
         NO_SPACE,
         /** The state has reached its limit, and the command would make it larger. */
         STATE_FULL,
-        /** A safety check speaks against it. */
+        /** A safety check failed. */
         UNSAFE,
-        /** It names a node that is not a member, or a snapshot that is not stored. */
+        /** The request names a node that is not a member, or a snapshot that is not stored. */
         NOT_FOUND,
-        /** Not a request that can be carried out, here or anywhere. */
+        /** The request is invalid on any node. */
         INVALID,
-        /** It was tried and failed; nothing changed. */
+        /** The operation failed and changed nothing. */
         FAILED,
-        /** Accepted, and then leadership was lost: it may take effect, or not. */
+        /**
+         * The node accepted the request and then lost leadership. The request may still take
+         * effect.
+         */
         UNKNOWN
     }
 }

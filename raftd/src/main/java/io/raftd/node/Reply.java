@@ -1,8 +1,8 @@
 package io.raftd.node;
 
 /**
- * Where the one and only answer to a request goes. Called on the loop, within a turn; must not
- * block.
+ * Receives the answer to a request. The node calls exactly one of the methods, once. The call runs
+ * on the event loop and must not block.
  */
 public interface Reply<T> {
     void done(T value);

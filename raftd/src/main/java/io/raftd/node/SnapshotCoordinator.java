@@ -18,29 +18,30 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node does about snapshots, all of it in the background: it takes one when the policy or an
- * operator says so, reads what the core and clients send of them, and stages, verifies and loads
- * what comes in. A failure ends the attempt; the next one is due by the policy, or when the leader
- * asks again.
+ * Schedules a node's snapshot work on a background thread. It takes snapshots when the policy or an
+ * operator asks, reads them for peers and clients, and installs those that a leader sends. An I/O
+ * error only aborts the current attempt. The policy or the leader triggers the next attempt.
  *
- * <p>What is applied may not be on this node's disk yet, for a quorum had it. A snapshot of it is
- * written only when it is: else a crash could leave a snapshot of a term that the hard state does
- * not know.
+ * <p>An entry can be applied before it is on this node's disk, because other nodes may form the
+ * quorum. A snapshot is written only after its last entry is durable here. Otherwise a crash could
+ * leave a snapshot whose term is newer than the stored term.
  */
 final class SnapshotCoordinator {
-    /** Reads of clients that wait for the disk; the core's own are not to wait for many more. */
+    /**
+     * The limit for queued client reads. It is low so that clients do not delay reads for peers.
+     */
     private static final int MAX_READS = 4;
 
     private final Ports ports;
     private final Raft raft;
     private final AppliedState machine;
     private final SnapshotPolicy policy;
-    private final SnapshotPins loans = new SnapshotPins();
+    private final SnapshotPins pins = new SnapshotPins();
 
-    /** What each peer was sent last, or a part of it. */
+    /** The snapshot from which each peer last got a chunk. */
     private final Map<ReplicaId, Snapshot> sent = new HashMap<>();
 
-    private List<TakeSnapshot> asking = new ArrayList<>();
+    private List<TakeSnapshot> waiting = new ArrayList<>();
     private int reads;
     private List<Snapshot> kept = List.of();
     private @Nullable View next;
@@ -49,14 +50,17 @@ final class SnapshotCoordinator {
     private long entries;
     private @Nullable Incoming incoming;
 
-    /** When the last turn was, in ns. */
+    /** The time of the last call of {@link #carryOut}, in ns. */
     private long turnAt;
 
     private @Nullable String problem;
 
     /**
-     * A snapshot on its way here: {@code bytes} have come, all but the first {@code before} of them
-     * since {@code since}, in ns.
+     * A snapshot that is being received.
+     *
+     * @param since when the rate measurement began, in ns
+     * @param before the number of bytes that had arrived at that time
+     * @param bytes the number of bytes that have arrived by now
      */
     private record Incoming(Snapshot snapshot, long since, long before, long bytes) {
         Incoming with(long more) {
@@ -65,14 +69,14 @@ final class SnapshotCoordinator {
 
         NodeStatus.SnapshotProgress status(long now) {
             long left = snapshot.bytes() - bytes;
-            double each = (now - since) / 1e6 / (bytes - before);
+            double msPerByte = (now - since) / 1e6 / (bytes - before);
             return new NodeStatus.SnapshotProgress(
-                    snapshot, bytes, bytes > before ? (Long) (long) (left * each) : null);
+                    snapshot, bytes, bytes > before ? (Long) (long) (left * msPerByte) : null);
         }
     }
 
-    /** The state at a point, for whoever wants a snapshot of it. */
-    private record View(SnapshotPoint point, StateMachine.View state, List<TakeSnapshot> asking) {}
+    /** An immutable view of the state, with the requests that wait for its snapshot. */
+    private record View(SnapshotPoint point, StateMachine.View state, List<TakeSnapshot> waiting) {}
 
     SnapshotCoordinator(Ports ports, Raft raft, AppliedState machine, SnapshotPolicy policy) {
         this.ports = ports;
@@ -81,12 +85,14 @@ final class SnapshotCoordinator {
         this.policy = policy;
     }
 
-    /** What is being sent to this node, null when nothing is. */
+    /** Returns the progress of the snapshot being received, or null if there is none. */
     NodeStatus.@Nullable SnapshotProgress incoming() {
         return incoming == null ? null : incoming.status(turnAt);
     }
 
-    /** Why the last attempt to take or to receive a snapshot failed; null since one succeeded. */
+    /**
+     * Returns why the last attempt to take or receive a snapshot failed, or null if it succeeded.
+     */
     @Nullable
     String problem() {
         return problem;
@@ -97,12 +103,12 @@ final class SnapshotCoordinator {
         bytes += e.length();
     }
 
-    /** An operator wants one; answered with the newest when nothing was applied since. */
+    /** Queues a request for a snapshot. The newest snapshot is reused if it is still up to date. */
     void take(TakeSnapshot request) {
-        asking.add(request);
+        waiting.add(request);
     }
 
-    /** A client reads one. */
+    /** Reads part of a snapshot for a client. */
     void read(ReadSnapshot request, long now) {
         Snapshot snapshot = find(request.index(), request.term(), now);
         if (snapshot == null) {
@@ -114,14 +120,15 @@ final class SnapshotCoordinator {
         } else if (reads >= MAX_READS) {
             refuse(request.reply(), Reason.BUSY, reads + " reads of snapshots wait already");
         } else {
-            loans.lend(snapshot, now);
+            pins.pin(snapshot, now);
             read(snapshot, request);
         }
     }
 
     /**
-     * A peer that wants a snapshot from its beginning once more may have found the whole of it
-     * unsound. If it is unsound here already, that must end here, not go on for ever.
+     * Reads a chunk for a peer. A peer that restarts at offset 0 may have found the snapshot
+     * corrupt. In that case the local copy is verified first, so that a corrupt file is not resent
+     * forever.
      */
     private void read(Ready.ChunkRead wanted) {
         Snapshot snapshot = wanted.snapshot();
@@ -190,7 +197,7 @@ final class SnapshotCoordinator {
         }
         settle();
         boolean due = entries >= policy.entries() || bytes >= policy.logBytes();
-        if (!taking && next == null && (due || !asking.isEmpty())) {
+        if (!taking && next == null && (due || !waiting.isEmpty())) {
             next = view();
         }
         if (next != null && next.point.index() <= raft.durableIndex()) {
@@ -199,9 +206,9 @@ final class SnapshotCoordinator {
         }
     }
 
-    /** All that must be there, each once. */
+    /** Returns the snapshots that must not be deleted, without duplicates. */
     private List<Snapshot> needed(long now) {
-        List<Snapshot> needed = loans.lent(now);
+        List<Snapshot> needed = pins.pinned(now);
         raft.snapshotsInUse().forEach(used -> addOnce(used, needed));
         Snapshot newest = raft.snapshot();
         if (newest != null) {
@@ -216,21 +223,24 @@ final class SnapshotCoordinator {
         }
     }
 
-    /** Answers those to whom the newest one will do. */
+    /** Answers the requests that the newest snapshot satisfies. */
     private void settle() {
         Snapshot newest = raft.snapshot();
-        if (newest != null && !asking.isEmpty()) {
-            asking.stream()
+        if (newest != null && !waiting.isEmpty()) {
+            waiting.stream()
                     .filter(request -> request.enough() <= newest.index())
                     .forEach(request -> request.reply().done(newest));
-            asking.removeIf(request -> request.enough() <= newest.index());
+            waiting.removeIf(request -> request.enough() <= newest.index());
         }
     }
 
-    /** Null when there is nothing to take that the newest snapshot does not hold. */
+    /**
+     * Captures the state for a new snapshot. If nothing new has been applied, answers the waiting
+     * requests and returns null.
+     */
     private @Nullable View view() {
-        List<TakeSnapshot> requests = asking;
-        asking = new ArrayList<>();
+        List<TakeSnapshot> requests = waiting;
+        waiting = new ArrayList<>();
         Entry last = machine.last();
         Snapshot newest = raft.snapshot();
         if (last == null || newest != null && newest.index() == last.index()) {
@@ -250,12 +260,12 @@ final class SnapshotCoordinator {
                     taking = false;
                     problem = null;
                     raft.snapshotTaken(taken);
-                    view.asking.forEach(request -> request.reply().done(taken));
+                    view.waiting.forEach(request -> request.reply().done(taken));
                 },
                 failure -> {
                     taking = false;
                     failed("no snapshot was taken", failure);
-                    view.asking.forEach(request ->
+                    view.waiting.forEach(request ->
                             refuse(request.reply(), Reason.FAILED, String.valueOf(problem)));
                 });
     }
@@ -289,20 +299,22 @@ final class SnapshotCoordinator {
                 });
     }
 
-    /** So many bytes are here; if that is all, and sound, also the state that they hold. */
+    /**
+     * The number of bytes received. {@code state} is set once the snapshot is complete and valid.
+     */
     private record Staged(long bytes, @Nullable StateMachine state) {}
 
     private Staged receive(Ready.Chunk chunk, StateMachine reader) throws IOException {
         SnapshotStore snapshots = ports.snapshots();
         Snapshot snapshot = chunk.snapshot();
-        long here = chunk.bytes().length == 0
+        long received = chunk.bytes().length == 0
                 ? snapshots.staged(snapshot)
                 : snapshots.stage(snapshot, chunk.offset(), chunk.bytes());
-        if (here < snapshot.bytes()) {
-            return new Staged(here, null);
+        if (received < snapshot.bytes()) {
+            return new Staged(received, null);
         }
         StateMachine state = snapshots.install(snapshot, reader);
-        return new Staged(state == null ? 0 : here, state);
+        return new Staged(state == null ? 0 : received, state);
     }
 
     private void installed(Snapshot snapshot, StateMachine state) {
@@ -323,7 +335,10 @@ final class SnapshotCoordinator {
         T run() throws IOException;
     }
 
-    /** Any other exception than an IOException is thrown on the loop, and ends the node. */
+    /**
+     * Runs work in the background, and a callback on the event loop. Any exception other than an
+     * IOException is rethrown on the event loop and stops the node.
+     */
     private <T> void run(Work<T> work, Consumer<T> done, Consumer<IOException> failed) {
         ports.background().execute(() -> {
             Runnable effect;

@@ -2,5 +2,5 @@ package io.raftd.node;
 
 import io.raftd.raft.Snapshot;
 
-/** Some bytes of a stored snapshot. */
+/** A range of bytes that a client has read from a stored snapshot. */
 public record SnapshotPart(Snapshot snapshot, byte[] bytes) {}

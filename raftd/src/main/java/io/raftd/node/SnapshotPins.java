@@ -5,42 +5,46 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The snapshots that clients are reading. Each is kept on the disk for a while after it was read
- * last, also when a newer one takes its place: otherwise a client with a slow connection to a busy
- * node would never come to the end of one. Only so many are kept, for each may take as much room as
- * the whole state; what is read beyond that may go at any time.
+ * Protects snapshots from deletion while clients download them.
+ *
+ * <p>A snapshot stays pinned for a while after each read, even if a newer snapshot replaces it.
+ * Otherwise a slow client could never finish a download from a busy node. At most {@value #MAX}
+ * snapshots are pinned, because each can be as large as the whole state. Any other snapshot may be
+ * deleted during its download.
  */
 final class SnapshotPins {
-    /** How long after the last read, in ns: as long as clients wait by default. */
+    /**
+     * How long a pin lasts after the last read, in ns. This equals the clients' default timeout.
+     */
     static final long DURATION = 30_000_000_000L;
 
     static final int MAX = 2;
 
-    private final List<Loan> loans = new ArrayList<>();
+    private final List<Pin> pins = new ArrayList<>();
 
-    /** Until {@code end}, in ns. */
-    private record Loan(Snapshot snapshot, long end) {}
+    /** A pin that expires at {@code end}, in ns. */
+    private record Pin(Snapshot snapshot, long end) {}
 
-    /** It is being read. */
-    void lend(Snapshot snapshot, long now) {
+    /** Pins the snapshot or renews its pin. Does nothing if too many other snapshots are pinned. */
+    void pin(Snapshot snapshot, long now) {
         expire(now);
-        loans.removeIf(loan -> loan.snapshot.equals(snapshot));
-        if (loans.size() < MAX) {
-            loans.add(new Loan(snapshot, now + DURATION));
+        pins.removeIf(pin -> pin.snapshot.equals(snapshot));
+        if (pins.size() < MAX) {
+            pins.add(new Pin(snapshot, now + DURATION));
         }
     }
 
-    /** What must be kept, in a new list. */
-    List<Snapshot> lent(long now) {
+    /** Returns the pinned snapshots in a new, mutable list. */
+    List<Snapshot> pinned(long now) {
         expire(now);
-        List<Snapshot> lent = new ArrayList<>();
-        for (Loan loan : loans) {
-            lent.add(loan.snapshot);
+        List<Snapshot> pinned = new ArrayList<>();
+        for (Pin pin : pins) {
+            pinned.add(pin.snapshot);
         }
-        return lent;
+        return pinned;
     }
 
     private void expire(long now) {
-        loans.removeIf(loan -> now - loan.end >= 0);
+        pins.removeIf(pin -> now - pin.end >= 0);
     }
 }

@@ -1,8 +1,11 @@
 package io.raftd.node;
 
 /**
- * When a node takes a snapshot by itself: when so many bytes of entries, or so many entries, have
- * been applied since the last one.
+ * The thresholds for automatic snapshots. A node takes a snapshot when the entries applied since
+ * the last snapshot reach either threshold.
+ *
+ * @param logBytes the total size of those entries
+ * @param entries the number of those entries
  */
 public record SnapshotPolicy(long logBytes, long entries) {
     public static final SnapshotPolicy DEFAULT = new SnapshotPolicy(256L << 20, 1_000_000);

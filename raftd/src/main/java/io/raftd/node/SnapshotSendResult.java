@@ -3,8 +3,9 @@ package io.raftd.node;
 import io.raftd.raft.Snapshot;
 
 /**
- * A snapshot that the leader sends to a peer.
+ * The leader's answer to a request to send its snapshot to a peer.
  *
- * @param unchanged the peer has acknowledged all that is in it; otherwise it is under way
+ * @param unchanged true if the peer has acknowledged all entries that the snapshot covers, false if
+ *     the transfer is in progress
  */
 public record SnapshotSendResult(boolean unchanged, Snapshot snapshot) {}

@@ -7,48 +7,55 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The snapshots of one node. Every method runs on the background executor, one call at a time,
- * beside whatever the disk executor does, and may block for long. An IOException ends only the
- * attempt: no snapshot that was there is lost by it, and the log goes on.
+ * Stores the snapshots of one node.
+ *
+ * <p>All methods run on a background thread, one call at a time and concurrently with log writes.
+ * They may block for a long time. An IOException only fails the current call. It does not affect
+ * existing snapshots or the log.
  */
 public interface SnapshotStore {
-    /** Writes the state at a point, durably. Earlier snapshots stay until {@link #retain}. */
+    /**
+     * Durably writes a snapshot of the state. Older snapshots stay until {@link #retain} is called.
+     */
     Snapshot write(SnapshotPoint point, StateMachine.View state) throws IOException;
 
     /**
-     * Bytes {@code offset} and following of a stored snapshot, at most so many, fewer only at its
-     * end. Throws IOException too when it is no longer there.
+     * Reads {@code maxBytes} of a stored snapshot from {@code offset}, or fewer at its end.
+     *
+     * @throws IOException if the snapshot was deleted or cannot be read
      */
     byte[] read(Snapshot snapshot, long offset, int maxBytes) throws IOException;
 
     /**
-     * Reads a stored snapshot from its beginning to its end. Throws StorageFailure when it is no
-     * longer what was written, IOException when it is no longer there or cannot be read.
+     * Reads a whole stored snapshot to check that it is intact.
+     *
+     * @throws StorageFailure if the snapshot is corrupt
+     * @throws IOException if the snapshot was deleted or cannot be read
      */
     void verify(Snapshot snapshot) throws IOException;
 
     /**
-     * How many bytes of an incoming snapshot are here, from its beginning: of an earlier transfer,
-     * which a broken connection or a restart may have cut short.
+     * Returns how many bytes of an incoming snapshot are already stored. A transfer resumes from
+     * there after a broken connection or a restart.
      */
     long staged(Snapshot snapshot) throws IOException;
 
     /**
-     * Takes in bytes {@code offset} and following, offset <= {@link #staged}, and returns how many
-     * are here now. Whatever was staged of another snapshot is dropped.
+     * Stores a chunk of an incoming snapshot, and returns the total number of bytes stored.
+     * Discards any other partly received snapshot. {@code offset} must not exceed {@link #staged}.
      */
     long stage(Snapshot snapshot, long offset, byte[] bytes) throws IOException;
 
     /**
-     * Verifies a snapshot that is staged whole, reads its state, and keeps it, durably, under its
-     * own name. Null when the bytes are not that snapshot's: then they are dropped, and the
-     * transfer begins anew.
+     * Verifies a completely received snapshot, stores it durably under its final name, and returns
+     * its state. If verification fails, discards the bytes and returns null. The transfer then
+     * restarts.
      *
-     * @param reader any machine of the kind that wrote the state
+     * @param reader any state machine of the type that wrote the snapshot
      */
     @Nullable
     StateMachine install(Snapshot snapshot, StateMachine reader) throws IOException;
 
-    /** Deletes all snapshots but the newest and these. */
-    void retain(List<Snapshot> some) throws IOException;
+    /** Deletes all snapshots except the newest one and those listed. */
+    void retain(List<Snapshot> keep) throws IOException;
 }

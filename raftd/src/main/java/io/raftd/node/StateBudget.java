@@ -1,30 +1,32 @@
 package io.raftd.node;
 
 /**
- * How much of the heap the replicated state may take on one node, see
+ * The share of one node's heap that the replicated state may use. Sizes are measured by
  * {@link StateMachine#heapBytes}.
  *
- * @param maxBytes the limit of this node
- * @param chosen an operator has set the limit; otherwise it is the default
- * @param twiceBytes the largest state that the heap holds twice: as it is, and as a snapshot that
- *     is being written, installed or restored has it
+ * @param maxBytes this node's limit
+ * @param chosen true if an operator set the limit, false if it is the default
+ * @param twiceBytes the largest state that fits into the heap twice. A second copy exists while a
+ *     snapshot is written, installed or restored.
  */
 public record StateBudget(long maxBytes, boolean chosen, long twiceBytes) {
-    /** For a node whose heap is of no concern. */
+    /** A budget that is never exhausted. */
     public static final StateBudget UNLIMITED =
             new StateBudget(Long.MAX_VALUE / 4, true, Long.MAX_VALUE / 4);
 
-    /** The heap that holds a state of that size twice. */
+    /** Returns the heap size needed to hold a state of the given size twice. */
     public static long heapFor(long twiceBytes) {
         return twiceBytes / 3 * 8 + FIXED_BYTES;
     }
 
-    /** What the process needs whatever the size of its heap: code, the log's tail, buffers. */
+    /** The memory that the process always needs for code, the newest log entries and buffers. */
     private static final long FIXED_BYTES = 24L << 20;
 
     /**
-     * Of a heap of that size; {@code maxBytes} 0: the default, which is the largest state that it
-     * holds twice. A quarter of the heap stays free for requests and for the collector.
+     * Returns the budget for a heap of the given size. A quarter of the heap stays free for
+     * requests and for the garbage collector.
+     *
+     * @param maxBytes the configured limit, or 0 for the largest state that fits twice
      */
     public static StateBudget of(long maxBytes, long heapBytes) {
         long twice = Math.max(heapBytes / 16, (heapBytes - FIXED_BYTES) / 8 * 3);

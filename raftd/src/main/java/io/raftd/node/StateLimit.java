@@ -7,22 +7,26 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the state within the smallest limit of all members: the leader asks here before it proposes
- * a command. What it has proposed and not applied yet counts as if all of it were new.
+ * Keeps the replicated state within the smallest size limit of all members. The leader checks each
+ * command here before proposing it. Commands that are proposed but not yet applied count with their
+ * full size.
  *
  * <pre>
- *   state:  0 ------------------- limit ---------- limit + 1/16 -------------- 2 x limit
- *                 every write            writes that               every write
- *                                        add nothing
+ *   state size: 0 -------------- limit ---------- limit + 1/16 -------------- 2 x limit
+ *   accepted:      every write          writes that             every write
+ *                                       add no data
  * </pre>
  *
- * Even a write that adds nothing to the keys may open a session, so these have a sixteenth more. No
- * write brings a state beyond that. Where it is larger nevertheless, it was so before there was
- * this limit: after an upgrade, or when a node with a smaller heap has joined. Such a cluster goes
- * on until the heap would really be full, unless an operator has chosen the leader's limit.
+ * <p>A write that adds no data may still open a session, so such writes may exceed the limit by a
+ * sixteenth. Writes cannot push the state past that point. A larger state must therefore predate
+ * the limit, for example after an upgrade or after a node with a smaller heap has joined. Such a
+ * cluster accepts writes until the heap is really full, unless an operator set the leader's limit
+ * explicitly.
  */
 final class StateLimit {
-    /** What a write may add besides its payload: the rest of an item, a session, an answer. */
+    /**
+     * The most that a write adds besides its payload: item overhead, a session and a cached result.
+     */
     private static final int WRITE_BYTES = 384;
 
     private final Raft raft;
@@ -30,7 +34,7 @@ final class StateLimit {
     private final StateBudget own;
     private final LongSupplier others;
 
-    /** {@code others}: the smallest limit that another member has said. */
+    /** {@code others} supplies the smallest limit that the members have reported. */
     StateLimit(Raft raft, AppliedState machine, StateBudget own, LongSupplier others) {
         this.raft = raft;
         this.machine = machine;
@@ -38,7 +42,7 @@ final class StateLimit {
         this.others = others;
     }
 
-    /** The smallest limit of all members. */
+    /** Returns the smallest limit of all members. */
     private long maxBytes() {
         return Math.min(own.maxBytes(), others.getAsLong());
     }
@@ -48,9 +52,10 @@ final class StateLimit {
     }
 
     /**
-     * Why the command must not be proposed, or null.
+     * Returns the reason why the command must not be proposed, or null if it fits.
      *
-     * @param bytes of the entries of the {@code commands} that wait for their answer
+     * @param bytes the size of the entries of all unanswered commands
+     * @param commands the number of unanswered commands
      */
     @Nullable
     Refusal refusal(Input.Propose request, long bytes, int commands) {
@@ -61,47 +66,49 @@ final class StateLimit {
             return new Refusal(Reason.BUSY, "the new leader still applies its log");
         }
         long before = state + writes + bytes + inherited();
-        long most = forGrowth(state, max);
+        long most = limitForGrowth(state, max);
         if (before + request.bytes() <= most) {
             return null;
         }
         long growth = machine.state().growth(request.command());
         boolean fits = growth > 0
                 ? before + growth <= most
-                : growth <= -WRITE_BYTES || state + writes <= forOthers(state, max);
+                : growth <= -WRITE_BYTES || state + writes <= limitWithoutGrowth(state, max);
         return fits ? null : new Refusal(Reason.STATE_FULL, message(state, max));
     }
 
-    private static boolean isPassed(long state, long max) {
+    private static boolean predatesLimit(long state, long max) {
         return state > max + max / 16;
     }
 
-    private long forGrowth(long state, long max) {
+    private long limitForGrowth(long state, long max) {
         boolean chosen = own.chosen() && own.maxBytes() == max;
-        return chosen || !isPassed(state, max) ? max : 2 * max;
+        return chosen || !predatesLimit(state, max) ? max : 2 * max;
     }
 
-    private long forOthers(long state, long max) {
-        return isPassed(state, max) ? 2 * own.twiceBytes() : max + max / 16;
+    private long limitWithoutGrowth(long state, long max) {
+        return predatesLimit(state, max) ? 2 * own.twiceBytes() : max + max / 16;
     }
 
     /**
-     * Until it has applied an entry of its own term, a leader does not know how large the state is.
+     * Returns whether this leader has yet to apply an entry of its own term. Until then it does not
+     * know the size of the state.
      */
-    private boolean isNew() {
+    private boolean isNewLeader() {
         Entry last = machine.last();
         return last == null || last.term() != raft.term();
     }
 
     private boolean isCatchingUp() {
-        return isNew() && raft.commit() > machine.applied();
+        return isNewLeader() && raft.commit() > machine.applied();
     }
 
     /**
-     * What earlier leaders have proposed and nobody has committed yet is among the newest entries.
+     * Estimates the size of uncommitted entries from earlier leaders. They are part of the log's
+     * in-memory tail.
      */
     private long inherited() {
-        return isNew() ? raft.backlog().tailBytes() : 0;
+        return isNewLeader() ? raft.backlog().tailBytes() : 0;
     }
 
     private static String message(long state, long max) {

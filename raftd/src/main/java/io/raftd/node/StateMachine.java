@@ -1,60 +1,67 @@
 package io.raftd.node;
 
 import io.raftd.raft.Entry;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 
 /**
- * What the agreed commands drive: deterministic, single-threaded, in memory. An exception from
- * {@link #apply} stops the node.
+ * The replicated state machine, to which a node applies committed entries. It is deterministic,
+ * single-threaded and held in memory. An exception from {@link #apply} stops the node.
  */
 public interface StateMachine {
-    /** What a command did. The node only hands it on to whoever proposed it. */
+    /** The result of a command. The node passes it to the proposer without inspecting it. */
     interface Result {}
 
-    /** A question to the current state; the node only hands it on. */
+    /** A read of the current state. The node does not inspect it. */
     interface Query {}
 
-    /** Its answer. */
+    /** The result of a {@link Query}. */
     interface Answer {}
 
-    /** Applies the next committed entry, of any type; index = the last applied one + 1. */
+    /**
+     * Applies the next committed entry. Entries of every type arrive here, in order and without
+     * gaps.
+     */
     Result apply(Entry entry);
 
     Answer query(Query query);
 
     /**
-     * A hash of the whole state, sessions included: equal on all nodes after the same entry. Cheap:
-     * kept incrementally.
+     * Returns a hash of the whole state, including sessions. All nodes return the same value after
+     * the same entry. The value is maintained incrementally, so the call is cheap.
      */
     long digest();
 
     /**
-     * About how many bytes of heap the state takes, sessions included: equal on all nodes after the
-     * same entry. Cheap: kept incrementally.
+     * Returns the estimated heap usage of the state, including sessions. All nodes return the same
+     * value after the same entry. The value is maintained incrementally, so the call is cheap.
      */
     long heapBytes();
 
     /**
-     * By how many bytes the data, without sessions, would grow if this command were applied now; <=
-     * 0 when it would not.
+     * Returns how many bytes the command would add if it were applied now, not counting sessions.
+     * The result may be zero or negative.
      */
     long growth(byte[] command);
 
-    /** The state as it is now, in O(1); another thread may write it while this machine goes on. */
+    /**
+     * Captures the current state in O(1). Another thread may serialize the view while this machine
+     * applies more entries.
+     */
     View view();
 
-    /** A state that does not change. */
+    /** An immutable view of the state. */
     interface View {
-        /** Writes the whole state; the bytes are a function of the state alone. */
+        /** Serializes the whole state. Equal states produce equal bytes. */
         void writeTo(OutputStream out) throws IOException;
     }
 
     /**
-     * Another machine of this kind, in the state that a {@link View} has written to {@code in}, on
-     * any thread. Throws IOException, saying what is wrong, unless the bytes are exactly one state.
+     * Creates a new state machine from the bytes that a {@link View} wrote. Any thread may call
+     * this.
+     *
+     * @throws IOException if the stream does not hold exactly one valid state
      */
     StateMachine read(InputStream in) throws IOException;
 }

@@ -7,70 +7,77 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log and the hard state of one node. Every method but {@link #isFull} and {@link #close} runs
- * on the disk executor, one call at a time, and may block. A failed write or fsync is final: it
- * throws {@link StorageFailure}, and the storage is not used again.
+ * Stores the log and the hard state (term and vote) of one node.
+ *
+ * <p>Except for {@link #isFull}, {@link #room} and {@link #close}, methods run on the disk thread,
+ * one call at a time, and may block. A failed write or fsync throws {@link StorageFailure}. The
+ * storage must not be used afterwards.
  */
 public interface Storage extends AutoCloseable {
     /**
-     * Makes the directory part of a new cluster whose log begins with {@code genesis}: the log
-     * first, then the hard state, and last the identity, by rename. Until that rename is durable
-     * the directory counts as empty.
+     * Makes the data directory part of a cluster. Writes the log, then the hard state, and finally
+     * renames the identity file into place. The directory counts as empty until that rename is
+     * durable.
      *
-     * @param genesis null when the cluster admits the node later: its log begins empty
+     * @param genesis the first log entry, or null if the node joins an existing cluster and starts
+     *     with an empty log
      */
     void form(UUID cluster, @Nullable Entry genesis);
 
     /**
-     * Makes all of it durable with one fsync of the log, in the order of ids, and last that the
-     * replica is rebuilt, if one of them says so. When it returns, every write is on the disk.
+     * Stores the writes in the order of their ids, with one fsync of the log. If a write marks the
+     * replica as rebuilt, that mark is stored last. All writes are durable on return.
      */
     void persist(List<Write> writes);
 
     /**
-     * Says that a stored entry is committed, and all before it. To be remembered so that a start
-     * can apply them at once, but only as a hint: nothing of it need be durable.
+     * Records that the log is committed up to this entry, so that a restarted node can apply it at
+     * once. This is only a hint and need not be durable.
      */
     void committed(Entry entry);
 
     /**
-     * Removes segments whose entries are all before {@code firstIndex}, oldest first, and keeps the
-     * rest: the log may still begin earlier. firstIndex <= the newest snapshot's index + 1.
+     * Deletes the segments that hold only entries before {@code firstIndex}, oldest first. Some
+     * earlier entries may remain. {@code firstIndex} must not exceed the newest snapshot's index
+     * plus one.
      */
     void compact(long firstIndex);
 
     /**
-     * Notes that the cluster has removed this replica: from now on the directory is refused by
-     * every start. Durable on return.
+     * Durably records that the cluster has removed this replica. No node can start on the directory
+     * afterwards.
      */
     void retire();
 
     /**
-     * Entries from {@code from} on as they are stored: at least one, more while their records fit
-     * in {@code maxBytes}. The first index of the log <= from <= its last index, else
-     * IllegalArgumentException.
+     * Reads entries starting at index {@code from}. Returns as many as fit into {@code maxBytes},
+     * but at least one.
+     *
+     * @throws IllegalArgumentException if {@code from} is not in the log
      */
     List<Entry> read(long from, int maxBytes);
 
     /**
-     * Called after a persist, when nothing waits for the disk: leaves a mark that vouches for the
-     * last batch, and zeroes space ahead. Cheap when there is nothing to do.
+     * Marks the last batch as fsynced, and fills the space for future entries with zeros. The node
+     * calls this when the disk falls idle after a write. The call is cheap if there is nothing to
+     * do.
      */
     void idle();
 
     /**
-     * True while no space is left for new entries; writes in hand still fit. Cleared by itself once
-     * space is found in idle(). May be asked from any thread, and never blocks.
+     * Returns whether the disk has no space for new entries. Pending writes still fit.
+     * {@link #idle} clears the condition when it finds space. This method is thread-safe and never
+     * blocks.
      */
     boolean isFull();
 
     /**
-     * Bytes of new entries that fit for certain; Long.MAX_VALUE while the log is not full. May be
-     * asked from any thread, and never blocks.
+     * Returns how many bytes of new entries are certain to fit, or Long.MAX_VALUE if the disk is
+     * not full. This method is thread-safe and never blocks.
      */
     long room();
 
-    /** Leaves a last mark and gives the directory up. */
+    /** Marks the last batch as fsynced and releases the directory. */
     @Override
     void close();
 }

@@ -3,22 +3,22 @@ package io.raftd.node;
 import java.io.Serial;
 
 /**
- * The disk failed or holds what must not be used. The node stops; the message names file, offset
- * and way out.
+ * Thrown when the disk fails or the data directory must not be used. The node then stops. The
+ * message names the file, the offset and the remedy.
  */
 public final class StorageFailure extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    /** What went wrong, by which the daemon chooses its exit code. */
+    /** The kind of failure, which determines the daemon's exit code. */
     public enum Kind {
-        /** Another process holds the directory. */
+        /** Another process has locked the directory. */
         IN_USE,
-        /** A stored byte is not what was written. */
+        /** Stored data is corrupt. */
         CORRUPT,
-        /** The directory is of another node or cluster. */
+        /** The directory belongs to another node or cluster. */
         FOREIGN,
-        /** The cluster has removed the replica whose directory it is. */
+        /** The directory belongs to a replica that the cluster has removed. */
         REMOVED,
         /** A write or fsync failed. */
         FAILED

@@ -5,22 +5,19 @@ import io.raftd.raft.Message;
 import java.util.List;
 
 /**
- * The way to the other nodes. Best effort: what cannot be sent at once, within the byte bound of a
- * link, is dropped.
+ * Sends messages to other nodes. Delivery is best effort. A message is dropped if its link is down
+ * or has too many bytes queued.
  */
 public interface Transport {
-    /** The peers to hold links to from now on, the node itself left out. */
+    /** Sets the peers to stay connected to. The list does not include this node. */
     void connect(List<Member> peers);
 
-    /**
-     * Sends to the peer named by {@link Message#to}; a message to an unknown one is dropped.
-     * Flushed by {@link #flush}.
-     */
+    /** Queues a message for {@link Message#to}. The message is dropped if that peer is unknown. */
     void send(Message message);
 
-    /** Sends to a listed address while the cluster is being born. */
+    /** Sends a bootstrap message by address, because the receiver may not be a peer yet. */
     void send(String address, BootstrapMessage message);
 
-    /** The end of a turn: everything sent in it leaves now. */
+    /** Sends all queued messages. The node calls this after each batch of inputs. */
     void flush();
 }

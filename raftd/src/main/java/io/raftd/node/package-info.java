@@ -1,7 +1,9 @@
 /**
- * The passive node: {@code offer} an input, then {@code turn}. It joins the consensus core to the
- * disk, the network and the state machine, and owns the ports through which it reaches them. It has
- * no thread and no clock of its own: the daemon turns it on its event loop, the simulator in
+ * Connects the Raft core to the disk, the network and the state machine, and defines the interfaces
+ * (ports) to them.
+ *
+ * <p>A node has no thread and no clock. Its caller queues inputs with {@code offer} and processes
+ * them with {@code turn}. The daemon does this on its event loop, and the simulator does it in
  * virtual time.
  */
 @NullMarked

@@ -13,72 +13,73 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
+/** Tests how {@link DiskQueue} batches and orders the calls to the storage. */
 class DiskQueueTest {
     private static final Entry ENTRY = Entry.genesis(
             new UUID(7, 7),
             Configuration.of(List.of(new Member(new ReplicaId("n1", new UUID(1, 1)), "n1:7000"))),
             0);
 
-    private final ManualPorts bench = new ManualPorts();
+    private final ManualPorts ports = new ManualPorts();
     private final List<Long> persisted = new ArrayList<>();
     private final DiskQueue disk =
-            new DiskQueue(bench.ports(new NoSnapshots(), new IndexOnlyMachine()), persisted::add);
+            new DiskQueue(ports.ports(new NoSnapshots(), new IndexOnlyMachine()), persisted::add);
 
     private static Write write(long id) {
         return new Write(id, new HardState(id, null), null, List.of());
     }
 
-    /** What was asked for was there when it was asked for. */
+    /** A write or a compaction in the same job could remove the requested entries. */
     @Test
-    void readsComeBeforeWhateverMayTakeAwayWhatTheyAskFor() {
+    void readsRunBeforeWritesAndCompaction() {
         List<Object> found = new ArrayList<>();
         disk.compact(5);
         disk.write(write(1));
         disk.read(3, 100, found::add);
         disk.start();
-        bench.work();
-        assertThat(bench.asked).containsExactly("read", "persist", "compact");
+        ports.runJobs();
+        assertThat(ports.storageCalls).containsExactly("read", "persist", "compact");
         assertThat(found).isEmpty();
-        bench.tell();
+        ports.deliverResults();
         assertThat(found).hasSize(1);
         assertThat(persisted).containsExactly(1L);
     }
 
     @Test
-    void theStorageHearsOfWhatIsCommittedBehindTheNextWriteOrWhenIdle() {
+    void reportsCommitAfterNextWriteOrWhenIdle() {
         disk.committed(ENTRY);
         disk.start();
-        assertThat(bench.disk).isEmpty();
+        assertThat(ports.disk).isEmpty();
         disk.committed(ENTRY);
         disk.write(write(1));
         disk.start();
-        bench.work();
-        bench.tell();
+        ports.runJobs();
+        ports.deliverResults();
         disk.committed(ENTRY);
         disk.idle();
-        bench.work();
-        bench.tell();
+        ports.runJobs();
+        ports.deliverResults();
         disk.write(write(2));
         disk.start();
-        bench.work();
-        assertThat(bench.asked)
+        ports.runJobs();
+        assertThat(ports.storageCalls)
                 .containsExactly("persist", "committed", "committed", "idle", "persist");
     }
 
     @Test
-    void whatGathersWhileTheDiskIsAtWorkSharesTheNextJob() {
+    void writesQueuedDuringAJobShareTheNextJob() {
         disk.write(write(1));
         disk.start();
         disk.write(write(2));
         disk.write(write(3));
         disk.start();
-        assertThat(bench.disk).hasSize(1);
-        bench.work();
-        bench.tell();
+        assertThat(ports.disk).hasSize(1);
+        ports.runJobs();
+        ports.deliverResults();
         disk.start();
-        bench.work();
-        bench.tell();
-        assertThat(bench.asked).containsExactly("persist", "persist");
+        ports.runJobs();
+        ports.deliverResults();
+        assertThat(ports.storageCalls).containsExactly("persist", "persist");
         assertThat(persisted).containsExactly(1L, 3L);
         assertThat(disk.isBusy()).isFalse();
     }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
+/** Tests which feature level a cluster can reach, and which members hold it back. */
 class FeatureLevelSupportTest {
     private static final Configuration CLUSTER =
             new Configuration(new Half(List.of(member(1), member(2)), List.of(member(3))), null);
@@ -23,7 +24,7 @@ class FeatureLevelSupportTest {
         return new Member(new ReplicaId("n" + i, new UUID(i, i)), "host:" + i);
     }
 
-    private FeatureLevelSupport outlook(Configuration c, int... levels) {
+    private FeatureLevelSupport support(Configuration c, int... levels) {
         capabilities.clear();
         for (int i = 0; i < levels.length; i++) {
             if (levels[i] > 0) {
@@ -34,29 +35,29 @@ class FeatureLevelSupportTest {
     }
 
     @Test
-    void nobodyHoldsBackWhatAllSupport() {
-        assertThat(outlook(CLUSTER, 2, 2, 2)).isEqualTo(new FeatureLevelSupport(2, List.of()));
-        assertThat(outlook(CLUSTER, 1, 1, 1)).isEqualTo(new FeatureLevelSupport(1, List.of()));
+    void noMemberLagsWhenAllSupportTheSameLevel() {
+        assertThat(support(CLUSTER, 2, 2, 2)).isEqualTo(new FeatureLevelSupport(2, List.of()));
+        assertThat(support(CLUSTER, 1, 1, 1)).isEqualTo(new FeatureLevelSupport(1, List.of()));
     }
 
     @Test
-    void anOlderLearnerHoldsItBack() {
-        assertThat(outlook(CLUSTER, 2, 2, 1))
+    void olderLearnerHoldsLevelBack() {
+        assertThat(support(CLUSTER, 2, 2, 1))
                 .isEqualTo(new FeatureLevelSupport(1, List.of(new Laggard("n3", 1))));
     }
 
     @Test
-    void soDoesAMemberThatHasNotSpoken() {
-        assertThat(outlook(CLUSTER, 2, 0, 2))
+    void memberWithUnknownLevelHoldsLevelBack() {
+        assertThat(support(CLUSTER, 2, 0, 2))
                 .isEqualTo(new FeatureLevelSupport(1, List.of(new Laggard("n2", 0))));
-        assertThat(outlook(CLUSTER.atLevel(2), 2, 0, 2))
+        assertThat(support(CLUSTER.atLevel(2), 2, 0, 2))
                 .as("there is nothing to hold back")
                 .isEqualTo(new FeatureLevelSupport(2, List.of()));
     }
 
     @Test
-    void aMemberThatWentBackBelowTheLevelIsNamed() {
-        assertThat(outlook(CLUSTER.atLevel(2), 2, 1, 0))
+    void reportsMemberDowngradedBelowCurrentLevel() {
+        assertThat(support(CLUSTER.atLevel(2), 2, 1, 0))
                 .isEqualTo(new FeatureLevelSupport(2, List.of(new Laggard("n2", 1))));
     }
 }

@@ -3,11 +3,11 @@ package io.raftd.node;
 import io.raftd.raft.Entry;
 import java.io.InputStream;
 
-/** A state machine that only knows which entry it applied last. */
+/** A state machine for tests. Its only state is the index of the last applied entry. */
 final class IndexOnlyMachine implements StateMachine {
     private long index;
 
-    /** How far a machine has come. */
+    /** The result of every command and query. */
     private record Applied(long index) implements Result, Answer {}
 
     @Override

@@ -11,12 +11,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ports on which nothing moves by itself: what is given to the disk and to the background waits
- * until it is run, and what comes of that is told until it is taken in.
+ * A fake disk and network for tests of a node. Disk and background jobs wait until the test calls
+ * {@link #runJobs}. Their results wait until it calls {@link #deliverResults}.
  */
 final class ManualPorts {
-    /** What was asked of the storage, in order. */
-    final List<String> asked = new ArrayList<>();
+    /** The names of the storage methods that were called, in order. */
+    final List<String> storageCalls = new ArrayList<>();
 
     final ArrayDeque<Runnable> disk = new ArrayDeque<>();
     final ArrayDeque<Runnable> background = new ArrayDeque<>();
@@ -24,9 +24,9 @@ final class ManualPorts {
 
     Ports ports(SnapshotStore snapshots, StateMachine machine) {
         return new Ports(
-                new Asked(),
+                new RecordingStorage(),
                 snapshots,
-                new Nowhere(),
+                new NoTransport(),
                 machine,
                 disk::add,
                 background::add,
@@ -35,55 +35,55 @@ final class ManualPorts {
                 event -> {});
     }
 
-    /** All that waits is done; nobody has heard of it yet. */
-    void work() {
+    /** Runs all queued jobs without delivering their results. */
+    void runJobs() {
         while (!disk.isEmpty() || !background.isEmpty()) {
             (disk.isEmpty() ? background : disk).remove().run();
         }
     }
 
-    /** What was done is told. */
-    void tell() {
+    /** Runs the callbacks of all finished jobs. */
+    void deliverResults() {
         while (!effects.isEmpty()) {
             effects.remove().run();
         }
     }
 
-    private final class Asked implements Storage {
+    private final class RecordingStorage implements Storage {
         @Override
         public void form(UUID cluster, @Nullable Entry genesis) {
-            asked.add("form");
+            storageCalls.add("form");
         }
 
         @Override
         public void persist(List<Write> writes) {
-            asked.add("persist");
+            storageCalls.add("persist");
         }
 
         @Override
         public void committed(Entry entry) {
-            asked.add("committed");
+            storageCalls.add("committed");
         }
 
         @Override
         public void compact(long firstIndex) {
-            asked.add("compact");
+            storageCalls.add("compact");
         }
 
         @Override
         public void retire() {
-            asked.add("retire");
+            storageCalls.add("retire");
         }
 
         @Override
         public List<Entry> read(long from, int maxBytes) {
-            asked.add("read");
+            storageCalls.add("read");
             return List.of();
         }
 
         @Override
         public void idle() {
-            asked.add("idle");
+            storageCalls.add("idle");
         }
 
         @Override
@@ -98,12 +98,12 @@ final class ManualPorts {
 
         @Override
         public void close() {
-            asked.add("close");
+            storageCalls.add("close");
         }
     }
 
-    /** A transport without peers. */
-    private static final class Nowhere implements Transport {
+    /** A transport that drops every message. */
+    static final class NoTransport implements Transport {
         @Override
         public void connect(List<Member> peers) {}
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
+/** Tests how a node remembers the capabilities that members report in handshakes. */
 class MemberCapabilitiesTest {
     private static final Member N1 = member(1);
     private static final Member N2 = member(2);
@@ -25,7 +26,7 @@ class MemberCapabilitiesTest {
     }
 
     @Test
-    void aMemberIsKnownAsItSpokeLast() {
+    void keepsLatestReportOfEachMember() {
         assertThat(capabilities.known()).isEqualTo(Map.of(N1.replica(), OWN));
         capabilities.met(N2.replica(), OTHER);
         assertThat(capabilities.known()).isEqualTo(Map.of(N1.replica(), OWN, N2.replica(), OTHER));
@@ -46,7 +47,7 @@ class MemberCapabilitiesTest {
     }
 
     @Test
-    void theSmallestLimitOfTheStateIsThatOfAllWhoHaveSaidOne() {
+    void stateLimitIsSmallestReportedLimit() {
         assertThat(capabilities.maxStateBytes()).isEqualTo(10);
         capabilities.met(N2.replica(), new PeerCapabilities(1, 0));
         assertThat(capabilities.maxStateBytes()).isEqualTo(10);

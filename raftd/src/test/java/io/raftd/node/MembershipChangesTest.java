@@ -56,7 +56,12 @@ class MembershipChangesTest {
     /** Starts a cluster of these voters. Node n1 leads and has committed up to index 7. */
     private void lead(Member... voters) {
         start(voters);
-        elect();
+        if (voters.length == 1) {
+            raft.advance(2 * ELECTION_TIMEOUT, 0);
+            persist();
+        } else {
+            elect();
+        }
         raft.propose(Collections.nCopies(5, new byte[1]));
         replicate();
         assertThat(raft.commit()).isEqualTo(7);
@@ -105,7 +110,7 @@ class MembershipChangesTest {
         assertThat(raft.lastIndex()).isEqualTo(7);
     }
 
-    private final class Answered implements Reply<MembershipOutcome> {
+    private final class RecordingReply implements Reply<MembershipOutcome> {
         @Override
         public void done(MembershipOutcome outcome) {
             answers.add(outcome);
@@ -118,7 +123,8 @@ class MembershipChangesTest {
     }
 
     private void ask(MembershipChange change, @Nullable Long ifConfig, boolean dryRun) {
-        changes.confirmed(new Input.ChangeMembers(change, ifConfig, dryRun, false, new Answered()));
+        changes.confirmed(
+                new Input.ChangeMembers(change, ifConfig, dryRun, false, new RecordingReply()));
         assertThat(changes.hasConfirmed()).isTrue();
         changes.submit();
         assertThat(changes.hasConfirmed()).isFalse();
@@ -140,7 +146,7 @@ class MembershipChangesTest {
     }
 
     @Test
-    void aChangeIsDoneWhenItIsCommittedAndNotJoint() {
+    void answersOnceFinalConfigurationIsCommitted() {
         lead(FIRST, SECOND);
         ask(DEMOTE, null, false);
         replicate();
@@ -165,7 +171,7 @@ class MembershipChangesTest {
     }
 
     @Test
-    void whatIsSoAlreadyIsNotProposed() {
+    void doesNotProposeChangeThatIsAlreadyInEffect() {
         lead(FIRST, SECOND);
         ask(new Promote(new Name("n2", null)), 99L, false);
         MembershipOutcome outcome = outcome();
@@ -176,7 +182,7 @@ class MembershipChangesTest {
     }
 
     @Test
-    void aDryRunTellsThePlanAndDoesNothing() {
+    void dryRunReturnsPlanWithoutProposing() {
         ask(ADD, 1L, true);
         assertThat(outcome().configuration().current().learners()).containsExactly(SECOND);
         assertThat(outcome().index()).isEqualTo(1);
@@ -184,7 +190,7 @@ class MembershipChangesTest {
     }
 
     @Test
-    void aChangeMayBeForOneConfigurationOnly() {
+    void refusesChangeIfConfigurationIndexDiffers() {
         ask(ADD, 4L, false);
         refused(Reason.UNSAFE, "that of index 1, not 4", "member list");
         answers.clear();
@@ -197,14 +203,14 @@ class MembershipChangesTest {
     }
 
     @Test
-    void whatThePlannerRefusesIsNotProposed() {
+    void doesNotProposeChangeThatPlannerRefuses() {
         ask(REMOVE_LEADER, null, false);
         refused(Reason.UNSAFE, "last voter");
         assertNothingProposed();
     }
 
     @Test
-    void oneAtATime() {
+    void refusesChangeWhileAnotherIsInProgress() {
         lead(FIRST, SECOND);
         ask(DEMOTE, null, false);
         ask(REMOVE_LEADER, null, true);
@@ -244,14 +250,14 @@ class MembershipChangesTest {
     }
 
     @Test
-    void whoLeadsNoMorePlansNothing() {
+    void deposedLeaderRefusesChange() {
         depose();
         ask(ADD, null, false);
         refused(Reason.NOT_LEADER, "n2 leads");
     }
 
     @Test
-    void aChangeThatOutlivesItsLeaderIsOfUnknownFate() {
+    void outcomeIsUnknownIfLeaderIsDeposed() {
         ask(ADD, null, false);
         depose();
         changes.settle();
@@ -259,7 +265,7 @@ class MembershipChangesTest {
     }
 
     @Test
-    void soIsOneOfALeaderThatWasDeposedAndElectedAgain() {
+    void outcomeIsUnknownIfLeaderIsDeposedAndReelected() {
         lead(FIRST, SECOND);
         ask(DEMOTE, null, false);
         depose();
@@ -269,10 +275,10 @@ class MembershipChangesTest {
     }
 
     @Test
-    void aLeaderThatRemovesItselfIsDoneWhenItGoes() {
+    void leaderThatRemovesItselfReportsSuccess() {
         lead(FIRST, SECOND);
         changes.confirmed(
-                new Input.ChangeMembers(REMOVE_LEADER, null, false, true, new Answered()));
+                new Input.ChangeMembers(REMOVE_LEADER, null, false, true, new RecordingReply()));
         changes.submit();
         replicate();
         replicate();

@@ -29,7 +29,7 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Whatever is asked, in whatever state: what is planned keeps to the rules. */
+/** Plans random membership changes on random clusters, and checks that every plan is safe. */
 class MembershipPlannerRandomTest {
     private static final int CLUSTERS = 300;
     private static final int CHANGES = 100;
@@ -76,15 +76,18 @@ class MembershipPlannerRandomTest {
         unchanged += plan instanceof Unchanged ? 1 : 0;
         if (plan instanceof Next next) {
             planned++;
-            judge(view, next, force);
-            enter(next.half());
+            assertSafe(view, next, force);
+            commit(next.half());
             assertThat(MembershipPlanner.plan(view(), change, force))
                     .as("asked again: %s", change)
                     .isInstanceOf(Unchanged.class);
         }
     }
 
-    /** Some members answer, the leader always, and some of these lag. */
+    /**
+     * Returns a view in which a random subset of the members answers, some of them with a large
+     * lag.
+     */
     private LeaderView view() {
         Map<ReplicaId, Long> matches = new HashMap<>();
         for (Member m : configuration.members()) {
@@ -95,7 +98,7 @@ class MembershipPlannerRandomTest {
         return new LeaderView(self, configuration, LAST, matches);
     }
 
-    private void judge(LeaderView view, Next next, boolean force) {
+    private void assertSafe(LeaderView view, Next next, boolean force) {
         Half before = configuration.current();
         Half after = next.half();
         assertThat(after.voters()).isNotEmpty();
@@ -116,7 +119,7 @@ class MembershipPlannerRandomTest {
                     .isTrue();
         }
         after.learners().forEach(m -> assertThat(removed).doesNotContain(m.replica()));
-        assertNoneTwice(after);
+        assertNoDuplicates(after);
         Configuration joint = new Configuration(after, before);
         Configuration read = ConfigurationCodec.decode(ConfigurationCodec.encode(joint));
         assertThat(read.current()).isEqualTo(after);
@@ -137,8 +140,11 @@ class MembershipPlannerRandomTest {
         return replicas;
     }
 
-    /** But for a voter and the learner in its place. */
-    private static void assertNoneTwice(Half half) {
+    /**
+     * Asserts that ids and addresses are unique, except for a voter and the learner that replaces
+     * it.
+     */
+    private static void assertNoDuplicates(Half half) {
         for (List<Member> some : List.of(half.voters(), half.learners())) {
             assertThat(some).extracting(m -> m.replica().node()).doesNotHaveDuplicates();
             assertThat(some).extracting(Member::address).doesNotHaveDuplicates();
@@ -155,8 +161,8 @@ class MembershipPlannerRandomTest {
         }
     }
 
-    /** It is committed; a leader that is a voter no more goes. */
-    private void enter(Half half) {
+    /** Commits the configuration, and picks a new leader if the old one is no longer a voter. */
+    private void commit(Half half) {
         Set<ReplicaId> left = replicas(configuration.members());
         Configuration next = new Configuration(half, null);
         left.removeAll(replicas(next.members()));

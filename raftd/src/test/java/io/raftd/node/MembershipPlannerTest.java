@@ -32,7 +32,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Each rule, and each way to break it; n1 leads, at index 5000. */
+/**
+ * Tests each rule for membership changes. Node n1 is the leader, and its log ends at index 5000.
+ */
 class MembershipPlannerTest {
     private static final long LAST = 5000;
 
@@ -41,7 +43,10 @@ class MembershipPlannerTest {
     private final List<ReplicaId> removed = new ArrayList<>();
     private final Map<ReplicaId, Long> matches = new HashMap<>();
 
-    /** A member is written {@code n4}, or {@code n4+2} for its second disk; it is at n4:1. */
+    /**
+     * Parses a member. {@code n4} is node n4 at address n4:1, and {@code n4+2} is the same node on
+     * its second disk.
+     */
     private static Member member(String text) {
         return new Member(replica(text), text.split("\\+", 2)[0] + ":1");
     }
@@ -66,7 +71,7 @@ class MembershipPlannerTest {
 
     @Case("S33/level")
     @Test
-    void aNodeOfAnOlderReleaseIsNotAddedAboveItsLevel() {
+    void refusesNodeBelowClusterFeatureLevel() {
         voters("n1", "n2");
         featureLevel = 2;
         refused(
@@ -156,7 +161,7 @@ class MembershipPlannerTest {
         }
     }
 
-    /** As {@link #refused}, but force overrides it. */
+    /** Asserts that the change is refused without {@code --force} and accepted with it. */
     private void unsafe(MembershipChange change, String... words) {
         assertThat(plan(change, false)).isInstanceOfSatisfying(Refused.class, r -> {
             assertThat(r.refusal().reason()).isEqualTo(Reason.UNSAFE);
@@ -177,19 +182,19 @@ class MembershipPlannerTest {
     }
 
     @Test
-    void aStrangerBecomesALearner() {
+    void addsNewNodeAsLearner() {
         voters("n1", "n2", "n3").expect(add("n4"), "n1 n2 n3", "n4");
         assertThat(planned(add("n4")).before()).isEqualTo(new Quorum(3, 3));
         assertThat(planned(add("n4")).after()).isEqualTo(new Quorum(3, 3));
     }
 
     @Test
-    void aLearnerThatIsThereIsUnchanged() {
+    void addingExistingLearnerChangesNothing() {
         voters("n1").learners("n4").unchanged(add("n4"));
     }
 
     @Test
-    void whoIsThereInAnotherWayIsNotAddedAnew() {
+    void refusesToAddMemberWithAnotherRoleOrAddress() {
         voters("n1", "n2").learners("n4");
         refused(Reason.UNSAFE, add("n2"), "n2 is a voter already", "raftctl member demote n2");
         refused(
@@ -201,7 +206,7 @@ class MembershipPlannerTest {
 
     @Case("S33")
     @Test
-    void anIdOrAnAddressOrADiskIsOfOneMember() {
+    void refusesDuplicateIdAddressOrDisk() {
         voters("n1", "n2").learners("n4");
         refused(
                 Reason.UNSAFE,
@@ -226,7 +231,7 @@ class MembershipPlannerTest {
     }
 
     @Test
-    void aLearnerMayStandBesideTheVoterThatItIsToReplace() {
+    void replacementLearnerMayShareIdWithVoter() {
         voters("n1", "n2", "n3").silent("n3").expect(inPlace("n3+2"), "n1 n2 n3", "n3+2");
         learners("n3+2").unchanged(inPlace("n3+2"));
         refused(
@@ -243,14 +248,14 @@ class MembershipPlannerTest {
 
     @Case("S33")
     @Test
-    void whoWasRemovedDoesNotComeBackOnTheSameDisk() {
+    void removedNodeCannotReturnOnSameDisk() {
         voters("n1", "n2").gone("n4");
         refused(Reason.UNSAFE, add("n4"), "was removed", "delete its directory");
         expect(add("n4+2"), "n1 n2", "n4+2");
     }
 
     @Test
-    void aConfigurationHoldsSoManyMembers() {
+    void refusesMoreThan255Members() {
         IntStream.rangeClosed(1, 254).forEach(i -> voters("n" + i));
         expect(add("m1"), text(voters), "m1");
         learners("m1");
@@ -258,7 +263,7 @@ class MembershipPlannerTest {
     }
 
     @Test
-    void aLearnerThatIsNearBecomesAVoter() {
+    void promotesLearnerThatHasCaughtUp() {
         voters("n1", "n2", "n3").learners("n4", "n5");
         expect(new Promote(name("n4")), "n1 n2 n3 n4", "n5");
         Next next = planned(new Promote(name("n4")));
@@ -275,7 +280,7 @@ class MembershipPlannerTest {
 
     @Case("S33")
     @Test
-    void aLearnerThatLagsOrIsSilentDoesNot() {
+    void refusesToPromoteLaggingOrSilentLearner() {
         voters("n1").learners("n4");
         matches.put(replica("n4"), LAST - MembershipPlanner.MAX_LAG);
         expect(new Promote(name("n4")), "n1 n4", "");
@@ -291,7 +296,7 @@ class MembershipPlannerTest {
     }
 
     @Test
-    void aVoterMoreMayBeOneTooManyForTheQuorum() {
+    void promotionNeedsReachableQuorum() {
         voters("n1", "n2", "n3").silent("n3").learners("n4");
         expect(new Promote(name("n4")), "n1 n2 n3 n4", "");
         voters("n5").silent("n5", "n2");
@@ -302,7 +307,7 @@ class MembershipPlannerTest {
     }
 
     @Test
-    void theOneToReplaceALostVoterIsNotPromotedBesideIt() {
+    void pendingReplacementBlocksPromoteAndDemote() {
         voters("n1", "n2", "n3").silent("n3").learners("n3+2");
         refused(
                 Reason.UNSAFE,
@@ -313,7 +318,7 @@ class MembershipPlannerTest {
     }
 
     @Test
-    void aVoterBecomesALearner() {
+    void demotesVoter() {
         voters("n1", "n2", "n3").learners("n4");
         expect(new Demote(name("n2")), "n1 n3", "n4 n2");
         expect(new Demote(name("n1")), "n2 n3", "n4 n1");
@@ -322,7 +327,7 @@ class MembershipPlannerTest {
     }
 
     @Test
-    void aMemberLeaves() {
+    void removesMember() {
         voters("n1", "n2", "n3").learners("n4").silent("n3");
         expect(new Remove(name("n3")), "n1 n2", "n4");
         assertThat(planned(new Remove(name("n3"))).after()).isEqualTo(new Quorum(2, 2));
@@ -332,7 +337,7 @@ class MembershipPlannerTest {
     }
 
     @Test
-    void aQuorumOfThoseThatAnswerIsLeft() {
+    void refusesChangeThatLeavesNoReachableQuorum() {
         voters("n1", "n2", "n3").silent("n3");
         unsafe(
                 new Remove(name("n2")),
@@ -346,14 +351,14 @@ class MembershipPlannerTest {
     }
 
     @Test
-    void theLastVoterStays() {
+    void refusesToRemoveOrDemoteLastVoter() {
         voters("n1").learners("n4");
         refused(Reason.UNSAFE, new Remove(name("n1")), "n1 is the last voter", "member add");
         refused(Reason.UNSAFE, new Demote(name("n1")), "n1 is the last voter");
     }
 
     @Test
-    void whoIsGoneAlreadyIsUnchangedAndWhoNeverWasIsUnknown() {
+    void removalIsIdempotentButRefusesUnknownNode() {
         voters("n1", "n2").gone("n4");
         unchanged(new Remove(name("n4")));
         unchanged(new Remove(exactly("n4")));
@@ -363,7 +368,7 @@ class MembershipPlannerTest {
     }
 
     @Test
-    void ofAPairTheOneThatIsMeantMustBeNamed() {
+    void sharedNodeIdRequiresDiskId() {
         voters("n1", "n2", "n3").silent("n3").learners("n3+2");
         refused(
                 Reason.UNSAFE,
@@ -376,7 +381,7 @@ class MembershipPlannerTest {
     }
 
     @Test
-    void aLearnerTakesAVotersPlaceInOneStep() {
+    void replacesVoterWithLearnerInOneStep() {
         voters("n1", "n2", "n3").silent("n3").learners("n4", "n5");
         expect(new Replace(name("n2"), name("n4")), "n1 n4 n3", "n5");
         expect(new Replace(name("n1"), name("n4")), "n4 n2 n3", "n5");
@@ -399,7 +404,7 @@ class MembershipPlannerTest {
     }
 
     @Test
-    void aReplacementThatIsDoneIsUnchanged() {
+    void repeatedReplacementChangesNothing() {
         voters("n1", "n2", "n3+2", "n5").gone("n3", "n4");
         unchanged(new Replace(name("n3"), exactly("n3+2")));
         unchanged(new Replace(exactly("n3"), exactly("n3+2")));
@@ -408,7 +413,7 @@ class MembershipPlannerTest {
     }
 
     @Test
-    void aReplacementNeedsBoth() {
+    void replacementNeedsVoterAndDifferentSuccessor() {
         voters("n1", "n2").learners("n4", "n5");
         refused(Reason.NOT_FOUND, new Replace(name("n2"), name("n9")), "n9 is not a member");
         refused(Reason.NOT_FOUND, new Replace(name("n9"), name("n4")), "n9 is not a member");
@@ -418,7 +423,7 @@ class MembershipPlannerTest {
     }
 
     @Test
-    void aMemberMovesAndStaysWhatItIs() {
+    void addressUpdateKeepsRole() {
         voters("n1", "n2", "n3").learners("n4");
         expect(new Update(name("n2"), "x:1", false), "n1 n2@x:1 n3", "n4");
         expect(new Update(name("n4"), "x:1", false), "n1 n2 n3", "n4@x:1");
@@ -431,7 +436,7 @@ class MembershipPlannerTest {
     }
 
     @Test
-    void whoMovesIsOutOfReachUntilItWasFoundThere() {
+    void memberAtUnverifiedAddressCountsAsUnreachable() {
         voters("n1", "n2");
         unsafe(
                 new Update(name("n2"), "x:1", false),
@@ -446,7 +451,7 @@ class MembershipPlannerTest {
     }
 
     @Test
-    void allAtOnce() {
+    void reconfigureSetsAllVotersAtOnce() {
         voters("n1", "n2", "n3").learners("n4", "n5");
         expect(new Reconfigure(List.of(seat("n4", "n4:1"), seat("n1", "n1:1"))), "n4 n1", "");
         expect(
@@ -465,7 +470,7 @@ class MembershipPlannerTest {
     }
 
     @Test
-    void whatIsThereAlreadyNeedsNoReconfiguration() {
+    void reconfigureToSameMembersChangesNothing() {
         voters("n1", "n2");
         Reconfigure same = new Reconfigure(List.of(seat("n2", "n2:1"), seat("n1", "n1:1")));
         unchanged(same);
@@ -473,7 +478,7 @@ class MembershipPlannerTest {
     }
 
     @Test
-    void aListOfVotersMustMakeSense() {
+    void refusesInvalidVoterList() {
         voters("n1", "n2").learners("n1+2");
         refused(Reason.INVALID, new Reconfigure(List.of()), "no voter is named");
         refused(

@@ -5,7 +5,7 @@ import io.raftd.raft.SnapshotPoint;
 import java.io.IOException;
 import java.util.List;
 
-/** Where no snapshot can be kept, and none is. */
+/** A snapshot store for tests that need no snapshots. Every read and write throws IOException. */
 public class NoSnapshots implements SnapshotStore {
     private static IOException none() {
         return new IOException("no snapshots here");

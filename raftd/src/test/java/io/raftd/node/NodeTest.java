@@ -32,13 +32,15 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A cluster of one node, which leads it. */
+/**
+ * Tests how a {@link Node} handles requests and disk faults as the leader of a one-node cluster.
+ */
 class NodeTest {
     private static final long SECOND = 1_000_000_000;
     private static final byte[] KEY = {'k'};
-    private static final ReplicaId STRANGER = new ReplicaId("n2", new UUID(2, 2));
+    private static final ReplicaId NON_MEMBER = new ReplicaId("n2", new UUID(2, 2));
 
-    /** One entry is applied a turn. */
+    /** These settings make the node apply only one entry per turn. */
     private static final Settings SETTINGS =
             new Settings(SECOND, SECOND / 10, 1 << 20, 1 << 20, 1 << 20, 1);
 
@@ -61,7 +63,7 @@ class NodeTest {
             new Ports(
                     opened.storage(),
                     new NoSnapshots(),
-                    new Nowhere(),
+                    new ManualPorts.NoTransport(),
                     new KeyValueStore(),
                     disk::add,
                     disk::add,
@@ -72,23 +74,8 @@ class NodeTest {
     private long now;
     private long sequence;
 
-    /** A transport without peers. */
-    private static final class Nowhere implements Transport {
-        @Override
-        public void connect(List<Member> peers) {}
-
-        @Override
-        public void send(Message message) {}
-
-        @Override
-        public void send(String address, BootstrapMessage message) {}
-
-        @Override
-        public void flush() {}
-    }
-
-    /** Takes down the one answer. */
-    private final class Answered<T> implements Reply<T> {
+    /** Adds the answer to {@link #answers}. */
+    private final class RecordingReply<T> implements Reply<T> {
         @Override
         public void done(T value) {
             answers.add(value);
@@ -109,7 +96,7 @@ class NodeTest {
         for (int i = 0; i < 20; i++) {
             now = Math.max(now, node.nextTurn());
             turn();
-            work();
+            runDiskJobs();
         }
         assertThat(node.status().role()).isEqualTo(RoleName.LEADER);
         assertThat(node.status().log().appliedIndex()).isEqualTo(2);
@@ -121,20 +108,20 @@ class NodeTest {
         node.turn(now, 0);
     }
 
-    /** Lets the disk do all that it was given. */
-    private void work() {
+    /** Runs all queued disk jobs. */
+    private void runDiskJobs() {
         while (!disk.isEmpty()) {
             disk.remove().run();
         }
     }
 
-    /** An increment, in a value of so many bytes. */
+    /** Offers a put with a value of the given size, or an increment if the size is 0. */
     private boolean propose(int bytes) {
         SessionStamp stamp = new SessionStamp(new UUID(1, 1), ++sequence, 1, 0);
         Command command =
                 bytes == 0 ? new Command.Increment(KEY, 1) : new Command.Put(KEY, new byte[bytes]);
         return node.offer(new Input.Propose(
-                CommandCodec.encode(new Proposal(stamp, command)), new Answered<>()));
+                CommandCodec.encode(new Proposal(stamp, command)), new RecordingReply<>()));
     }
 
     private void increment() {
@@ -148,7 +135,7 @@ class NodeTest {
         turn();
         turn();
         assertThat(answers).isEmpty();
-        work();
+        runDiskJobs();
         turn();
         assertThat(answers).hasSize(1);
         assertThat(open(files.powerLost()).recovered().log().lastIndex()).isEqualTo(3);
@@ -161,8 +148,8 @@ class NodeTest {
             increment();
         }
         turn();
-        work();
-        node.offer(new Input.Read(new Query.Get(KEY), false, new Answered<>()));
+        runDiskJobs();
+        node.offer(new Input.Read(new Query.Get(KEY), false, new RecordingReply<>()));
         for (int applied = 3; applied < 7; applied++) {
             turn();
             assertThat(node.status().log().commitIndex()).isEqualTo(7);
@@ -178,18 +165,18 @@ class NodeTest {
 
     @Case("S8")
     @Test
-    void aWriteWhoseLeaderIsDeposedIsOfUnknownFate() {
+    void writeOutcomeIsUnknownIfLeaderIsDeposed() {
         increment();
         turn();
         node.offer(new Input.Received(new Message.AppendEntries(
-                STRANGER, node.status().self(), 9, 2, 1, 2, 0, 0, List.of())));
+                NON_MEMBER, node.status().self(), 9, 2, 1, 2, 0, 0, List.of())));
         turn();
         assertThat(answers).containsExactly(Reason.UNKNOWN);
     }
 
     @Case("S41")
     @Test
-    void whatFailsOnTheDiskIsThrownOnTheLoop() {
+    void diskFailureIsRethrownOnEventLoop() {
         files.watch((operation, file) -> {
             if (operation.equals("fsync")) {
                 throw new IOException("Input/output error");
@@ -197,19 +184,19 @@ class NodeTest {
         });
         increment();
         turn();
-        work();
+        runDiskJobs();
         assertThatThrownBy(this::turn).isInstanceOf(StorageFailure.class);
         assertThat(answers).isEmpty();
     }
 
     @Case("S42")
     @Test
-    void aFullDiskTurnsCommandsAwayUntilItHasRoomAgain() {
+    void refusesCommandsWhileDiskIsFull() {
         files.limit(files.used());
         for (int i = 0; i < 100 && !node.status().alarms().full(); i++) {
             assertThat(propose(900)).isTrue();
             turn();
-            work();
+            runDiskJobs();
             turn();
         }
         assertThat(node.status().alarms().full()).isTrue();
@@ -220,22 +207,22 @@ class NodeTest {
         files.limit(Long.MAX_VALUE);
         now += SECOND / 5;
         turn();
-        work();
+        runDiskJobs();
         assertThat(node.status().alarms().full()).isFalse();
     }
 
-    /** To add n2 as a learner, without doing it. */
+    /** Returns a dry run of adding n2 as a learner. */
     private Input.ChangeMembers dryRun() {
         return new Input.ChangeMembers(
-                new MembershipChange.AddLearner(new Member(STRANGER, "there:1"), false),
+                new MembershipChange.AddLearner(new Member(NON_MEMBER, "there:1"), false),
                 null,
                 true,
                 false,
-                new Answered<>());
+                new RecordingReply<>());
     }
 
     @Test
-    void aChangeOfMembersIsPlannedInTheTurnBehindTheOneThatConfirmsTheLeader() {
+    void plansMembershipChangeAfterLeadershipIsConfirmed() {
         node.offer(dryRun());
         turn();
         assertThat(answers).isEmpty();
@@ -245,27 +232,27 @@ class NodeTest {
         MembershipOutcome outcome = (MembershipOutcome) answers.get(0);
         assertThat(outcome.index()).isEqualTo(1);
         assertThat(outcome.configuration().current().learners())
-                .containsExactly(new Member(STRANGER, "there:1"));
+                .containsExactly(new Member(NON_MEMBER, "there:1"));
         assertThat(node.status().membership().index()).isEqualTo(1);
     }
 
     @Test
-    void whoFollowsTakesNoChangeOfMembers() {
+    void followerRefusesMembershipChange() {
         node.offer(dryRun());
         node.offer(new Input.Received(new Message.AppendEntries(
-                STRANGER, node.status().self(), 9, 2, 1, 2, 0, 0, List.of())));
+                NON_MEMBER, node.status().self(), 9, 2, 1, 2, 0, 0, List.of())));
         node.offer(dryRun());
         turn();
         assertThat(answers).as("the second").containsExactly(Reason.NOT_LEADER);
     }
 
     @Test
-    void noMoreCommandsAreTakenThanTheInboxHolds() {
+    void rejectsCommandsWhenInboxIsFull() {
         assertThat(propose(2000)).as("alone, however large").isTrue();
         assertThat(propose(1)).as("in the inbox").isFalse();
         turn();
         assertThat(propose(1)).as("not answered yet").isFalse();
-        work();
+        runDiskJobs();
         turn();
         assertThat(answers).hasSize(1);
         assertThat(propose(1)).isTrue();

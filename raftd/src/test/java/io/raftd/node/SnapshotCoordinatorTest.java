@@ -29,7 +29,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The snapshots of n1, a node of n1, n2 and n3, whose disk and background are moved by hand. */
+/**
+ * Tests how node n1 of a three-node cluster takes, sends and receives snapshots. Each test decides
+ * when disk and background jobs run.
+ */
 class SnapshotCoordinatorTest {
     private static final long SECOND = 1_000_000_000;
     private static final ReplicaId N1 = new ReplicaId("n1", new UUID(1, 1));
@@ -39,21 +42,21 @@ class SnapshotCoordinatorTest {
             List.of(new Member(N1, "n1:1"), new Member(N2, "n2:1"), new Member(N3, "n3:1")));
     private static final Entry GENESIS = Entry.genesis(new UUID(7, 7), MEMBERS, 0);
 
-    /** No entry is kept behind a snapshot. */
+    /** With these settings, the log keeps no entries that a snapshot covers. */
     private static final Settings SETTINGS =
             new Settings(SECOND, SECOND / 10, 1000, 10_000, 10_000, 10_000, 100, 0);
 
-    private final ManualPorts bench = new ManualPorts();
+    private final ManualPorts ports = new ManualPorts();
     private final FakeSnapshots snapshots = new FakeSnapshots();
     private final IndexOnlyMachine own = new IndexOnlyMachine();
     private final Raft n1 = core(N1);
     private final AppliedState machine = new AppliedState(own, 0);
-    private final SnapshotCoordinator work = new SnapshotCoordinator(
-            bench.ports(snapshots, own), n1, machine, SnapshotPolicy.DEFAULT);
+    private final SnapshotCoordinator coordinator = new SnapshotCoordinator(
+            ports.ports(snapshots, own), n1, machine, SnapshotPolicy.DEFAULT);
     private @Nullable Write unwritten;
     private long time;
 
-    /** Knows what it was asked for; every snapshot of others is staged whole. */
+    /** Records its calls. By default, an incoming snapshot is complete after its first chunk. */
     private static final class FakeSnapshots implements SnapshotStore {
         final IndexOnlyMachine installed = new IndexOnlyMachine();
         final List<Snapshot> written = new ArrayList<>();
@@ -62,9 +65,9 @@ class SnapshotCoordinatorTest {
         boolean failing;
         boolean damaged;
 
-        /** Of a snapshot that is coming in so many bytes are here; null: all. */
+        /** The number of bytes to report as received, or null for the whole snapshot. */
         @Nullable
-        Long here;
+        Long receivedBytes;
 
         private void mayFail() throws IOException {
             if (failing) {
@@ -97,7 +100,7 @@ class SnapshotCoordinatorTest {
         @Override
         public long staged(Snapshot snapshot) throws IOException {
             mayFail();
-            return here == null ? snapshot.bytes() : here;
+            return receivedBytes == null ? snapshot.bytes() : receivedBytes;
         }
 
         @Override
@@ -117,7 +120,7 @@ class SnapshotCoordinatorTest {
         }
     }
 
-    private static final class Answered implements Reply<Snapshot> {
+    private static final class RecordingReply implements Reply<Snapshot> {
         @Nullable
         Snapshot snapshot;
 
@@ -141,7 +144,7 @@ class SnapshotCoordinatorTest {
                 0);
     }
 
-    /** Turns of n1, until all is applied that is committed; what it is to write waits. */
+    /** Runs n1 until it has applied all committed entries. Its log writes stay pending. */
     private void turns() {
         do {
             Ready ready = n1.ready();
@@ -149,9 +152,9 @@ class SnapshotCoordinatorTest {
             ready.fetches().forEach(f -> n1.fetched(f, List.of(GENESIS)));
             for (Entry e : ready.committed()) {
                 machine.apply(e);
-                work.applied(e);
+                coordinator.applied(e);
             }
-            work.carryOut(ready, time);
+            coordinator.carryOut(ready, time);
         } while (n1.hasMoreToApply());
     }
 
@@ -163,15 +166,15 @@ class SnapshotCoordinatorTest {
     }
 
     private void background() {
-        bench.work();
-        bench.tell();
+        ports.runJobs();
+        ports.deliverResults();
     }
 
     private AppendEntries append(Entry second, long commit) {
         return new AppendEntries(N2, N1, 1, 1, 0, commit, 0, 0, List.of(second));
     }
 
-    /** The entry (2,1) with which n2 begins to lead. */
+    /** Returns the entry at index 2, which n2 appends when it becomes the leader of term 1. */
     private static Entry second() {
         Raft n2 = core(N2);
         n2.step(new Message.TimeoutNow(N3, N2, 0));
@@ -180,20 +183,20 @@ class SnapshotCoordinatorTest {
         return requireNonNull(n2.ready().write()).entries().get(0);
     }
 
-    private static Snapshot behind(Entry e) {
+    private static Snapshot snapshotAt(Entry e) {
         return new Snapshot(
                 new SnapshotPoint(e.index(), e.term(), e.crc(), 0, 0, 1, MEMBERS), 10, "d");
     }
 
-    /** Else a crash could leave a snapshot of a term that the hard state does not know. */
+    /** Otherwise a crash could leave a snapshot whose term is newer than the stored term. */
     @Case("S25")
     @Test
     void aSnapshotIsWrittenOnceItsIndexIsOnTheDisk() {
-        Answered reply = new Answered();
+        RecordingReply reply = new RecordingReply();
         n1.step(append(second(), 2));
         turns();
         assertThat(machine.applied()).isEqualTo(2);
-        work.take(new Input.TakeSnapshot(reply));
+        coordinator.take(new Input.TakeSnapshot(reply));
         turns();
         background();
         assertThat(snapshots.written).isEmpty();
@@ -204,38 +207,40 @@ class SnapshotCoordinatorTest {
         assertThat(reply.snapshot).isEqualTo(snapshots.written.get(0)).isEqualTo(n1.snapshot());
     }
 
-    /** n2 sends n1 a snapshot, which is staged and read; nobody has heard of that yet. */
+    /** Sends a snapshot from n2 to n1. Runs the background job, but does not deliver its result. */
     private void receive(Snapshot snapshot) {
         n1.step(append(second(), 1));
         turns();
         persist();
         n1.step(new Message.InstallSnapshot(N2, N1, 1, snapshot, 0, new byte[10]));
         turns();
-        bench.work();
+        ports.runJobs();
     }
 
     @Test
-    void howLongTheRestWillTakeIsToldByTheRateOfSoFar() {
-        Snapshot coming = behind(second());
-        snapshots.here = 2L;
+    void estimatesRemainingTimeFromTransferRate() {
+        Snapshot coming = snapshotAt(second());
+        snapshots.receivedBytes = 2L;
         receive(coming);
-        bench.tell();
-        assertThat(work.incoming()).isEqualTo(new NodeStatus.SnapshotProgress(coming, 2, null));
+        ports.deliverResults();
+        assertThat(coordinator.incoming())
+                .isEqualTo(new NodeStatus.SnapshotProgress(coming, 2, null));
         time = SECOND;
-        snapshots.here = 6L;
+        snapshots.receivedBytes = 6L;
         receive(coming);
-        bench.tell();
-        assertThat(work.incoming()).isEqualTo(new NodeStatus.SnapshotProgress(coming, 6, 1000L));
-        snapshots.here = null;
+        ports.deliverResults();
+        assertThat(coordinator.incoming())
+                .isEqualTo(new NodeStatus.SnapshotProgress(coming, 6, 1000L));
+        snapshots.receivedBytes = null;
         receive(coming);
-        bench.tell();
-        assertThat(work.incoming()).isNull();
+        ports.deliverResults();
+        assertThat(coordinator.incoming()).isNull();
     }
 
     @Test
-    void theStateThatCameWithASnapshotIsPutToUse() {
-        receive(behind(second()));
-        bench.tell();
+    void installsStateOfReceivedSnapshot() {
+        receive(snapshotAt(second()));
+        ports.deliverResults();
         assertThat(machine.state()).isSameAs(snapshots.installed);
         assertThat(machine.applied()).isEqualTo(2);
         assertThat(machine.last()).isNull();
@@ -243,38 +248,41 @@ class SnapshotCoordinatorTest {
 
     @Case("S22")
     @Test
-    void theStateOfASnapshotThatCameTooLateIsNot() {
-        receive(behind(second()));
+    void ignoresSnapshotWhoseIndexIsAlreadyApplied() {
+        receive(snapshotAt(second()));
         n1.step(append(second(), 2));
         turns();
         assertThat(machine.applied()).isEqualTo(2);
-        bench.tell();
+        ports.deliverResults();
         assertThat(machine.state()).isSameAs(own);
         assertThat(machine.last()).isEqualTo(second());
         assertThat(n1.snapshot()).isNull();
     }
 
     @Test
-    void aChunkThatCouldNotBeKeptIsTakenWhenItComesAgain() {
+    void acceptsResentChunkAfterWriteFailure() {
         snapshots.failing = true;
-        receive(behind(second()));
-        bench.tell();
-        assertThat(work.problem()).contains("Input/output error");
+        receive(snapshotAt(second()));
+        ports.deliverResults();
+        assertThat(coordinator.problem()).contains("Input/output error");
         snapshots.failing = false;
-        receive(behind(second()));
-        bench.tell();
+        receive(snapshotAt(second()));
+        ports.deliverResults();
         assertThat(machine.state()).isSameAs(snapshots.installed);
-        assertThat(work.problem()).isNull();
+        assertThat(coordinator.problem()).isNull();
     }
 
-    /** n1 leads, and takes a snapshot at {@code index}, to which n2 has the log as well. */
+    /**
+     * Commits up to {@code index} with an acknowledgement from n2, and takes a snapshot on leader
+     * n1.
+     */
     private Snapshot take(long index) {
         turns();
         persist();
         n1.step(new AppendReply(N2, N1, 1, index, 0));
         turns();
         assertThat(machine.applied()).isEqualTo(index);
-        work.take(new Input.TakeSnapshot(new Answered()));
+        coordinator.take(new Input.TakeSnapshot(new RecordingReply()));
         turns();
         background();
         turns();
@@ -282,7 +290,7 @@ class SnapshotCoordinatorTest {
         return requireNonNull(n1.snapshot());
     }
 
-    /** n1 leads; it has begun to send n3 a snapshot, and has taken another one since. */
+    /** Elects n1, starts sending a snapshot to n3, and takes a second snapshot. Returns both. */
     private List<Snapshot> sendOneAndTakeAnother() {
         n1.step(new Message.TimeoutNow(N2, N1, 0));
         turns();
@@ -302,12 +310,12 @@ class SnapshotCoordinatorTest {
 
     @Case("S20/compaction")
     @Test
-    void aSnapshotThatIsUnderWayToAPeerStays() {
+    void keepsSnapshotWhileSendingIt() {
         List<Snapshot> both = sendOneAndTakeAnother();
         assertThat(snapshots.retained).containsExactlyElementsOf(both);
     }
 
-    /** n3 has so many bytes of the snapshot that is under way to it. */
+    /** Makes n3 ask for the snapshot's bytes from {@code offset} on. */
     private void asksFrom(long offset) {
         n1.step(new Message.InstallReply(N3, N1, 1, 2, 1, offset));
         turns();
@@ -316,7 +324,7 @@ class SnapshotCoordinatorTest {
     }
 
     @Test
-    void aSnapshotThatAPeerDroppedIsVerifiedBeforeItIsSentAgain() {
+    void verifiesSnapshotBeforeResendingIt() {
         Snapshot first = sendOneAndTakeAnother().get(0);
         asksFrom(0);
         asksFrom(5);
@@ -327,7 +335,7 @@ class SnapshotCoordinatorTest {
     }
 
     @Test
-    void aNodeWhoseOwnSnapshotIsDamagedEnds() {
+    void corruptLocalSnapshotStopsNode() {
         sendOneAndTakeAnother();
         asksFrom(0);
         snapshots.damaged = true;
@@ -337,7 +345,7 @@ class SnapshotCoordinatorTest {
     }
 
     @Test
-    void aSnapshotThatCannotBeReadGivesWayToTheNewest() {
+    void switchesToNewestSnapshotAfterReadFailure() {
         List<Snapshot> both = sendOneAndTakeAnother();
         snapshots.failing = true;
         n1.step(new Message.InstallReply(N3, N1, 1, 2, 1, 0));

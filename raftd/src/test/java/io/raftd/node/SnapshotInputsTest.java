@@ -9,8 +9,6 @@ import io.raftd.kv.Proposal;
 import io.raftd.kv.SessionStamp;
 import io.raftd.node.NodeOptions.Listed;
 import io.raftd.node.Refusal.Reason;
-import io.raftd.raft.Member;
-import io.raftd.raft.Message;
 import io.raftd.raft.Settings;
 import io.raftd.raft.Snapshot;
 import io.raftd.storage.CrashableFiles;
@@ -29,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What operators ask about the snapshots of a node, which here is a cluster by itself. */
+/** Tests requests to take, read and send snapshots, on a one-node cluster. */
 class SnapshotInputsTest {
     private static final long SECOND = 1_000_000_000;
     private static final Settings SETTINGS =
@@ -55,7 +53,7 @@ class SnapshotInputsTest {
             new Ports(
                     opened.storage(),
                     opened.storage().snapshots(),
-                    new Nowhere(),
+                    new ManualPorts.NoTransport(),
                     new KeyValueStore(),
                     disk::add,
                     background::add,
@@ -66,21 +64,7 @@ class SnapshotInputsTest {
     private long now;
     private long sequence;
 
-    private static final class Nowhere implements Transport {
-        @Override
-        public void connect(List<Member> peers) {}
-
-        @Override
-        public void send(Message message) {}
-
-        @Override
-        public void send(String address, BootstrapMessage message) {}
-
-        @Override
-        public void flush() {}
-    }
-
-    /** Takes down the answers. */
+    /** Records the answers to a request. */
     private static final class Answers<T> implements Reply<T> {
         final List<T> values = new ArrayList<>();
         final List<Refusal> refusals = new ArrayList<>();
@@ -128,8 +112,8 @@ class SnapshotInputsTest {
         node.turn(now, 0);
     }
 
-    /** Until nothing is left to do, but in the background. */
-    private void settleButBackground() {
+    /** Runs the node and its disk until they are idle. Background jobs stay queued. */
+    private void settleForeground() {
         do {
             turn();
             while (!disk.isEmpty()) {
@@ -139,10 +123,10 @@ class SnapshotInputsTest {
     }
 
     private void settle() {
-        settleButBackground();
+        settleForeground();
         while (!background.isEmpty()) {
             background.remove().run();
-            settleButBackground();
+            settleForeground();
         }
     }
 
@@ -151,13 +135,13 @@ class SnapshotInputsTest {
         Command put = new Command.Put(new byte[] {'k'}, new byte[bytes]);
         node.offer(new Input.Propose(
                 CommandCodec.encode(new Proposal(stamp, put)), new Answers<StateMachine.Result>()));
-        settleButBackground();
+        settleForeground();
     }
 
     private Answers<Snapshot> take(long enough) {
         Answers<Snapshot> answers = new Answers<>();
         node.offer(new Input.TakeSnapshot(enough, answers));
-        settleButBackground();
+        settleForeground();
         return answers;
     }
 
@@ -174,14 +158,14 @@ class SnapshotInputsTest {
     private Answers<SnapshotPart> read(long index, long term, long offset, int maxBytes) {
         Answers<SnapshotPart> answers = new Answers<>();
         node.offer(new Input.ReadSnapshot(index, term, offset, maxBytes, answers));
-        settleButBackground();
+        settleForeground();
         return answers;
     }
 
     private Answers<SnapshotSendResult> send(String to, @Nullable UUID disk) {
         Answers<SnapshotSendResult> answers = new Answers<>();
         node.offer(new Input.SendSnapshot(to, disk, answers));
-        settleButBackground();
+        settleForeground();
         return answers;
     }
 
@@ -201,7 +185,7 @@ class SnapshotInputsTest {
     }
 
     @Test
-    void oneThatIsAskedForAgainIsNotTakenAgain() {
+    void repeatedRequestReusesSnapshot() {
         write(10);
         Answers<Snapshot> first = take(3);
         write(10);
@@ -209,7 +193,7 @@ class SnapshotInputsTest {
         Answers<Snapshot> newer = take(4);
         assertThat(first.isEmpty() && again.isEmpty() && newer.isEmpty()).isTrue();
         background.remove().run();
-        settleButBackground();
+        settleForeground();
         assertThat(first.value().index()).isEqualTo(3);
         assertThat(again.value()).isEqualTo(first.value());
         assertThat(newer.isEmpty()).isTrue();
@@ -224,7 +208,7 @@ class SnapshotInputsTest {
     }
 
     @Test
-    void itIsReadPieceByPiece() throws IOException {
+    void readsSnapshotInChunks() throws IOException {
         write(100_000);
         Snapshot taken = taken();
         assertThat(node.status().snapshots().newest()).isEqualTo(taken);
@@ -246,7 +230,7 @@ class SnapshotInputsTest {
     }
 
     @Test
-    void whatIsNotThereIsNotRead() {
+    void refusesMissingSnapshotAndInvalidOffset() {
         assertThat(read(3, 1, 0, 10).refusal())
                 .isEqualTo(new Refusal(
                         Reason.NOT_FOUND, "there is no snapshot (3,1) here; there is none", null));
@@ -260,7 +244,7 @@ class SnapshotInputsTest {
     }
 
     @Test
-    void onlySoManyReadsWait() {
+    void limitsQueuedReads() {
         write(10);
         Snapshot taken = taken();
         List<Answers<SnapshotPart>> reads = new ArrayList<>();
@@ -276,7 +260,7 @@ class SnapshotInputsTest {
     }
 
     @Test
-    void aFailedReadIsTheReadersAffair() throws IOException {
+    void readErrorFailsOnlyTheRequest() throws IOException {
         write(10);
         Snapshot taken = taken();
         files.delete("snapshots/" + stored().get(0));
@@ -287,7 +271,7 @@ class SnapshotInputsTest {
     }
 
     @Test
-    void oneThatIsBeingReadStaysForAWhile() {
+    void keepsOldSnapshotWhileClientReadsIt() {
         write(10);
         Snapshot old = taken();
         read(old, 0, 10);
@@ -313,7 +297,7 @@ class SnapshotInputsTest {
     }
 
     @Test
-    void withoutAClusterThereAreNone() {
+    void nodeWithoutClusterRefusesSnapshotRequests() {
         Node waiting = new Node(
                 DataDirectory.open(
                                 new CrashableFiles(), "n2", new Options(64 << 10), UUID::randomUUID)
@@ -330,7 +314,7 @@ class SnapshotInputsTest {
                 new Ports(
                         opened.storage(),
                         new NoSnapshots(),
-                        new Nowhere(),
+                        new ManualPorts.NoTransport(),
                         new KeyValueStore(),
                         disk::add,
                         background::add,

@@ -11,11 +11,12 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
+/** Tests the pins that protect snapshots from deletion while clients download them. */
 class SnapshotPinsTest {
     private static final Configuration CONFIGURATION =
             Configuration.of(List.of(new Member(new ReplicaId("n1", new UUID(1, 1)), "here:1")));
 
-    private final SnapshotPins loans = new SnapshotPins();
+    private final SnapshotPins pins = new SnapshotPins();
 
     private static Snapshot at(long index) {
         SnapshotPoint point = new SnapshotPoint(index, 1, 0, 0, 0, 1, CONFIGURATION);
@@ -23,29 +24,29 @@ class SnapshotPinsTest {
     }
 
     @Test
-    void aLoanEndsSoLongAfterTheLastRead() {
-        loans.lend(at(1), 0);
-        loans.lend(at(1), 5);
-        assertThat(loans.lent(5 + SnapshotPins.DURATION - 1)).containsExactly(at(1));
-        assertThat(loans.lent(5 + SnapshotPins.DURATION)).isEmpty();
+    void eachReadRenewsPin() {
+        pins.pin(at(1), 0);
+        pins.pin(at(1), 5);
+        assertThat(pins.pinned(5 + SnapshotPins.DURATION - 1)).containsExactly(at(1));
+        assertThat(pins.pinned(5 + SnapshotPins.DURATION)).isEmpty();
     }
 
     @Test
-    void onlySoManyAreKept() {
-        loans.lend(at(1), 0);
-        loans.lend(at(2), 1);
-        loans.lend(at(3), 2);
-        assertThat(loans.lent(2)).containsExactly(at(1), at(2));
-        loans.lend(at(3), SnapshotPins.DURATION);
-        assertThat(loans.lent(SnapshotPins.DURATION)).containsExactly(at(2), at(3));
+    void pinsAtMostTwoSnapshots() {
+        pins.pin(at(1), 0);
+        pins.pin(at(2), 1);
+        pins.pin(at(3), 2);
+        assertThat(pins.pinned(2)).containsExactly(at(1), at(2));
+        pins.pin(at(3), SnapshotPins.DURATION);
+        assertThat(pins.pinned(SnapshotPins.DURATION)).containsExactly(at(2), at(3));
     }
 
-    /** As that of a monotonic clock does. */
+    /** System.nanoTime may overflow. */
     @Test
-    void theTimeMayOverflow() {
+    void toleratesClockOverflow() {
         long now = Long.MAX_VALUE - 1;
-        loans.lend(at(1), now);
-        assertThat(loans.lent(now + SnapshotPins.DURATION - 1)).containsExactly(at(1));
-        assertThat(loans.lent(now + SnapshotPins.DURATION)).isEmpty();
+        pins.pin(at(1), now);
+        assertThat(pins.pinned(now + SnapshotPins.DURATION - 1)).containsExactly(at(1));
+        assertThat(pins.pinned(now + SnapshotPins.DURATION)).isEmpty();
     }
 }

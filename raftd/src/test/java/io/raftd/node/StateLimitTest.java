@@ -19,7 +19,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Which commands the limit lets pass, by the size of the state. */
+/**
+ * Tests which commands a leader accepts as the replicated state nears or exceeds its size limit.
+ */
 class StateLimitTest {
     private static final long SECOND = 1_000_000_000;
     private static final long MIB = 1 << 20;
@@ -34,12 +36,12 @@ class StateLimitTest {
             bound -> 0,
             new StoredState(HardState.NONE, null, LogSummary.of(GENESIS)),
             0);
-    private final Sized state = new Sized();
+    private final SizedMachine state = new SizedMachine();
     private final AppliedState machine = new AppliedState(state, 0);
     private long others = Long.MAX_VALUE;
 
-    /** A state of any size, to which every command adds the same. */
-    private static final class Sized implements StateMachine {
+    /** A state machine whose size and growth per command are set by the test. */
+    private static final class SizedMachine implements StateMachine {
         long heapBytes;
         long growth;
 
@@ -75,7 +77,7 @@ class StateLimitTest {
 
         @Override
         public StateMachine read(InputStream in) {
-            return new Sized();
+            return new SizedMachine();
         }
     }
 
@@ -98,7 +100,7 @@ class StateLimitTest {
         return refused(false, heapBytes, growth, 0);
     }
 
-    /** Nobody waits for the outcome. */
+    /** Discards the answer. */
     private static final class Ignored implements Reply<StateMachine.Result> {
         @Override
         public void done(StateMachine.Result value) {}
@@ -109,7 +111,7 @@ class StateLimitTest {
 
     @Case("S51")
     @Test
-    void whatGrowsPassesUntilTheLimitIsReached() {
+    void acceptsGrowthUpToLimit() {
         assertThat(refused(0, 1000)).isNull();
         assertThat(refused(MAX - 2000, 1000)).isNull();
         assertThat(refused(MAX - 1000, 1000)).isEqualTo(Reason.STATE_FULL);
@@ -118,14 +120,14 @@ class StateLimitTest {
 
     @Case("S51")
     @Test
-    void whatIsProposedAndNotAppliedYetCounts() {
+    void pendingCommandsCountTowardsLimit() {
         assertThat(refused(false, MAX - 3 * MIB, 1000, MIB)).isNull();
         assertThat(refused(false, MAX - 3 * MIB, 1000, 3 * MIB)).isEqualTo(Reason.STATE_FULL);
         assertThat(refused(false, MAX - 3 * MIB, 0, 3 * MIB)).as("an overwrite").isNull();
     }
 
     @Test
-    void whatDoesNotGrowHasASixteenthMore() {
+    void writesWithoutGrowthMayExceedLimitByASixteenth() {
         assertThat(refused(MAX + MIB / 2, 0)).isNull();
         assertThat(refused(MAX + MIB, 0)).isEqualTo(Reason.STATE_FULL);
         assertThat(refused(MAX + MIB, -100))
@@ -135,7 +137,7 @@ class StateLimitTest {
     }
 
     @Test
-    void aStateThatWasLargerBeforeThereWasALimitGoesOn() {
+    void stateThatPredatesLimitMayGrowToTwiceTheLimit() {
         assertThat(refused(MAX + 2 * MIB, 1000)).isNull();
         assertThat(refused(MAX + 2 * MIB, 0)).isNull();
         assertThat(refused(2 * MAX - 500, 1000)).isEqualTo(Reason.STATE_FULL);
@@ -144,13 +146,13 @@ class StateLimitTest {
     }
 
     @Test
-    void aLimitThatAnOperatorChoseIsKept() {
+    void explicitLimitAlwaysStopsGrowth() {
         assertThat(refused(true, MAX + 2 * MIB, 1000, 0)).isEqualTo(Reason.STATE_FULL);
         assertThat(refused(true, MAX + 2 * MIB, 0, 0)).isNull();
     }
 
     @Test
-    void theSmallestLimitCounts() {
+    void usesSmallestLimitOfAllMembers() {
         others = 4 * MIB;
         assertThat(refused(4 * MIB - 2000, 1000)).isNull();
         assertThat(refused(4 * MIB, 1000)).isEqualTo(Reason.STATE_FULL);
