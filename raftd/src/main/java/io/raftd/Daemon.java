@@ -48,23 +48,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node put together from its parts, on four threads: the event loop, which runs sockets, core and
- * state machine; one for the log, one for snapshots; and one in the background. Made and used on
- * the loop, but for what says otherwise.
+ * Assembles a running node from its parts, and shuts it down in order.
+ *
+ * <p>The event loop runs the sockets, the Raft core and the state machine. The log, snapshots, the
+ * event journal and background tasks each have their own thread. This class is created and used on
+ * the event loop, unless a method says otherwise.
  */
 final class Daemon {
     private static final Logger log = LoggerFactory.getLogger(Daemon.class);
 
-    /** Less with a small heap, most of which belongs to the state. */
+    /**
+     * The limit for pending commands. It is lower on a small heap, to leave space for the state.
+     */
     private static final long INBOX_BYTES =
             Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 12);
 
-    private static final long HAND_OVER_MS = 2000;
+    private static final long TRANSFER_MS = 2000;
     private static final long DRAIN_MS = 1000;
-    private static final long WATCH_MS = 500;
+    private static final long WARNINGS_MS = 500;
 
-    /** How long the end of the node waits for its journal. */
-    private static final long LAST_WORDS_MS = 300;
+    /** How long a stopping node waits for its event journal to be written. */
+    private static final long JOURNAL_FLUSH_MS = 300;
 
     private final EventLoop loop;
     private final Consumer<Throwable> fatal;
@@ -72,47 +76,49 @@ final class Daemon {
     private final DiskThread disk;
     private final PeerLinks links;
     private final Node node;
-    private final NodeLoop turns;
+    private final NodeLoop nodeLoop;
     private final ClientService clients;
     private final EventJournal journal;
     private final Listener listener;
     private final SlowDiskDetector slowDisk;
     private final String version;
 
-    /** What the opening of the directory had to mend. */
+    /** Describes the repairs that were made when the data directory was opened. */
     private final List<String> notes;
 
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
-    private Stage stage = Stage.RUNNING;
+    private Phase phase = Phase.RUNNING;
     private @Nullable String lastHint;
     private boolean wasFull;
     private boolean wasSlow;
 
-    /** As of the last turn. */
+    /** The node's latest term, for use by other threads. */
     private volatile long term;
 
-    /** What a node begins with: its opened directory, and the same once more for the journal. */
+    /**
+     * The opened data directory, and a second handle on its files for the event journal's thread.
+     */
     record Start(DataDirectory.Opened opened, Files events) {}
 
-    /** On the way from running to stopped. */
-    private enum Stage {
+    /** The phases of a shutdown, in order. */
+    private enum Phase {
         RUNNING,
-        HANDING_OVER,
+        TRANSFERRING_LEADERSHIP,
         DRAINING,
         CLOSED
     }
 
     /**
-     * What is read off the node from outside, and done to it.
+     * The node's metrics and fault injection.
      *
-     * @param fsyncs how long the disk took, in ns
-     * @param counters of everything since the start
-     * @param faults null where none are put into this node
+     * @param fsyncs the durations of fsyncs, in ns
+     * @param counters the totals since the process started
+     * @param faults the injected faults, or null if fault injection is off
      */
     record Instruments(
             Histogram fsyncs, Counters counters, @Nullable InjectedFaults faults) {}
 
-    /** {@code fatal} hears, on any thread, what ends the node. */
+    /** Creates the node. {@code fatal} receives any error that stops it, on any thread. */
     Daemon(
             DaemonConfig config,
             Start start,
@@ -124,7 +130,7 @@ final class Daemon {
         loop = sockets.loop();
         storage = opened.storage();
         journal = journal(start, fatal);
-        this.fatal = cause -> end(cause, fatal);
+        this.fatal = cause -> fail(cause, fatal);
         disk = new DiskThread("raftd-disk", this.fatal);
         ExecutorService background =
                 Executors.newSingleThreadExecutor(DaemonThreads.named("raftd-bg"));
@@ -136,44 +142,44 @@ final class Daemon {
                 background,
                 local,
                 config.timing().electionTimeout().toMillis(),
-                news(),
+                peerEvents(),
                 this.fatal);
         InjectedFaults faults = instruments.faults();
         if (faults != null) {
             links.inject(faults.links());
         }
-        DaemonMetrics measures =
+        DaemonMetrics metrics =
                 new DaemonMetrics(storage, links, instruments.fsyncs(), instruments.counters());
         DiskThread snapshots = new DiskThread("raftd-snapshots", this.fatal);
         Ports ports = new Ports(
                 storage,
-                new PacedSnapshots(opened.storage().snapshots(), snapshots::rest, disk::busy),
+                new PacedSnapshots(opened.storage().snapshots(), snapshots::pause, disk::busy),
                 links,
                 opened.restore(new KeyValueStore()),
                 disk,
                 snapshots,
                 this::complete,
                 UUID::randomUUID,
-                new EventLog().andThen(journal).andThen(measures));
+                new EventLog().andThen(journal).andThen(metrics));
         node = new Node(
                 opened.recovered(), options, new Random()::nextLong, ports, System.nanoTime());
-        turns = new NodeLoop(loop, node, this::turned, this.fatal);
-        StatusReport report = new StatusReport(this::status, measures, faults, version);
+        nodeLoop = new NodeLoop(loop, node, this::afterTurn, this.fatal);
+        StatusReport report = new StatusReport(this::status, metrics, faults, version);
         clients = new ClientService(
                 loop,
                 this::status,
                 local::welcome,
                 new RequestDispatcher(
-                        turns,
+                        nodeLoop,
                         report,
                         journal,
                         links::moved,
                         config.limits().maxRequest(),
-                        measures),
+                        metrics),
                 this.fatal);
         Identity.Parent parent = storage.parent();
         AddressClaim claim = new AddressClaim(parent == null ? null : parent.cluster());
-        listener = new Listener(sockets, local, links, turns, admission(config), claim);
+        listener = new Listener(sockets, local, links, nodeLoop, admission(config), claim);
         slowDisk = new SlowDiskDetector(instruments.fsyncs(), config.timing().electionTimeout());
         this.version = version;
         notes = opened.notes();
@@ -187,7 +193,7 @@ final class Daemon {
                 new DiskThread("raftd-events", broken),
                 answer -> loop.execute(() -> {
                     answer.run();
-                    turns().request();
+                    nodeLoop().request();
                 }));
     }
 
@@ -196,13 +202,15 @@ final class Daemon {
         return new Listener.Admission(
                 clients::connection,
                 share.clients(),
-                share.strangers(),
+                share.unidentified(),
                 FrameLimits.request(config.limits().maxRequest()),
                 Math.max(5000, 4 * config.timing().electionTimeout().toMillis()));
     }
 
-    /** What the node found tells its restarts apart in a timeline. */
-    private void started() {
+    /**
+     * Writes the recovered state to the event journal, so that a timeline can distinguish restarts.
+     */
+    private void recordStart() {
         NodeStatus now = status();
         Map<String, @Nullable Object> values = new LinkedHashMap<>();
         values.put("version", version);
@@ -220,17 +228,20 @@ final class Daemon {
         journal.record("started", now.term(), values);
     }
 
-    /** The journal, too, is told of a fault of the disk, if it takes that in time. */
-    private void end(Throwable cause, Consumer<Throwable> then) {
+    /**
+     * Passes a fatal error to {@code then} after a short wait for the event journal. A storage
+     * failure is written to the journal first.
+     */
+    private void fail(Throwable cause, Consumer<Throwable> then) {
         if (cause instanceof StorageFailure failure) {
-            fault(failure.kind().name().toLowerCase(Locale.ROOT), failure.getMessage());
+            recordFault(failure.kind().name().toLowerCase(Locale.ROOT), failure.getMessage());
         }
         journal.written()
-                .orTimeout(LAST_WORDS_MS, TimeUnit.MILLISECONDS)
+                .orTimeout(JOURNAL_FLUSH_MS, TimeUnit.MILLISECONDS)
                 .whenComplete((done, late) -> then.accept(cause));
     }
 
-    private void fault(String kind, @Nullable String message) {
+    private void recordFault(String kind, @Nullable String message) {
         Map<String, @Nullable Object> values = new LinkedHashMap<>();
         values.put("kind", kind);
         values.put("message", message);
@@ -265,14 +276,15 @@ final class Daemon {
                 config.limits().state());
     }
 
-    /** Binds the port; from then on the node calls others, and turns. */
+    /** Binds the port, then connects to the peers and starts the node. */
     ChannelFuture open(DaemonConfig config) {
         return listener.bind(config.bindAddress()).addListener(bound -> {
             if (bound.isSuccess()) {
                 links.open();
-                started();
-                turns.request();
-                loop.scheduleWithFixedDelay(this::watch, WATCH_MS, WATCH_MS, TimeUnit.MILLISECONDS)
+                recordStart();
+                nodeLoop.request();
+                loop.scheduleWithFixedDelay(
+                                this::logWarnings, WARNINGS_MS, WARNINGS_MS, TimeUnit.MILLISECONDS)
                         .addListener(ended -> fatal.accept(ended.cause()));
             }
         });
@@ -282,54 +294,54 @@ final class Daemon {
         return node.status();
     }
 
-    private PeerLinks.LinkEvents news() {
+    private PeerLinks.LinkEvents peerEvents() {
         return new PeerLinks.LinkEvents() {
             @Override
             public void removed(String byWhom) {
-                turns().offer(new Input.Removed(byWhom));
+                nodeLoop().offer(new Input.Removed(byWhom));
             }
 
             @Override
             public void gone(ReplicaId peer) {
-                turns().offer(new Input.Gone(peer));
+                nodeLoop().offer(new Input.Gone(peer));
             }
 
             @Override
             public void met(ReplicaId peer, PeerCapabilities capabilities) {
-                turns().offer(new Input.Met(peer, capabilities));
+                nodeLoop().offer(new Input.Met(peer, capabilities));
             }
         };
     }
 
-    private NodeLoop turns() {
-        return turns;
+    private NodeLoop nodeLoop() {
+        return nodeLoop;
     }
 
     private void complete(Input completed) {
-        loop.execute(() -> turns.offer(completed));
+        loop.execute(() -> nodeLoop.offer(completed));
     }
 
-    private void turned() {
+    private void afterTurn() {
         clients.flush();
         term = node.term();
         if (node.isRemoved()) {
-            turns.stop();
+            nodeLoop.stop();
             journal.record("removed", term, Map.of());
             fatal.accept(new ExitException(
                     ExitCode.REMOVED,
                     "the cluster has removed this node; delete --data, start the node anew"
                             + " and run `raftctl member add` to have it back"));
         }
-        if (stage == Stage.HANDING_OVER && !leads()) {
+        if (phase == Phase.TRANSFERRING_LEADERSHIP && !leads()) {
             drain();
         }
-        if (stage == Stage.DRAINING && clients.writesWaiting() == 0) {
+        if (phase == Phase.DRAINING && clients.writesWaiting() == 0) {
             close();
         }
     }
 
-    /** Tells the operator what to do, whenever that changes. */
-    private void watch() {
+    /** Logs advice and disk warnings for the operator whenever they change. */
+    private void logWarnings() {
         String hint = StatusReport.hint(status());
         if (hint != null && !hint.equals(lastHint)) {
             log.atWarn().addKeyValue("state", status().state()).log(hint);
@@ -343,7 +355,7 @@ final class Daemon {
         boolean full = status().alarms().full();
         if (full && !wasFull) {
             log.warn("no disk space left for new entries; free some space");
-            fault("no_space", "the disk has no room for new entries");
+            recordFault("no_space", "the disk has no room for new entries");
         } else if (wasFull && !full) {
             log.info("the disk has room for new entries again");
             journal.record("storage_recovered", term, Map.of("kind", "no_space"));
@@ -352,25 +364,25 @@ final class Daemon {
     }
 
     /**
-     * Hands leadership over, finishes what was accepted, as far as that is a matter of a moment,
-     * and closes the storage; then the future is done. From any thread.
+     * Stops the node gracefully. It transfers leadership, waits briefly for accepted writes, and
+     * closes the storage. The returned future then completes. Any thread may call this.
      */
     CompletableFuture<Void> stop() {
-        loop.execute(this::handOver);
+        loop.execute(this::beginShutdown);
         return stopped;
     }
 
-    private void handOver() {
-        if (stage != Stage.RUNNING) {
+    private void beginShutdown() {
+        if (phase != Phase.RUNNING) {
             return;
         }
-        stage = Stage.HANDING_OVER;
+        phase = Phase.TRANSFERRING_LEADERSHIP;
         log.info("stopping");
         journal.record("stopping", term, Map.of());
         listener.close();
         if (leads()) {
-            turns.offer(new Input.TransferLeadership(null, new HandOver()));
-            loop.schedule(this::drain, HAND_OVER_MS, TimeUnit.MILLISECONDS);
+            nodeLoop.offer(new Input.TransferLeadership(null, new TransferReply()));
+            loop.schedule(this::drain, TRANSFER_MS, TimeUnit.MILLISECONDS);
         } else {
             drain();
         }
@@ -381,8 +393,11 @@ final class Daemon {
         return now.self().equals(now.leader());
     }
 
-    /** What comes of the attempt; that this node no longer leads is seen at the end of a turn. */
-    private final class HandOver implements Reply<Long> {
+    /**
+     * Logs the result of the leadership transfer. After a success, {@link #afterTurn} continues the
+     * shutdown.
+     */
+    private final class TransferReply implements Reply<Long> {
         @Override
         public void done(Long term) {
             log.info("leadership is handed over");
@@ -396,24 +411,24 @@ final class Daemon {
     }
 
     private void drain() {
-        if (stage == Stage.HANDING_OVER) {
-            stage = Stage.DRAINING;
-            turns.request();
+        if (phase == Phase.TRANSFERRING_LEADERSHIP) {
+            phase = Phase.DRAINING;
+            nodeLoop.request();
             loop.schedule(this::close, DRAIN_MS, TimeUnit.MILLISECONDS);
         }
     }
 
     private void close() {
-        if (stage != Stage.DRAINING) {
+        if (phase != Phase.DRAINING) {
             return;
         }
-        stage = Stage.CLOSED;
-        turns.stop();
+        phase = Phase.CLOSED;
+        nodeLoop.stop();
         clients.close();
         links.close();
         journal.close();
         journal.written()
-                .orTimeout(LAST_WORDS_MS, TimeUnit.MILLISECONDS)
+                .orTimeout(JOURNAL_FLUSH_MS, TimeUnit.MILLISECONDS)
                 .whenComplete((done, late) -> disk.execute(() -> {
                     storage.close();
                     stopped.complete(null);

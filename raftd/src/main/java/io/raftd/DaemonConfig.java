@@ -70,7 +70,9 @@ record DaemonConfig(
     /** The optional files that exist only while the node runs. */
     record Markers(@Nullable Path pidFile, @Nullable Path readyFile) {}
 
-    /** Throws ExitException, naming the setting and what is wrong with it. */
+    /**
+     * Parses and validates the settings. Throws an ExitException that names the first invalid one.
+     */
     static DaemonConfig of(SettingValues options) {
         String id = options.get(Setting.ID, NodeId::parse);
         Endpoint listen = options.get(Setting.LISTEN, Endpoint::parse);
@@ -111,9 +113,11 @@ record DaemonConfig(
     }
 
     /**
-     * Where the others reach this node. Once it is a member of a cluster, its entry in
-     * {@code --bootstrap} may be out of date: if it listens at another port, it has moved there.
-     * {@code --advertise} always holds, because a port may be forwarded.
+     * Returns the address at which other nodes reach this node.
+     *
+     * <p>The {@code --bootstrap} entry of an existing member may be out of date. If the member
+     * listens on another port of the same host, this method assumes that it has moved there. An
+     * explicit {@code --advertise} always wins, because the port may be forwarded.
      */
     Endpoint address(boolean member) {
         Endpoint advertise = addresses.advertise;
@@ -128,12 +132,15 @@ record DaemonConfig(
         return addresses.listen;
     }
 
-    /** To bind; throws ExitException when the host is none of this machine's. */
+    /** Resolves the address to bind. Throws ExitException if the host is unknown. */
     InetSocketAddress bindAddress() {
         return new InetSocketAddress(host(listen()), listen().port());
     }
 
-    /** Why a node that belongs to no cluster would not come to one, or null when it may. */
+    /**
+     * Returns the error for an empty node that has neither {@code --bootstrap} nor {@code --join},
+     * or null if one of them is set.
+     */
     @Nullable
     String missingSeeds() {
         return seeds.bootstrap.isEmpty() && seeds.join.isEmpty()
@@ -142,7 +149,7 @@ record DaemonConfig(
                 : null;
     }
 
-    /** As {@code --log-level} takes it. */
+    /** Parses the value of {@code --log-level}. */
     static Level level(String text) {
         for (Level level : Level.values()) {
             if (level.name().equalsIgnoreCase(text)) {
@@ -185,7 +192,10 @@ record DaemonConfig(
         return Endpoint.parse(listed);
     }
 
-    /** Nobody is asked who may do so; hence not where others than this machine's users come. */
+    /**
+     * Allows fault injection only on the loopback interface, because requests are not
+     * authenticated.
+     */
     private static boolean faultInjection(SettingValues options, Endpoint listen) {
         boolean on = options.isOn(Setting.ENABLE_FAULT_INJECTION);
         if (on && !host(listen).isLoopbackAddress()) {
@@ -240,7 +250,7 @@ record DaemonConfig(
     }
 
     private static Duration heartbeat(SettingValues options, Duration electionTimeout) {
-        // Duration.dividedBy would prepare decimals of any size, for 2 MiB of garbage.
+        // Duration.dividedBy would initialize BigDecimal, which creates 2 MiB of garbage.
         Duration most = Duration.ofNanos(electionTimeout.toNanos() / 3);
         if (!options.has(Setting.HEARTBEAT)) {
             Duration usual = options.get(Setting.HEARTBEAT, Quantities::duration);

@@ -17,15 +17,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What the daemon measures; used on the loop. */
-final class DaemonMetrics implements Gauges, RequestDispatcher.Served, Consumer<Event> {
+/**
+ * Counts requests and elections, and supplies disk and network figures for status reports. It is
+ * used on the event loop.
+ */
+final class DaemonMetrics implements Gauges, RequestDispatcher.CompletionListener, Consumer<Event> {
     private final DataDirectory storage;
     private final PeerLinks links;
     private final Histogram fsyncs;
     private final Counters counters;
     private final Rate served = new Rate(System.nanoTime());
 
-    /** {@code fsyncs}: of the log and the hard state, in ns. */
+    /** {@code fsyncs} holds the fsync durations of the log and the hard state, in ns. */
     DaemonMetrics(DataDirectory storage, PeerLinks links, Histogram fsyncs, Counters counters) {
         this.storage = storage;
         this.links = links;
@@ -46,7 +49,7 @@ final class DaemonMetrics implements Gauges, RequestDispatcher.Served, Consumer<
         served.mark(System.nanoTime(), 1);
     }
 
-    /** Counts the elections. */
+    /** Counts elections and leader changes. */
     @Override
     public void accept(Event event) {
         if (event instanceof Event.VotesRequested e && !e.preVote()) {

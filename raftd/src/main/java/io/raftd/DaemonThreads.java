@@ -2,7 +2,7 @@ package io.raftd;
 
 import java.util.concurrent.ThreadFactory;
 
-/** Threads that do not keep the process alive. */
+/** Creates named daemon threads, which do not keep the process alive. */
 final class DaemonThreads {
     private DaemonThreads() {}
 

@@ -12,13 +12,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Why a node cannot use the directory that --data names, in words for its operator. */
+/** Builds the messages that explain problems with the {@code --data} directory to the operator. */
 final class DataPathProblem {
-    private static final int NAMED = 5;
+    private static final int MAX_NAMES_SHOWN = 5;
 
     private DataPathProblem() {}
 
-    /** The directory cannot be created, opened or written. */
+    /** Explains why the directory cannot be created, opened or written. */
     static String unusable(Path data, IOException e) {
         if (e instanceof AccessDeniedException denied) {
             return denied(data.toAbsolutePath(), Path.of(denied.getFile()).toAbsolutePath());
@@ -43,7 +43,7 @@ final class DataPathProblem {
                 : why + "create " + data + " and chown it to " + user;
     }
 
-    /** A file in the directory that others can read, and whose permissions raftd cannot change. */
+    /** Warns of a file that other users can read and whose permissions raftd cannot change. */
     static String readable(Path data, Path file) {
         String user = System.getProperty("user.name");
         String owner = owner(file);
@@ -63,9 +63,8 @@ final class DataPathProblem {
     }
 
     /**
-     * The refusal of a directory that is not a node's, and holds files of somebody else; null when
-     * there is no reason for one. The files that the node itself is told to write there are its
-     * own.
+     * Returns an error if the directory is not a data directory and holds unrelated files.
+     * Otherwise returns null. The node's own pid file and ready file are allowed.
      */
     static @Nullable String foreign(DaemonConfig config) throws IOException {
         Path data = config.data().toAbsolutePath();
@@ -81,8 +80,8 @@ final class DataPathProblem {
         if (foreign.isEmpty()) {
             return null;
         }
-        String names = foreign.stream().limit(NAMED).collect(Collectors.joining(", "));
-        int more = foreign.size() - NAMED;
+        String names = foreign.stream().limit(MAX_NAMES_SHOWN).collect(Collectors.joining(", "));
+        int more = foreign.size() - MAX_NAMES_SHOWN;
         return "--data " + config.data() + " is not a node's directory and holds other files: "
                 + names + (more > 0 ? " and " + more + " more" : "")
                 + "; move them away, or name an empty directory";

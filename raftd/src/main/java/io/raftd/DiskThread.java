@@ -7,17 +7,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Where files of a node are used: one thread, in order, never interrupted, for an interrupt would
- * close the files under it. Its queue is bounded by its user, who has few jobs under way at a time.
+ * Runs file operations in order on one thread. The thread is never interrupted, because an
+ * interrupt would close its file channels. The queue has no limit, so callers must limit their
+ * pending jobs.
  */
 final class DiskThread implements Executor {
     private final BlockingDeque<Runnable> jobs = new LinkedBlockingDeque<>();
     private final Consumer<Throwable> fatal;
 
-    /** In ns; of this thread alone to write. */
+    /** The total run time of finished jobs, in ns. Only the disk thread writes this field. */
     private volatile long busy;
 
-    /** {@code fatal} hears what a job throws; no job runs after it. */
+    /**
+     * Starts the thread. If a job throws, {@code fatal} gets the exception and no further job runs.
+     */
     DiskThread(String name, Consumer<Throwable> fatal) {
         this.fatal = fatal;
         DaemonThreads.named(name).newThread(this::run).start();
@@ -29,10 +32,10 @@ final class DiskThread implements Executor {
     }
 
     /**
-     * For the job that runs: lets so many ns pass, or fewer as soon as another job waits, for which
-     * it is to be done soon.
+     * Pauses the running job for {@code time} ns. Returns early if another job is waiting, so that
+     * the pause does not delay that job. Only the running job may call this.
      */
-    void rest(long time) {
+    void pause(long time) {
         try {
             Runnable next = jobs.pollFirst(time, TimeUnit.NANOSECONDS);
             if (next != null) {
@@ -43,7 +46,7 @@ final class DiskThread implements Executor {
         }
     }
 
-    /** How long jobs have taken that are done, in ns, all together; for any thread. */
+    /** Returns the total run time of finished jobs, in ns. Any thread may call this. */
     long busy() {
         return busy;
     }

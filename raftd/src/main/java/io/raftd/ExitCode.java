@@ -2,25 +2,25 @@ package io.raftd;
 
 import io.raftd.node.StorageFailure;
 
-/** How the process ends. */
+/** The exit codes of the raftd process. */
 enum ExitCode {
-    /** Stopped as asked. */
+    /** The process finished normally or was asked to stop. */
     STOPPED(0),
-    /** An error in the program itself. */
+    /** An internal error occurred. */
     FAILED(1),
-    /** Bad flag, bad value, bad configuration. */
+    /** A flag, a value or the configuration file is invalid. */
     USAGE(2),
     OUT_OF_MEMORY(3),
-    /** Another process holds the data directory. */
+    /** Another process has locked the data directory. */
     IN_USE(64),
-    /** Stored bytes are not what was written. */
+    /** Stored data is corrupt. */
     CORRUPT(65),
-    /** The data directory is of another node or cluster. */
+    /** The data directory belongs to another node or cluster. */
     FOREIGN(66),
     ADDRESS_IN_USE(67),
-    /** The cluster has removed the replica whose data directory it is. */
+    /** The data directory belongs to a replica that the cluster has removed. */
     REMOVED(68),
-    /** A write or fsync of log or hard state failed. */
+    /** A write or fsync of the log or the hard state failed. */
     DISK_FAILED(69),
     INTERRUPTED(130),
     TERMINATED(143);
@@ -35,7 +35,7 @@ enum ExitCode {
         return number;
     }
 
-    /** What an exception that nobody could handle means for the process. */
+    /** Returns the exit code for an unhandled exception. */
     static ExitCode of(Throwable thrown) {
         if (thrown instanceof StorageFailure failure) {
             return switch (failure.kind()) {

@@ -3,7 +3,10 @@ package io.raftd;
 import java.io.Serial;
 import java.util.concurrent.ExecutionException;
 
-/** The process cannot do what it was started for; the message says why and names the way out. */
+/**
+ * Makes the process exit with a given code. The message gives the operator the cause and the
+ * remedy.
+ */
 final class ExitException extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1L;
@@ -19,7 +22,9 @@ final class ExitException extends RuntimeException {
         return new ExitException(ExitCode.USAGE, message);
     }
 
-    /** What a task threw: itself when it may be thrown as it is. */
+    /**
+     * Returns the cause of a task's failure as an unchecked exception. An Error is thrown directly.
+     */
     static RuntimeException unwrapped(ExecutionException e) {
         Throwable cause = e.getCause();
         if (cause instanceof Error error) {

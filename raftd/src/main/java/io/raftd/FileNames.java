@@ -9,18 +9,20 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
 /**
- * Names of files as the configuration gives them. A name beyond ASCII is UTF-8. One that the JVM
- * cannot encode is refused, because the JVM would take another file.
+ * Parses the file paths in the configuration. Non-ASCII paths must be UTF-8. A path that the JVM
+ * cannot encode is rejected, because the JVM would silently use a different file.
  */
 final class FileNames {
     private static final String BEYOND_ASCII = "[^\\x00-\\x7f]";
 
-    /** The JVM puts it where bytes are not in the locale's encoding. */
+    /**
+     * The character that the JVM substitutes for bytes that are invalid in the locale's encoding.
+     */
     private static final char UNKNOWN = '\ufffd';
 
     private FileNames() {}
 
-    /** Throws IllegalArgumentException for what is no name, or no certain one. */
+    /** Parses a path. Throws IllegalArgumentException if it is invalid or cannot be encoded. */
     static Path parse(String text) {
         if (text.isEmpty()) {
             throw new IllegalArgumentException("the path is empty");
@@ -44,8 +46,9 @@ final class FileNames {
     }
 
     /**
-     * A data directory. Without a UTF-8 locale raftd 0.1.0 has put the data of {@code /größe/d}
-     * into {@code /gr????e/d}; a node that has its data there must not start without it.
+     * Parses the path of the data directory. Without a UTF-8 locale, raftd 0.1.0 stored the data
+     * for {@code /größe/d} in {@code /gr????e/d}. The path is rejected if the data is still there,
+     * so that the node does not start empty.
      */
     static Path data(String text) {
         Path data = parse(text).toAbsolutePath();
@@ -63,7 +66,7 @@ final class FileNames {
         return Files.exists(directory.resolve(Identity.FILE));
     }
 
-    /** With a question mark for each byte that is not ASCII. */
+    /** Replaces each non-ASCII byte with a question mark. */
     private static String ascii(String text) {
         byte[] bytes = text.replace(UNKNOWN, '?').getBytes(UTF_8);
         return new String(bytes, ISO_8859_1).replaceAll(BEYOND_ASCII, "?");

@@ -10,7 +10,10 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/** The command line of raftd: one flag a {@link Setting}, and {@code check}. */
+/**
+ * Parses the command line of raftd. There is one flag for each {@link Setting}, and one subcommand,
+ * {@code check}.
+ */
 final class Flags {
     private static final String CHECK = "check";
     private static final String CONFIG = "--config";
@@ -27,11 +30,11 @@ final class Flags {
     private final CommandLine line;
 
     /**
-     * What was asked for.
+     * A parsed command line.
      *
-     * @param text to print and be done with; the rest is of no use then
+     * @param text the help or version text, or null. If it is set, the process prints it and exits.
      */
-    record Asked(
+    record Invocation(
             @Nullable String text,
             boolean check,
             Map<Setting, String> flags,
@@ -89,8 +92,8 @@ final class Flags {
         return line.getCommandSpec();
     }
 
-    /** Throws ExitException for a flag that does not exist, or lacks its value. */
-    Asked parse(String[] args) {
+    /** Parses the arguments. Throws ExitException if a flag is unknown or lacks its value. */
+    Invocation parse(String[] args) {
         ParseResult parsed;
         try {
             parsed = line.parseArgs(args);
@@ -117,7 +120,7 @@ final class Flags {
         } else if (parsed.isVersionHelpRequested() || own.isVersionHelpRequested()) {
             text = String.join("\n", own.commandSpec().version()) + "\n";
         }
-        return new Asked(text, check, flags, config == null ? null : file(config));
+        return new Invocation(text, check, flags, config == null ? null : file(config));
     }
 
     private static Path file(String name) {

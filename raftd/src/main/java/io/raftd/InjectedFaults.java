@@ -9,10 +9,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Faults put into this node on purpose, in memory only: between it and its peers, and before its
- * disk.
+ * The network and disk faults that have been injected into this node for testing. They are kept in
+ * memory only.
  *
- * @param fsyncDelayMs by which the fsyncs of log and hard state take longer
+ * @param fsyncDelayMs the delay added to each fsync of the log and the hard state
  */
 record InjectedFaults(LinkFaults links, AtomicLong fsyncDelayMs) implements FaultInjection {
     private static final Logger log = LoggerFactory.getLogger(InjectedFaults.class);

@@ -9,9 +9,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import org.slf4j.event.KeyValuePair;
 
-/** How a line of the log is written. */
+/** The line formats of the daemon's diagnostic log. */
 enum LogFormat {
-    /** {@code time level part message key=value...}, a stack trace on the lines behind it. */
+    /** Writes {@code time level part message key=value...}, followed by the stack trace, if any. */
     TEXT {
         @Override
         String line(ILoggingEvent event) {
@@ -30,7 +30,9 @@ enum LogFormat {
                     : line.append(ThrowableProxyUtil.asString(thrown)).toString();
         }
     },
-    /** One object a line; numbers and truth values are themselves, all else is text. */
+    /**
+     * Writes one JSON object per line. Values other than numbers, booleans and null become strings.
+     */
     JSON {
         @Override
         String line(ILoggingEvent event) {
@@ -93,7 +95,7 @@ enum LogFormat {
         json.append('"');
     }
 
-    /** Whatever a stranger may have put in, a line stays one line. */
+    /** Escapes control characters, so that untrusted text cannot start a new line. */
     private static void escape(StringBuilder line, String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);

@@ -19,9 +19,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * The log of the process: lines go through a bounded queue to a thread of its own, so that whoever
- * logs never waits for a terminal or a pipe. What finds the queue full is dropped and counted; what
- * cannot be written is lost, for a closed stderr is no reason to stop.
+ * Writes the daemon's diagnostic log on its own thread, so that callers never wait for a terminal
+ * or a pipe. If the bounded queue is full, lines are dropped and counted. Write errors are ignored,
+ * because a closed stderr must not stop the node.
  */
 final class LogWriter extends UnsynchronizedAppenderBase<ILoggingEvent> {
     private static final int QUEUED = 4096;
@@ -38,7 +38,7 @@ final class LogWriter extends UnsynchronizedAppenderBase<ILoggingEvent> {
     }
 
     /**
-     * From here on all loggers of the process write to {@code out}, lines of others as warnings.
+     * Directs all loggers of the process to {@code out}. Libraries log only warnings and errors.
      */
     static LogWriter install(LogFormat format, Level level, OutputStream out) {
         LogWriter writer = new LogWriter(format, out);
@@ -53,7 +53,7 @@ final class LogWriter extends UnsynchronizedAppenderBase<ILoggingEvent> {
         return writer;
     }
 
-    /** Of the daemon's own lines. */
+    /** Sets the level of the daemon's own loggers. */
     static void setLevel(Level level) {
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
         context.getLogger(OWN).setLevel(ch.qos.logback.classic.Level.convertAnSLF4JLevel(level));
@@ -67,7 +67,7 @@ final class LogWriter extends UnsynchronizedAppenderBase<ILoggingEvent> {
         }
     }
 
-    /** Waits until what was logged so far is written, but no longer than that. */
+    /** Waits until all queued lines are written or the timeout expires. */
     void flush(long timeoutMs) throws InterruptedException {
         long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         CountDownLatch written = new CountDownLatch(1);
@@ -100,7 +100,7 @@ final class LogWriter extends UnsynchronizedAppenderBase<ILoggingEvent> {
                 null);
     }
 
-    /** Null when the thread is interrupted, which nobody does. */
+    /** Waits for the next task. Returns null on an interrupt, which is not expected. */
     private @Nullable Runnable take() {
         try {
             return queue.take();

@@ -8,16 +8,17 @@ import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The daemon's process: from its arguments to its exit code. */
+/** The entry point of raftd. It parses the arguments, runs the node and sets the exit code. */
 public final class Main {
     private static final long FLUSH_MS = 400;
 
     private Main() {}
 
-    /** Runs until the node stops, and ends the process. */
+    /** Runs until the node stops, then exits the process. */
     public static void main(String[] args) throws InterruptedException {
-        // A node may move to another address, and a container's name is known only once it runs.
-        // The JVM reads these once, at the first look-up.
+        // Cache DNS results only briefly. A node may move to another address, and a container's
+        // name resolves only once the container runs. The JVM reads these properties at its first
+        // lookup.
         Security.setProperty("networkaddress.cache.ttl", "1");
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
         Runtime.getRuntime().halt(run(args).number());
@@ -26,15 +27,15 @@ public final class Main {
     private static ExitCode run(String[] args) throws InterruptedException {
         String version = version();
         DaemonConfig config;
-        Flags.Asked asked;
+        Flags.Invocation invocation;
         try {
-            asked = new Flags(version).parse(args);
-            if (asked.text() != null) {
-                System.out.print(asked.text());
+            invocation = new Flags(version).parse(args);
+            if (invocation.text() != null) {
+                System.out.print(invocation.text());
                 return ExitCode.STOPPED;
             }
-            config = DaemonConfig.of(options(asked));
-            if (asked.check()) {
+            config = DaemonConfig.of(options(invocation));
+            if (invocation.check()) {
                 return new StartupCheck(config, System.out, System.err).run();
             }
         } catch (ExitException e) {
@@ -45,13 +46,13 @@ public final class Main {
                 config.logging().format(),
                 config.logging().level(),
                 new FileOutputStream(FileDescriptor.err));
-        ExitCode code = serve(config, new Service(config, version, () -> options(asked)));
+        ExitCode code = serve(config, new Service(config, version, () -> options(invocation)));
         logs.flush(FLUSH_MS);
         return code;
     }
 
-    private static SettingValues options(Flags.Asked asked) {
-        return SettingValues.of(asked.flags(), System.getenv(), asked.config());
+    private static SettingValues options(Flags.Invocation invocation) {
+        return SettingValues.of(invocation.flags(), System.getenv(), invocation.config());
     }
 
     private static ExitCode serve(DaemonConfig config, Service service)

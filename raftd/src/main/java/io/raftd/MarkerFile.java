@@ -7,11 +7,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import org.jspecify.annotations.Nullable;
 
-/** A file that is there, whole, while something holds, and gone otherwise. */
+/** A file that exists only while the node runs, such as a pid file. It is written atomically. */
 final class MarkerFile {
     private final @Nullable Path path;
 
-    /** A file that an earlier process may have left is removed. Null: no file is wanted. */
+    /**
+     * Removes any file left by an earlier process. If {@code path} is null, all methods do nothing.
+     */
     MarkerFile(@Nullable Path path) {
         this.path = path;
         remove();
@@ -21,11 +23,11 @@ final class MarkerFile {
         if (path == null) {
             return;
         }
-        Path aside = path.resolveSibling(path.getFileName() + ".tmp");
+        Path temporary = path.resolveSibling(path.getFileName() + ".tmp");
         try {
-            Files.writeString(aside, text + "\n");
+            Files.writeString(temporary, text + "\n");
             Files.move(
-                    aside,
+                    temporary,
                     path,
                     StandardCopyOption.ATOMIC_MOVE,
                     StandardCopyOption.REPLACE_EXISTING);

@@ -7,21 +7,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Where Netty unpacks its native libraries, which it deletes once they are loaded: under the data
- * directory, for the system's directory for temporary files may be mounted noexec. Where they
- * cannot be loaded, Netty goes without.
+ * Makes Netty unpack its native libraries under the data directory, because the system's temporary
+ * directory may be mounted noexec. Netty deletes the libraries after loading them. If they cannot
+ * be loaded, Netty works without them.
  */
 final class NativeLibraries {
     private static final String DIRECTORY = "native";
 
     private NativeLibraries() {}
 
-    /** To be called before anything of Netty is. */
+    /** Sets the directory for the libraries. This must be called before Netty is first used. */
     static void unpackInto(Path data) {
         System.setProperty("io.netty.native.workdir", data.resolve(DIRECTORY).toString());
     }
 
-    /** Removes the directory, and what an earlier process left in it. */
+    /** Removes the directory for the libraries, including files left by an earlier process. */
     static void tidy(Path data) {
         Path directory = data.resolve(DIRECTORY);
         if (!Files.isDirectory(directory)) {

@@ -10,8 +10,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns a node on its event loop: once after all that was ready has been read and offered, and when
- * its own time has come. The time is sampled at the turn, behind the last offer.
+ * Drives a {@link Node} on a Netty event loop. The node processes its inputs in batches, called
+ * turns. A turn runs after the loop has read all available input, or when the node's timer expires.
+ * Each turn reads the clock after its last input was offered.
  */
 final class NodeLoop implements Inbox {
     private final EventLoop loop;
@@ -23,7 +24,10 @@ final class NodeLoop implements Inbox {
     private boolean due;
     private boolean stopped;
 
-    /** {@code fatal} hears what a turn throws; there is no turn after it. */
+    /**
+     * Creates the driver. If a turn throws, {@code fatal} gets the exception and no further turn
+     * runs.
+     */
     NodeLoop(EventLoop loop, Node node, Runnable afterTurn, Consumer<Throwable> fatal) {
         this.loop = loop;
         this.node = node;
@@ -38,7 +42,7 @@ final class NodeLoop implements Inbox {
         return taken;
     }
 
-    /** A turn behind all that the loop finds ready now. */
+    /** Schedules a turn to run after the I/O that is ready now. */
     void request() {
         if (!due) {
             due = true;
@@ -46,7 +50,7 @@ final class NodeLoop implements Inbox {
         }
     }
 
-    /** No turn after this. */
+    /** Prevents any further turns. */
     void stop() {
         stopped = true;
         if (timer != null) {
@@ -62,15 +66,18 @@ final class NodeLoop implements Inbox {
         try {
             node.turn(System.nanoTime(), System.currentTimeMillis());
             afterTurn.run();
-            await(node.nextTurn());
+            scheduleTurn(node.nextTurn());
         } catch (RuntimeException | Error e) {
             stop();
             fatal.accept(e);
         }
     }
 
-    /** A timer that is set already and rings no later will do: a turn too many does no harm. */
-    private void await(long next) {
+    /**
+     * Schedules a turn for the time {@code next}. An earlier timer is kept, because an extra turn
+     * is harmless.
+     */
+    private void scheduleTurn(long next) {
         long wait = next - System.nanoTime();
         if (wait <= 0) {
             request();
@@ -79,11 +86,11 @@ final class NodeLoop implements Inbox {
                 timer.cancel(false);
             }
             timerAt = next;
-            timer = loop.schedule(this::ring, wait, TimeUnit.NANOSECONDS);
+            timer = loop.schedule(this::onTimer, wait, TimeUnit.NANOSECONDS);
         }
     }
 
-    private void ring() {
+    private void onTimer() {
         timer = null;
         request();
     }

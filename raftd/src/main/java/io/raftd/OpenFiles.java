@@ -9,29 +9,29 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How many files, sockets included, the process may have open, and who gets them. The log, the
- * peers and the JVM come first; connections share the rest.
+ * Derives the connection limits from the process's limit on open files. Some descriptors are
+ * reserved for the log, the peers and the JVM. Incoming connections share the rest.
  *
- * @param clients connections of clients at once
- * @param strangers connections at once that have not said what they are
+ * @param clients the maximum number of client connections
+ * @param unidentified the maximum number of connections that have not finished their handshake
  */
-record OpenFiles(int clients, int strangers) {
+record OpenFiles(int clients, int unidentified) {
     private static final Path LIMITS = Path.of("/proc/self/limits");
     private static final Pattern LINE = Pattern.compile("Max open files +([0-9]+) .*");
     private static final int MAX_CLIENTS = 10_000;
     private static final int RESERVED = 256;
 
-    /** Of this process. */
+    /** Returns the limits for this process. */
     static OpenFiles shared() {
         return of(limit());
     }
 
-    /** Of a process that may have so many files open. */
+    /** Returns the limits for a process that may open {@code limit} files. */
     static OpenFiles of(int limit) {
         int connections = limit - Math.min(RESERVED, limit / 3 * 2);
-        int strangers = Math.min(Listener.MAX_UNIDENTIFIED, Math.max(1, connections / 3));
-        int clients = Math.min(MAX_CLIENTS, Math.max(1, connections - strangers));
-        return new OpenFiles(clients, strangers);
+        int unidentified = Math.min(Listener.MAX_UNIDENTIFIED, Math.max(1, connections / 3));
+        int clients = Math.min(MAX_CLIENTS, Math.max(1, connections - unidentified));
+        return new OpenFiles(clients, unidentified);
     }
 
     private static int limit() {

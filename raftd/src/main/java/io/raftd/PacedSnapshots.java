@@ -13,49 +13,50 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Snapshots that give way to the log: behind each MiB that is written comes a rest of
- * {@value #WRITTEN} times as long as the log's disk was at work meanwhile, and before each further
- * piece that is read, for which somebody waits, one of {@value #READ} times as long. A node that
- * has nothing else to do writes and sends them at once; one under load takes its time, as the log
- * goes on.
+ * Throttles snapshot I/O so that it does not slow down the log.
+ *
+ * <p>The store pauses after each MiB that it writes. The pause is {@value #WRITE_FACTOR} times as
+ * long as the log's disk thread was busy during that write. Reads pause between chunks in the same
+ * way. Their factor is only {@value #READ_FACTOR}, because a peer or client is waiting. An idle
+ * node therefore writes and sends snapshots at full speed.
  */
 final class PacedSnapshots implements SnapshotStore {
     private static final int STEP = 1 << 20;
-    private static final int WRITTEN = 19;
-    private static final int READ = 9;
+    private static final int WRITE_FACTOR = 19;
+    private static final int READ_FACTOR = 9;
 
-    /** In ns: what is closed waits for no more. */
-    private static final long LONGEST = 500_000_000;
+    /** The longest pause, in ns. It bounds how long a pause can delay a shutdown. */
+    private static final long MAX_PAUSE = 500_000_000;
 
     private final SnapshotStore snapshots;
-    private final LongConsumer rest;
+    private final LongConsumer pause;
     private final LongSupplier busy;
-    /** How long the log's disk had been at work when the last piece was read, in ns. */
+    /** The busy time of the log's disk thread when the last chunk was read, in ns. */
     private long lastRead;
 
     /**
-     * Over some snapshots.
+     * Wraps a snapshot store.
      *
-     * @param rest lets so many ns pass on the thread that calls it, or fewer if that is needed
-     * @param busy how long the log's disk has been at work, in ns
+     * @param pause pauses the calling thread for at most the given number of ns
+     * @param busy supplies the total busy time of the log's disk thread, in ns
      */
-    PacedSnapshots(SnapshotStore snapshots, LongConsumer rest, LongSupplier busy) {
+    PacedSnapshots(SnapshotStore snapshots, LongConsumer pause, LongSupplier busy) {
         this.snapshots = snapshots;
-        this.rest = rest;
+        this.pause = pause;
         this.busy = busy;
     }
 
     @Override
     public Snapshot write(SnapshotPoint point, StateMachine.View state) throws IOException {
-        return snapshots.write(point, out -> state.writeTo(new Steps(out)));
+        return snapshots.write(point, out -> state.writeTo(new PacedOutput(out)));
     }
 
-    /** Hands on what is written to it, and rests now and then. */
-    private final class Steps extends FilterOutputStream {
+    /** An output stream that pauses after each MiB. */
+    private final class PacedOutput extends FilterOutputStream {
         private long since = busy.getAsLong();
         private int written;
 
-        Steps(OutputStream out) {
+        PacedOutput(OutputStream out) {
             super(out);
         }
 
@@ -74,22 +75,24 @@ final class PacedSnapshots implements SnapshotStore {
         private void advance(int bytes) {
             written += bytes;
             if (written >= STEP) {
-                giveWay(WRITTEN, since);
+                yieldToLog(WRITE_FACTOR, since);
                 written = 0;
                 since = busy.getAsLong();
             }
         }
     }
 
-    private void giveWay(int times, long since) {
-        rest.accept(Math.min(LONGEST, times * (busy.getAsLong() - since)));
+    private void yieldToLog(int times, long since) {
+        pause.accept(Math.min(MAX_PAUSE, times * (busy.getAsLong() - since)));
     }
 
-    /** A beginning is read at once: what the log did before has nothing to do with it. */
+    /**
+     * Reads a chunk. The first chunk has no pause, because earlier log activity is unrelated to it.
+     */
     @Override
     public byte[] read(Snapshot snapshot, long offset, int maxBytes) throws IOException {
         if (offset > 0) {
-            giveWay(READ, lastRead);
+            yieldToLog(READ_FACTOR, lastRead);
         }
         lastRead = busy.getAsLong();
         return snapshots.read(snapshot, offset, maxBytes);

@@ -11,11 +11,16 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 
-/** Asks who listens at an address; blocking, for a program that is not a node itself. */
+/**
+ * Finds out which raftd node listens at an address. The probe blocks, so a running node must not
+ * use it.
+ */
 final class PortProbe {
     private PortProbe() {}
 
-    /** The name of the node there. IOException when nobody answers in time, or no node does. */
+    /**
+     * Returns the id of the node. Throws IOException on a timeout or if the listener is not raftd.
+     */
     static String node(InetSocketAddress address, int timeoutMs) throws IOException {
         Hello hello = Hello.newBuilder().setPurpose(Hello.Purpose.CLIENT).build();
         try (Socket socket = new Socket()) {

@@ -30,11 +30,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A node as a service of the system: its start, its signals, its files, its end. */
+/**
+ * Runs a node as a system service. It opens the data directory, starts and stops the node, handles
+ * signals, and maintains the pid file and the ready file.
+ */
 final class Service {
     private static final Logger log = LoggerFactory.getLogger(Service.class);
 
-    /** Behind a signal the process ends within five seconds, come what may. */
+    /**
+     * The time allowed for a graceful stop. The process must exit within five seconds of a signal.
+     */
     private static final long STOP_MS = 4500;
 
     private final DaemonConfig config;
@@ -46,13 +51,13 @@ final class Service {
     private final @Nullable InjectedFaults faults;
     private final AtomicBoolean stopping = new AtomicBoolean();
 
-    /** Null until the port is bound. */
+    /** The running node, or null until the port is bound. */
     private volatile @Nullable Daemon daemon;
 
-    /** Null until the directory is locked. */
+    /** The pid file, or null until the data directory is locked. */
     private @Nullable MarkerFile pid;
 
-    /** {@code options}: as they are when it is called. */
+    /** Creates the service. {@code options} rereads the settings, and is called on SIGHUP. */
     Service(DaemonConfig config, String version, Supplier<SettingValues> options) {
         this.config = config;
         this.version = version;
@@ -60,7 +65,7 @@ final class Service {
         this.faults = config.faultInjection() ? new InjectedFaults() : null;
     }
 
-    /** Returns when the node has stopped; throws what kept it from starting or going on. */
+    /** Runs the node until it stops. Throws the error if the node cannot start or fails later. */
     ExitCode run() throws InterruptedException {
         Signals.handle("TERM", () -> stop(ExitCode.TERMINATED));
         Signals.handle("INT", () -> stop(ExitCode.INTERRUPTED));
@@ -79,7 +84,7 @@ final class Service {
         }
     }
 
-    /** From now on the directory is this process's, and the process can be signalled. */
+    /** Writes the pid file. The data directory must be locked and the signal handlers installed. */
     private synchronized void writePid(MarkerFile file) {
         pid = file;
         file.write(Long.toString(ProcessHandle.current().pid()));
@@ -91,7 +96,7 @@ final class Service {
         }
     }
 
-    /** Locks the directory, which is this node's or becomes it, and closes it to other users. */
+    /** Creates the data directory if necessary, locks it, and removes other users' access to it. */
     private Files openData() {
         try {
             String foreign = DataPathProblem.foreign(config);
@@ -189,8 +194,8 @@ final class Service {
     }
 
     /**
-     * The first signal stops the node, the second one the process; as does the first before there
-     * is a node, which has acknowledged nothing yet.
+     * Handles a stop signal. The first signal stops the node gracefully, and a second one exits at
+     * once. A signal during start-up also exits at once, because nothing has been acknowledged yet.
      */
     private void stop(ExitCode atOnce) {
         Daemon running = daemon;
@@ -210,7 +215,9 @@ final class Service {
         });
     }
 
-    /** Keeps the process id from being written after its file is removed. */
+    /**
+     * Exits during start-up. The lock prevents the pid file from being written after its removal.
+     */
     private synchronized void haltEarly() {
         removePid();
         Runtime.getRuntime().halt(ExitCode.STOPPED.number());

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What can be set: by a flag, by the key of the same name in the configuration file. */
+/** The daemon's settings. Each has a flag, and a key of the same name in the configuration file. */
 enum Setting {
     ID("NAME", null, "The node's name in the cluster."),
     LISTEN("HOST:PORT", null, "The address that peers, clients and operators come to."),
@@ -59,30 +59,30 @@ enum Setting {
 
     private final @Nullable String parameter;
     private final @Nullable String fallback;
-    private final @Nullable String least;
-    private final @Nullable String most;
+    private final @Nullable String min;
+    private final @Nullable String max;
     private final String description;
 
-    /** {@code parameter} null: it is on or off. */
+    /** Defines a setting without bounds. A null {@code parameter} makes it an on/off switch. */
     Setting(@Nullable String parameter, @Nullable String fallback, String description) {
         this(parameter, fallback, null, null, description);
     }
 
-    /** {@code least}, {@code most}: what it must be within, if it is a duration or size. */
+    /** Defines a duration or size that must be between {@code min} and {@code max}, inclusive. */
     Setting(
             @Nullable String parameter,
             @Nullable String fallback,
-            @Nullable String least,
-            @Nullable String most,
+            @Nullable String min,
+            @Nullable String max,
             String description) {
         this.parameter = parameter;
         this.fallback = fallback;
-        this.least = least;
-        this.most = most;
+        this.min = min;
+        this.max = max;
         this.description = description;
     }
 
-    /** The key in the configuration file. */
+    /** Returns the key in the configuration file. */
     String key() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
@@ -96,23 +96,25 @@ enum Setting {
         return parameter;
     }
 
-    /** What holds when it is not set anywhere, or null. */
+    /** Returns the default value, or null if there is none. */
     @Nullable
     String fallback() {
         return fallback;
     }
 
-    /** Such as {@code 64KiB to 1GiB}, or null where there are no bounds of its own. */
+    /**
+     * Returns the allowed range, such as {@code 64KiB to 1GiB}, or null if there is no fixed range.
+     */
     @Nullable
     String bounds() {
-        return least == null ? null : least + " to " + most;
+        return min == null ? null : min + " to " + max;
     }
 
-    /** The value of {@code text} itself, if it is within the bounds. */
+    /** Parses a value. Throws IllegalArgumentException if it is out of range. */
     <T extends Comparable<T>> T within(String text, Function<String, T> parser) {
         T value = parser.apply(text);
-        if (least != null && value.compareTo(parser.apply(least)) < 0
-                || most != null && value.compareTo(parser.apply(most)) > 0) {
+        if (min != null && value.compareTo(parser.apply(min)) < 0
+                || max != null && value.compareTo(parser.apply(max)) > 0) {
             throw new IllegalArgumentException("'" + text + "' is not within " + bounds());
         }
         return value;

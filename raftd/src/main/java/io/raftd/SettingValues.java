@@ -16,7 +16,10 @@ import org.tomlj.Toml;
 import org.tomlj.TomlArray;
 import org.tomlj.TomlParseResult;
 
-/** The values that settings were given, and where: flag over environment over file over default. */
+/**
+ * Holds the unparsed value of each daemon setting, and its origin for error messages. The order of
+ * precedence is flag, environment, configuration file, default.
+ */
 final class SettingValues {
     static final String LOG_LEVEL_VARIABLE = "RAFTD_LOG_LEVEL";
 
@@ -24,7 +27,7 @@ final class SettingValues {
 
     private record Given(String value, String origin) {}
 
-    /** Throws ExitException for a file that cannot be read, or holds what nobody asked for. */
+    /** Merges the sources. Throws ExitException if the file is unreadable or has an unknown key. */
     static SettingValues of(
             Map<Setting, String> flags, Map<String, String> environment, @Nullable Path file) {
         SettingValues options = new SettingValues();
@@ -96,7 +99,7 @@ final class SettingValues {
                 });
     }
 
-    /** The parsed value; ExitException names the setting when the parser refuses it. */
+    /** Returns the parsed value. Throws ExitException if the value is missing or invalid. */
     <T> T get(Setting setting, Function<String, T> parser) {
         Given value = given.get(setting);
         String fallback = setting.fallback();

@@ -5,28 +5,30 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices that fsyncs take so long that a leader is lost before its writes are done, and proposes
- * an election timeout that fits the disk.
+ * Detects a disk that is so slow that leaders time out before their writes finish, and suggests a
+ * longer election timeout.
  *
- * @param fsyncs how long they took, in ns
+ * @param fsyncs the durations of recent fsyncs, in ns
  */
 record SlowDiskDetector(Histogram fsyncs, Duration electionTimeout) {
-    /** An election timeout should be so many times as long as an fsync. */
+    /** The suggested election timeout, as a multiple of the median fsync time. */
     private static final int FACTOR = 10;
 
-    /** A disk is called slow when an election timeout has room for fewer fsyncs. */
+    /** A disk is too slow if this many fsyncs take a whole election timeout. */
     private static final int TOLERATED = 4;
 
-    /** What to tell the operator; null while the disk is fast enough. {@code now} is in ns. */
+    /**
+     * Returns a warning for the operator, or null if the disk is fast enough. {@code now} is in ns.
+     */
     @Nullable
     String hint(long now) {
-        Duration usual = Duration.ofNanos(fsyncs.summary(now).p50());
-        if (usual.multipliedBy(TOLERATED).compareTo(electionTimeout) < 0) {
+        Duration median = Duration.ofNanos(fsyncs.summary(now).p50());
+        if (median.multipliedBy(TOLERATED).compareTo(electionTimeout) < 0) {
             return null;
         }
-        long seconds = usual.multipliedBy(FACTOR).toSeconds() + 1;
+        long seconds = median.multipliedBy(FACTOR).toSeconds() + 1;
         return "the disk is too slow for --election-timeout " + electionTimeout.toMillis()
-                + "ms: an fsync takes " + usual.toMillis() + " ms, so leaders are lost before"
+                + "ms: an fsync takes " + median.toMillis() + " ms, so leaders are lost before"
                 + " writes are done; use a faster disk, or start all nodes with --election-timeout "
                 + seconds + "s";
     }

@@ -24,20 +24,21 @@ import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Whether a node could be started as configured, without starting it: what is found is printed, and
- * the first thing that would keep it from starting gives the exit code.
+ * Implements {@code raftd check}, which tests whether a node could start with its configuration. It
+ * checks the data directory, port, clock and disk, and prints each result. The first problem
+ * determines the exit code.
  */
 final class StartupCheck {
     private static final int PROBE_BYTES = 4096;
     private static final int PROBE_TIMEOUT_MS = 2000;
 
-    /** A clock before this was never set. */
-    private static final Instant PAST = Instant.parse("2024-01-01T00:00:00Z");
+    /** A clock that shows an earlier time has not been set. */
+    private static final Instant EARLIEST_PLAUSIBLE_TIME = Instant.parse("2024-01-01T00:00:00Z");
 
     private final DaemonConfig config;
     private final PrintStream out;
     private final PrintStream err;
-    private ExitCode first = ExitCode.STOPPED;
+    private ExitCode exitCode = ExitCode.STOPPED;
 
     StartupCheck(DaemonConfig config, PrintStream out, PrintStream err) {
         this.config = config;
@@ -51,7 +52,7 @@ final class StartupCheck {
         port();
         clock();
         disk();
-        return first;
+        return exitCode;
     }
 
     private void good(String what) {
@@ -60,7 +61,7 @@ final class StartupCheck {
 
     private void bad(ExitCode code, String what) {
         err.println("raftd: " + what);
-        first = first == ExitCode.STOPPED ? code : first;
+        exitCode = exitCode == ExitCode.STOPPED ? code : exitCode;
     }
 
     private void directory() {
@@ -106,7 +107,7 @@ final class StartupCheck {
     }
 
     private void inspect(DiskFiles files) {
-        Identity identity = DataDirectory.inspect(files, new Damage()).identity();
+        Identity identity = DataDirectory.inspect(files, new DefectReporter()).identity();
         if (identity != null && !identity.node().equals(config.id())) {
             String owner = identity.node();
             bad(ExitCode.FOREIGN, config.data() + " is of node " + owner + ", not " + config.id());
@@ -117,7 +118,7 @@ final class StartupCheck {
                     config.data() + " is of a replica that was removed from cluster " + cluster);
         } else if (identity != null && identity.cluster() == null) {
             withoutCluster("data directory " + config.data() + " of a node without a cluster");
-        } else if (first == ExitCode.STOPPED) {
+        } else if (exitCode == ExitCode.STOPPED) {
             Identity.Parent parent = identity == null ? null : identity.parent();
             String lineage = parent == null ? "" : ", founded with the state " + parent;
             good("data directory " + config.data() + lineage);
@@ -147,14 +148,16 @@ final class StartupCheck {
 
     private void clock() {
         Instant now = Instant.now();
-        if (now.isBefore(PAST)) {
+        if (now.isBefore(EARLIEST_PLAUSIBLE_TIME)) {
             bad(ExitCode.FAILED, "the clock says " + now + "; set it");
         } else {
             good("clock " + now);
         }
     }
 
-    /** Writes and fsyncs a little where the data is or will be. */
+    /**
+     * Writes and fsyncs a small file in the data directory, or in its nearest existing ancestor.
+     */
     private void disk() {
         Path directory = config.data();
         while (!Files.exists(directory) && directory.getParent() != null) {
@@ -180,8 +183,8 @@ final class StartupCheck {
         }
     }
 
-    /** Reports what would make the node refuse its directory. */
-    private final class Damage implements LogVisitor {
+    /** Reports the defects found in the data directory. */
+    private final class DefectReporter implements LogVisitor {
         @Override
         public void segment(SegmentHeader header, long bytes) {}
 

@@ -19,7 +19,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.event.Level;
 
-/** From arguments, environment and file to a configuration, or to exit code 2 and why. */
+/**
+ * Tests how raftd builds its configuration from flags, the environment and a file, and how it
+ * reports invalid settings.
+ */
 class DaemonConfigTest {
     private static final String BASE = "--id n1 --listen 127.0.0.1:7001 --data /d";
 
@@ -31,8 +34,9 @@ class DaemonConfigTest {
     }
 
     private static DaemonConfig config(String arguments, Map<String, String> environment) {
-        Flags.Asked asked = new Flags("1").parse(arguments.split(" +"));
-        return DaemonConfig.of(SettingValues.of(asked.flags(), environment, asked.config()));
+        Flags.Invocation invocation = new Flags("1").parse(arguments.split(" +"));
+        return DaemonConfig.of(
+                SettingValues.of(invocation.flags(), environment, invocation.config()));
     }
 
     private static String refusal(String arguments) {
@@ -48,7 +52,7 @@ class DaemonConfigTest {
     }
 
     @Test
-    void defaults() {
+    void appliesDefaults() {
         DaemonConfig c = config(BASE + " --join 127.0.0.1:7002");
         assertThat(c.id()).isEqualTo("n1");
         assertThat(c.addresses().advertise()).isEqualTo(c.listen());
@@ -66,7 +70,7 @@ class DaemonConfigTest {
     }
 
     @Test
-    void everyFlag() {
+    void parsesEveryFlag() {
         DaemonConfig c = config("--id=n1 --listen=127.0.0.1:7001 --data=/d"
                 + " --advertise=localhost:7001 --bootstrap=n1=localhost:7001,n2=h:2,n3=[::1]:3"
                 + " --election-timeout=300ms --heartbeat=50ms --segment-size=64KiB"
@@ -92,7 +96,7 @@ class DaemonConfigTest {
     }
 
     @Test
-    void faultsAreForTheLoopbackInterface() {
+    void faultInjectionRequiresLoopback() {
         String open = "--id n1 --listen 0.0.0.0:7001 --advertise h:7001 --data /d --insecure";
         assertThat(config(open).faultInjection()).isFalse();
         assertThat(refusal(open + " --enable-fault-injection"))
@@ -101,13 +105,13 @@ class DaemonConfigTest {
     }
 
     @Test
-    void theBootstrapListSaysWhereTheNodeIsReached() {
+    void advertisesAddressFromBootstrapList() {
         DaemonConfig c = config(BASE + " --bootstrap n1=localhost:7001,n2=h:2");
         assertThat(c.addresses().advertise()).hasToString("localhost:7001");
     }
 
     @Test
-    void aMemberThatListensAtAnotherPortThanTheBootstrapListSaysHasMoved() {
+    void memberPrefersListenPortToBootstrapPort() {
         String options = "--id n1 --listen 127.0.0.1:7009 --data /d --bootstrap n1=127.0.0.1:7001";
         assertThat(config(options).address(false)).hasToString("127.0.0.1:7001");
         assertThat(config(options).address(true)).hasToString("127.0.0.1:7009");
@@ -116,13 +120,13 @@ class DaemonConfigTest {
     }
 
     @Test
-    void theHeartbeatFollowsAShortElectionTimeout() {
+    void shortElectionTimeoutShortensDefaultHeartbeat() {
         assertThat(config(BASE + " --election-timeout 150ms").timing().heartbeat())
                 .isEqualTo(Duration.ofMillis(50));
     }
 
     @Test
-    void flagOverEnvironmentOverFileOverDefault() throws IOException {
+    void precedenceIsFlagEnvironmentFileDefault() throws IOException {
         String file = BASE + " --config " + file("log-level = \"warn\"\n");
         Map<String, String> environment = Map.of(SettingValues.LOG_LEVEL_VARIABLE, "debug");
         assertThat(config(file).logging().level()).isEqualTo(Level.WARN);
@@ -136,7 +140,7 @@ class DaemonConfigTest {
     }
 
     @Test
-    void aFileHoldsAllThatFlagsDo() throws IOException {
+    void readsSettingsFromFile() throws IOException {
         Path file = file("""
                 id = "n1"
                 listen = "127.0.0.1:7001"
@@ -151,7 +155,7 @@ class DaemonConfigTest {
     }
 
     @Test
-    void badFilesNameTheLine() throws IOException {
+    void fileErrorsIncludeLineNumber() throws IOException {
         String file = "--config " + file("id = \"n1\"\nelection-timout = \"1s\"\n");
         assertThat(refusal(file))
                 .contains("raftd.toml:2: election-timout: there is no such setting");
@@ -205,7 +209,7 @@ class DaemonConfigTest {
                 "--bootstrap n1=h:1 --join h:2 | born with its cluster, or joins one",
                 "--join h | --join: endpoint 'h': expected HOST:PORT"
             })
-    void badFlags(String arguments, String message) {
+    void rejectsInvalidFlags(String arguments, String message) {
         assertThat(refusal(BASE + " " + arguments)).contains(message);
     }
 
@@ -225,7 +229,7 @@ class DaemonConfigTest {
                 "--id n1 --listen 0.0.0.0:7001 --data /d --insecure | say --advertise",
                 "--id n1 check | belongs behind check"
             })
-    void incomplete(String arguments, String message) {
+    void rejectsMissingOrInvalidRequiredFlags(String arguments, String message) {
         assertThat(refusal(arguments)).contains(message);
     }
 

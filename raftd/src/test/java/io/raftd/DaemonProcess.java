@@ -16,11 +16,14 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
-/** A raftd in a process of its own, with this test's classes; gone when it is closed. */
+/**
+ * Runs raftd in a child process for a test, using the test's class path. {@link #close} kills the
+ * process.
+ */
 public final class DaemonProcess implements AutoCloseable {
     public static final Duration SOON = Duration.ofSeconds(60);
 
-    /** Where the system begins to take the ports of outgoing connections from, by default. */
+    /** The start of Linux's default port range for outgoing connections. */
     private static final int EPHEMERAL = 32_768;
 
     private static final String JAVA =
@@ -30,12 +33,15 @@ public final class DaemonProcess implements AutoCloseable {
     private final Path out;
     private final Path err;
 
-    /** {@code outputs} holds what the process writes; named by {@code name}, and its number. */
+    /**
+     * Starts raftd. Its stdout and stderr go to new files in {@code outputs}, prefixed with
+     * {@code name}.
+     */
     public DaemonProcess(Path outputs, String name, String... arguments) {
         this(outputs, name, List.of(), arguments);
     }
 
-    /** {@code wrapper}: a command, with its arguments, that ends in running another one. */
+    /** Starts raftd through {@code wrapper}, a command that executes its remaining arguments. */
     public DaemonProcess(Path outputs, String name, List<String> wrapper, String... arguments) {
         List<String> command = new ArrayList<>(wrapper);
         command.addAll(List.of(
@@ -61,15 +67,15 @@ public final class DaemonProcess implements AutoCloseable {
         }
     }
 
-    /** Its stdout and stderr are closed from the start. */
+    /** Starts raftd with stdout and stderr closed. */
     static DaemonProcess mute(Path outputs, String name, String... arguments) {
         List<String> shell = List.of("sh", "-c", "exec \"$@\" >&- 2>&-", "sh");
         return new DaemonProcess(outputs, name, shell, arguments);
     }
 
     /**
-     * On the loopback interface, free a moment ago, and below those that outgoing connections take,
-     * so that it stays free while its daemon is down.
+     * Returns a loopback port that is free now. The port is below the ephemeral range, so no
+     * outgoing connection takes it while the daemon is down.
      */
     public static int freePort() throws IOException {
         int port = 0;
@@ -79,7 +85,7 @@ public final class DaemonProcess implements AutoCloseable {
         return port;
     }
 
-    /** Whether one may listen there now, on the loopback interface. */
+    /** Returns whether the port can be bound on the loopback interface. */
     public static boolean isFree(int port) throws IOException {
         try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             return port == socket.getLocalPort();
@@ -123,7 +129,7 @@ public final class DaemonProcess implements AutoCloseable {
         return process.isAlive();
     }
 
-    /** {@code name} without SIG. */
+    /** Sends a signal. The name has no SIG prefix, for example {@code TERM}. */
     public void signal(String name) throws IOException, InterruptedException {
         new ProcessBuilder("kill", "-" + name, Long.toString(pid())).start().waitFor();
     }

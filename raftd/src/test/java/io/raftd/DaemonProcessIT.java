@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The promises of the process: ready, signals, files, exit codes. */
+/** Tests real raftd processes: the ready line, signals, files, restarts and exit codes. */
 class DaemonProcessIT {
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
 
@@ -43,7 +43,7 @@ class DaemonProcessIT {
     }
 
     @AfterEach
-    void end() {
+    void killProcesses() {
         started.forEach(DaemonProcess::close);
     }
 
@@ -56,7 +56,7 @@ class DaemonProcessIT {
         return keep(new DaemonProcess(directory, "raftd", arguments));
     }
 
-    /** n1, alone in its cluster. */
+    /** Returns the arguments for n1 as a one-node cluster. */
     private String[] alone(String... more) {
         List<String> arguments = new ArrayList<>(List.of(
                 "--id=n1",
@@ -105,7 +105,7 @@ class DaemonProcessIT {
     }
 
     @Test
-    void itSaysWhenItIsReadyAndLeavesNothingBehind() throws Exception {
+    void reportsReadinessAndCleansUpOnStop() throws Exception {
         Path pid = directory.resolve("pid");
         Path ready = directory.resolve("ready");
         Files.writeString(ready, "of an earlier life");
@@ -140,7 +140,7 @@ class DaemonProcessIT {
     }
 
     @Test
-    void nothingAcknowledgedIsLostToKill9() throws Exception {
+    void acknowledgedWritesSurviveSigkill() throws Exception {
         for (int i = 0; i < 3; i++) {
             DaemonProcess process = start(alone()).awaitReady();
             if (i > 0) {
@@ -153,7 +153,7 @@ class DaemonProcessIT {
     }
 
     @Test
-    void aSecondOneOnTheDirectoryOrThePortIsTurnedAwayAndTheFirstGoesOn() throws Exception {
+    void secondProcessCannotTakeDirectoryOrPort() throws Exception {
         Path pid = directory.resolve("pid");
         DaemonProcess first = start(alone("--pid-file=" + pid)).awaitReady();
         await().atMost(DaemonProcess.SOON).until(() -> Files.exists(pid));
@@ -178,7 +178,7 @@ class DaemonProcessIT {
     }
 
     @Test
-    void directoriesThatMustNotBeUsed() throws Exception {
+    void refusesForeignOrCorruptDirectory() throws Exception {
         DaemonProcess first = start(alone()).awaitReady();
         put("1", port);
         assertThat(first.stop()).isZero();
@@ -192,8 +192,8 @@ class DaemonProcessIT {
         assertThat(start(withCheck(foreign)).exitCode()).isEqualTo(66);
 
         Path hardState = directory.resolve("n1/hardstate");
-        byte[] sound = Files.readAllBytes(hardState);
-        Files.write(hardState, new byte[sound.length]);
+        byte[] intact = Files.readAllBytes(hardState);
+        Files.write(hardState, new byte[intact.length]);
         Path ready = Files.writeString(directory.resolve("ready"), "of an earlier life");
         DaemonProcess damaged = start(alone("--ready-file=" + ready));
         assertThat(damaged.exitCode()).isEqualTo(65);
@@ -201,7 +201,7 @@ class DaemonProcessIT {
         assertThat(damaged.err()).contains("hardstate", "member replace");
         assertThat(start(withCheck(alone())).exitCode()).isEqualTo(65);
 
-        Files.write(hardState, sound);
+        Files.write(hardState, intact);
         try (RandomAccessFile log = new RandomAccessFile(
                 directory.resolve("n1/log/00000000000000000001.log").toFile(), "rw")) {
             log.seek(4096 + 70);
@@ -215,7 +215,7 @@ class DaemonProcessIT {
     }
 
     @Test
-    void badUsageIsOneClearLine() throws Exception {
+    void explainsUsageErrors() throws Exception {
         DaemonProcess unknown = start("--no-such-flag");
         assertThat(unknown.exitCode()).isEqualTo(2);
         assertThat(unknown.err()).startsWith("raftd: Unknown option: '--no-such-flag'");
@@ -244,7 +244,7 @@ class DaemonProcessIT {
     }
 
     @Test
-    void aClosedStdoutAndStderrStopNothing() throws Exception {
+    void runsWithClosedStdoutAndStderr() throws Exception {
         DaemonProcess mute = keep(DaemonProcess.mute(directory, "mute", alone()));
         put("1", port);
         assertThat(mute.out() + mute.err()).isEmpty();
@@ -268,9 +268,9 @@ class DaemonProcessIT {
         assertThat(process.stop()).isZero();
     }
 
-    /** Whoever leads: nobody does. */
+    /** The other nodes stay down, so the commit index cannot come from a leader. */
     @Test
-    void aNodeThatComesBackAloneHasWhatItKnewToBeCommitted() throws Exception {
+    void restartedNodeAppliesCommittedEntriesWithoutLeader() throws Exception {
         int[] ports = {port, DaemonProcess.freePort(), DaemonProcess.freePort()};
         DaemonProcess[] nodes = members(ports);
         put("1", ports);
@@ -293,7 +293,7 @@ class DaemonProcessIT {
     }
 
     @Test
-    void threeNodesSurviveTheLossOfAnyOneAndTellTheOneThatLostItsDisk() throws Exception {
+    void clusterSurvivesLossOfOneNodeOrDisk() throws Exception {
         int[] ports = {port, DaemonProcess.freePort(), DaemonProcess.freePort()};
         DaemonProcess[] nodes = members(ports);
         put("1", ports);
@@ -313,7 +313,7 @@ class DaemonProcessIT {
     }
 
     @Test
-    void aSignalBeforeItIsReadyStopsItAsWell() throws Exception {
+    void stopsOnSignalDuringStartup() throws Exception {
         Path pid = directory.resolve("pid");
         DaemonProcess process = start(alone("--pid-file=" + pid));
         await().atMost(DaemonProcess.SOON)
@@ -324,15 +324,15 @@ class DaemonProcessIT {
         assertThat(pid).doesNotExist();
     }
 
-    /** The leader waits for a follower that does not answer, until a second signal comes. */
+    /** The follower is paused, so the leadership transfer is still pending at the second signal. */
     @Test
     void theSecondSignalStopsAtOnce() throws Exception {
         int[] ports = {port, DaemonProcess.freePort()};
         String bootstrap =
                 "--bootstrap=n1=127.0.0.1:%d,n2=127.0.0.1:%d".formatted(ports[0], ports[1]);
-        String patient = "--election-timeout=3s";
+        String longTimeout = "--election-timeout=3s";
         DaemonProcess[] nodes = {
-            member(0, ports[0], bootstrap, patient), member(1, ports[1], bootstrap, patient)
+            member(0, ports[0], bootstrap, longTimeout), member(1, ports[1], bootstrap, longTimeout)
         };
         put("1", ports);
         int leader = leader(ports).equals("n1") ? 0 : 1;
@@ -343,7 +343,7 @@ class DaemonProcessIT {
         assertThat(nodes[leader].exitCode()).isEqualTo(130);
     }
 
-    /** The three nodes of a cluster, ready. */
+    /** Starts a three-node cluster and waits until all nodes are ready. */
     private DaemonProcess[] members(int[] ports) {
         DaemonProcess[] nodes = new DaemonProcess[3];
         for (int i = 0; i < 3; i++) {
@@ -355,7 +355,7 @@ class DaemonProcessIT {
         return nodes;
     }
 
-    /** One of three nodes. */
+    /** Starts one node of a three-node cluster. {@code i} counts from 0. */
     private DaemonProcess member(int i, int[] ports) {
         String bootstrap = "--bootstrap=n1=127.0.0.1:%d,n2=127.0.0.1:%d,n3=127.0.0.1:%d"
                 .formatted(ports[0], ports[1], ports[2]);

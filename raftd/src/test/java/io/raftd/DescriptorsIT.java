@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A process that may open few files keeps them for its log. */
+/** Tests that idle connections cannot use up the file descriptors that raftd needs for its log. */
 class DescriptorsIT {
     private static final int LIMIT = 90;
     private static final int SEGMENTS = 4;
@@ -29,7 +29,7 @@ class DescriptorsIT {
     Path directory;
 
     @Test
-    void idleConnectionsTakeNoFilesFromTheLog() throws Exception {
+    void logOpensSegmentsDespiteIdleConnections() throws Exception {
         int port = DaemonProcess.freePort();
         Path data = directory.resolve("n1");
         List<String> limited = List.of("sh", "-c", "ulimit -n " + LIMIT + "; exec \"$@\"", "sh");

@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
+/** Tests the executor for file operations: job order, failures, pauses and busy time. */
 class DiskThreadTest {
     private final CompletableFuture<Throwable> fatal = new CompletableFuture<>();
     private final DiskThread disk = new DiskThread("disk", fatal::complete);
@@ -35,7 +36,7 @@ class DiskThreadTest {
     }
 
     @Test
-    void whatAJobThrowsIsFatalAndNoJobFollows()
+    void failedJobIsFatalAndStopsLaterJobs()
             throws InterruptedException, ExecutionException, TimeoutException {
         CompletableFuture<Void> next = new CompletableFuture<>();
         disk.execute(() -> {
@@ -49,15 +50,15 @@ class DiskThreadTest {
     }
 
     @Test
-    void aJobRestsUntilAnotherWaits()
+    void pauseEndsWhenAnotherJobIsQueued()
             throws InterruptedException, ExecutionException, TimeoutException {
         List<String> order = new ArrayList<>();
         CompletableFuture<Void> begun = new CompletableFuture<>();
         CompletableFuture<Void> done = new CompletableFuture<>();
         disk.execute(() -> {
             begun.complete(null);
-            disk.rest(TimeUnit.HOURS.toNanos(1));
-            disk.rest(TimeUnit.HOURS.toNanos(1));
+            disk.pause(TimeUnit.HOURS.toNanos(1));
+            disk.pause(TimeUnit.HOURS.toNanos(1));
             order.add("first");
         });
         begun.get(20, TimeUnit.SECONDS);
@@ -69,21 +70,21 @@ class DiskThreadTest {
     }
 
     @Test
-    void aRestEnds() throws InterruptedException, ExecutionException, TimeoutException {
+    void pauseEndsAfterItsDuration()
+            throws InterruptedException, ExecutionException, TimeoutException {
         CompletableFuture<Void> done = new CompletableFuture<>();
         disk.execute(() -> {
-            disk.rest(1);
+            disk.pause(1);
             done.complete(null);
         });
         done.get(20, TimeUnit.SECONDS);
     }
 
     @Test
-    void itTellsHowLongItWasAtWork()
-            throws InterruptedException, ExecutionException, TimeoutException {
+    void reportsBusyTime() throws InterruptedException, ExecutionException, TimeoutException {
         CompletableFuture<Long> done = new CompletableFuture<>();
         long least = TimeUnit.MILLISECONDS.toNanos(1);
-        disk.execute(() -> disk.rest(least));
+        disk.execute(() -> disk.pause(least));
         disk.execute(() -> done.complete(disk.busy()));
         assertThat(done.get(20, TimeUnit.SECONDS)).isPositive();
     }

@@ -20,15 +20,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/** Tests the exit codes that raftd uses for storage failures. */
 class ExitCodeTest {
     @ParameterizedTest
     @CsvSource({"IN_USE, 64", "CORRUPT, 65", "FOREIGN, 66", "REMOVED, 68", "FAILED, 69"})
-    void ofAFailureOfTheStorage(Kind kind, int number) {
+    void eachStorageFailureHasItsOwnCode(Kind kind, int number) {
         assertThat(ExitCode.of(new StorageFailure(kind, "why")).number()).isEqualTo(number);
     }
 
     @Test
-    void ofTheDirectoryOfAReplicaThatWasRemoved(@TempDir Path data) throws IOException {
+    void removedReplicaExitsWith68(@TempDir Path data) throws IOException {
         try (DataDirectory storage = open(data)) {
             UUID cluster = UUID.randomUUID();
             Member member = new Member(new ReplicaId("n1", UUID.randomUUID()), "h:1");

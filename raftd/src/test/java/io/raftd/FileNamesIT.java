@@ -8,13 +8,15 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where the JVM cannot encode the name of a directory, it must not take another one. */
+/**
+ * Tests that raftd rejects a path that the JVM cannot encode, instead of using a different path.
+ */
 class FileNamesIT {
     @TempDir
     Path directory;
 
     @Test
-    void withoutAUtf8LocaleNamesBeyondAsciiAreRefused() throws Exception {
+    void rejectsNonAsciiPathWithoutUtf8Locale() throws Exception {
         String folder = "gr\\303\\266\\303\\237e";
         assertThat(refusal("C", folder, "--data=d"))
                 .contains("/gr????e/d' has characters beyond ASCII, which need a UTF-8 locale");
@@ -26,7 +28,10 @@ class FileNamesIT {
         assertThat(refusal("C.UTF-8", "gr\\366\\337e", "--data=d")).contains("/d' is not UTF-8");
     }
 
-    /** {@code folder}, to work in: as {@code printf} takes it. */
+    /**
+     * Runs raftd in {@code folder}, expects a usage error, and returns stderr. The folder's name
+     * may contain {@code printf} escapes.
+     */
     private String refusal(String locale, String folder, String option)
             throws IOException, InterruptedException {
         String script =

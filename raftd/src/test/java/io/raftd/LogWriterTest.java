@@ -16,6 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
+/** Tests the daemon's diagnostic log: formats, levels, and a slow or closed output. */
 class LogWriterTest {
     private static final Logger log = LoggerFactory.getLogger("io.raftd.some.Part");
 
@@ -33,7 +34,7 @@ class LogWriterTest {
     }
 
     @Test
-    void textLines() throws InterruptedException {
+    void writesTextLines() throws InterruptedException {
         LogWriter writer = LogWriter.install(LogFormat.TEXT, Level.INFO, out);
         log.atInfo().addKeyValue("term", 3).addKeyValue("leader", "n1").log("elected\nby {}", 2);
         log.debug("not shown");
@@ -48,7 +49,7 @@ class LogWriterTest {
     }
 
     @Test
-    void jsonLines() throws InterruptedException {
+    void writesJsonLines() throws InterruptedException {
         LogWriter writer = LogWriter.install(LogFormat.JSON, Level.INFO, out);
         log.atWarn().addKeyValue("term", 3).addKeyValue("on", true).log("a \"b\" \\ c\u0001");
         log.error("failed", new IOException("for a reason"));
@@ -70,7 +71,7 @@ class LogWriterTest {
     }
 
     @Test
-    void whoeverLogsNeverWaitsAndWhatIsLostIsCounted() throws InterruptedException {
+    void dropsAndCountsLinesInsteadOfBlocking() throws InterruptedException {
         CountDownLatch stuck = new CountDownLatch(1);
         LogWriter writer = LogWriter.install(LogFormat.JSON, Level.INFO, new OutputStream() {
             @Override
@@ -102,7 +103,7 @@ class LogWriterTest {
     }
 
     @Test
-    void aClosedStderrStopsNothing() throws InterruptedException {
+    void ignoresWriteErrors() throws InterruptedException {
         LogWriter writer = LogWriter.install(LogFormat.TEXT, Level.INFO, new OutputStream() {
             @Override
             public void write(int b) throws IOException {

@@ -9,12 +9,15 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that moves to another address, or whose name was not known yet, is found soon. */
+/**
+ * Tests that raftd caches DNS results for only one second, so that it soon finds new or moved
+ * nodes.
+ */
 class NameCacheIT {
     @TempDir
     Path directory;
 
-    /** raftd, and then how many seconds its JVM keeps the address of a name, and its absence. */
+    /** Starts raftd, then prints how long the JVM caches successful and failed DNS lookups. */
     static final class Probe {
         private Probe() {}
 
@@ -39,7 +42,7 @@ class NameCacheIT {
     }
 
     @Test
-    void addressesAreKeptForASecondThoughTheConfigurationHasNames() throws Exception {
+    void cacheTimeIsSetBeforeFirstLookup() throws Exception {
         String address = "localhost:" + DaemonProcess.freePort();
         Path err = directory.resolve("err");
         Process process = new ProcessBuilder(List.of(

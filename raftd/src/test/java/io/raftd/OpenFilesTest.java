@@ -5,15 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Tests the connection limits that raftd derives from its limit on open files. */
 class OpenFilesTest {
-    /** A node at rest has 40 files open. */
+    /** An idle node has 40 files open. */
     @ParameterizedTest
     @ValueSource(ints = {90, 256, 1024, 4096, 65_536, Integer.MAX_VALUE})
-    void connectionsLeaveSomeFilesToTheLog(int limit) {
+    void reservesDescriptorsForLog(int limit) {
         OpenFiles share = OpenFiles.of(limit);
         assertThat(share.clients()).isPositive();
-        assertThat(share.strangers()).isPositive();
-        assertThat(limit - share.clients() - share.strangers()).isGreaterThanOrEqualTo(60);
+        assertThat(share.unidentified()).isPositive();
+        assertThat(limit - share.clients() - share.unidentified()).isGreaterThanOrEqualTo(60);
     }
 
     @ParameterizedTest

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
+/** Tests that snapshot reads and writes pause in proportion to how busy the log is. */
 class PacedSnapshotsTest {
     private static final int KIB = 1024;
     private static final long MS = 1_000_000;
@@ -24,11 +25,11 @@ class PacedSnapshotsTest {
     private static final SnapshotPoint POINT = new SnapshotPoint(1, 1, 0, 0, 0, 1, MEMBERS);
 
     private final ByteArrayOutputStream file = new ByteArrayOutputStream();
-    private final List<Long> rests = new ArrayList<>();
+    private final List<Long> pauses = new ArrayList<>();
     private long busy;
 
-    /** Keeps the bytes, and takes no time for them. */
-    private final class Kept extends NoSnapshots {
+    /** A store that writes to memory. */
+    private final class MemoryStore extends NoSnapshots {
         @Override
         public Snapshot write(SnapshotPoint point, StateMachine.View state) throws IOException {
             state.writeTo(file);
@@ -41,20 +42,23 @@ class PacedSnapshotsTest {
         }
     }
 
-    /** The log is at work while it rests, too. */
+    /** The log stays busy during each pause. That time must not lengthen the next pause. */
     private final PacedSnapshots paced = new PacedSnapshots(
-            new Kept(),
+            new MemoryStore(),
             time -> {
-                rests.add(time);
+                pauses.add(time);
                 busy += 1000 * MS;
             },
             () -> busy);
 
-    /** A state of so many KiB, during each of which the log is at work for so long. */
-    private Snapshot write(int kib, long each) throws IOException {
+    /**
+     * Writes a snapshot of {@code kib} KiB. The log is busy for {@code busyPerKib} ns during each
+     * KiB.
+     */
+    private Snapshot write(int kib, long busyPerKib) throws IOException {
         return paced.write(POINT, out -> {
             for (int i = 0; i < kib; i++) {
-                busy += each;
+                busy += busyPerKib;
                 byte[] bytes = new byte[KIB];
                 bytes[0] = (byte) i;
                 out.write(bytes, 0, KIB - 1);
@@ -64,7 +68,7 @@ class PacedSnapshotsTest {
     }
 
     @Test
-    void theBytesAreTheSame() throws IOException {
+    void writesBytesUnchanged() throws IOException {
         assertThat(write(3000, 0).bytes()).isEqualTo(3000 * KIB);
         byte[] written = file.toByteArray();
         for (int i = 0; i < 3000; i++) {
@@ -74,28 +78,28 @@ class PacedSnapshotsTest {
     }
 
     @Test
-    void behindEachMebibyteItRestsNineteenTimesAsLongAsTheLogWasAtWork() throws IOException {
+    void writePauseIsNineteenTimesLogBusyTime() throws IOException {
         write(3 * KIB + 1, MS / 100);
         long step = KIB * MS / 100;
-        assertThat(rests).containsExactly(19 * step, 19 * step, 19 * step);
+        assertThat(pauses).containsExactly(19 * step, 19 * step, 19 * step);
     }
 
     @Test
-    void aLogThatIsSlowDoesNotMakeItRestForEver() throws IOException {
+    void writePauseIsAtMostHalfASecond() throws IOException {
         write(KIB, MS);
-        assertThat(rests).containsExactly(500 * MS);
+        assertThat(pauses).containsExactly(500 * MS);
     }
 
     @Test
-    void besideALogThatIsIdleItDoesNotRest() throws IOException {
+    void doesNotPauseWhileLogIsIdle() throws IOException {
         write(3 * KIB, 0);
-        assertThat(rests).containsOnly(0L);
+        assertThat(pauses).containsOnly(0L);
     }
 
     @Test
     void aSmallStateIsWrittenAtOnce() throws IOException {
         write(KIB - 1, MS);
-        assertThat(rests).isEmpty();
+        assertThat(pauses).isEmpty();
     }
 
     private void read(long offset) throws IOException {
@@ -104,30 +108,30 @@ class PacedSnapshotsTest {
     }
 
     @Test
-    void beforeEachFurtherPieceItRestsNineTimesAsLongAsTheLogWasAtWork() throws IOException {
+    void readPauseIsNineTimesLogBusyTime() throws IOException {
         read(0);
         busy += MS;
         read(1);
         busy += 2 * MS;
         read(2);
         read(3);
-        assertThat(rests).containsExactly(9 * MS, 18 * MS, 0L);
+        assertThat(pauses).containsExactly(9 * MS, 18 * MS, 0L);
     }
 
     @Test
-    void itReadsABeginningAtOnce() throws IOException {
+    void readsFirstChunkWithoutPause() throws IOException {
         read(1);
-        rests.clear();
+        pauses.clear();
         busy += MS;
         read(0);
-        assertThat(rests).isEmpty();
+        assertThat(pauses).isEmpty();
     }
 
     @Test
-    void itReadsOnAfterHalfASecondAtMost() throws IOException {
+    void readPauseIsAtMostHalfASecond() throws IOException {
         read(0);
         busy += 1000 * MS;
         read(1);
-        assertThat(rests).containsExactly(500 * MS);
+        assertThat(pauses).containsExactly(500 * MS);
     }
 }

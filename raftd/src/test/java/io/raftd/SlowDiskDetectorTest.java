@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
+/** Tests the warning about a disk that is too slow for the election timeout. */
 class SlowDiskDetectorTest {
     private static final long WINDOW = TimeUnit.SECONDS.toNanos(10);
 
@@ -20,7 +21,7 @@ class SlowDiskDetectorTest {
     }
 
     @Test
-    void anElectionTimeoutThatFitsTheDiskIsProposed() {
+    void suggestsLongerElectionTimeoutForSlowDisk() {
         fsyncs(10, 700);
         assertThat(disk.hint(0))
                 .startsWith("the disk is too slow for --election-timeout 1000ms")
@@ -28,7 +29,7 @@ class SlowDiskDetectorTest {
     }
 
     @Test
-    void aFastDiskWithAFewSlowFsyncsIsFastEnough() {
+    void toleratesAFewSlowFsyncs() {
         assertThat(disk.hint(0)).isNull();
         fsyncs(10, 5);
         fsyncs(3, 900);
@@ -36,7 +37,7 @@ class SlowDiskDetectorTest {
     }
 
     @Test
-    void whatWasLongAgoDoesNotCount() {
+    void ignoresOldFsyncs() {
         fsyncs(10, 700);
         assertThat(disk.hint(3 * WINDOW)).isNull();
     }

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests {@code raftd check}, which reports whether a node could start with its configuration. */
 class StartupCheckTest {
     @TempDir
     Path directory;
@@ -35,7 +36,7 @@ class StartupCheckTest {
     private int port;
 
     @BeforeEach
-    void set() throws IOException {
+    void setUp() throws IOException {
         data = directory.resolve("n1");
         port = DaemonProcess.freePort();
     }
@@ -48,8 +49,8 @@ class StartupCheckTest {
         List<String> arguments =
                 new ArrayList<>(List.of("check", "--listen=127.0.0.1:" + port, "--data=" + data));
         arguments.addAll(List.of(settings));
-        Flags.Asked asked = new Flags("1").parse(arguments.toArray(String[]::new));
-        DaemonConfig config = DaemonConfig.of(SettingValues.of(asked.flags(), Map.of(), null));
+        Flags.Invocation invocation = new Flags("1").parse(arguments.toArray(String[]::new));
+        DaemonConfig config = DaemonConfig.of(SettingValues.of(invocation.flags(), Map.of(), null));
         return new StartupCheck(
                         config,
                         new PrintStream(out, true, UTF_8),
@@ -66,8 +67,8 @@ class StartupCheckTest {
                 .storage();
     }
 
-    /** As a node leaves it that was a member of a cluster. */
-    private void live(String id) throws IOException {
+    /** Creates the data directory of a stopped cluster member. */
+    private void createMemberDirectory(String id) throws IOException {
         DataDirectory storage = open(id);
         UUID cluster = UUID.randomUUID();
         Member member = new Member(new ReplicaId(id, UUID.randomUUID()), "127.0.0.1:" + port);
@@ -76,7 +77,7 @@ class StartupCheckTest {
     }
 
     @Test
-    void whatIsFineIsSaidAndNothingIsChanged() throws IOException {
+    void reportsSuccessWithoutChangingAnything() throws IOException {
         assertThat(check("n1")).isEqualTo(ExitCode.STOPPED);
         assertThat(out.toString(UTF_8))
                 .contains("will be created", "is free", "ok: clock", "its fsync took");
@@ -87,14 +88,14 @@ class StartupCheckTest {
         try (Stream<Path> files = Files.list(data)) {
             assertThat(files).isEmpty();
         }
-        live("n1");
+        createMemberDirectory("n1");
         assertThat(check("n1")).isEqualTo(ExitCode.STOPPED);
         assertThat(out.toString(UTF_8)).contains("ok: data directory " + data + "\n");
         assertThat(err.size()).isZero();
     }
 
     @Test
-    void aNodeThatBelongsToNoClusterMustBeToldOfOne() throws IOException {
+    void emptyNodeNeedsBootstrapOrJoin() throws IOException {
         assertThat(run("--id=n1")).isEqualTo(ExitCode.USAGE);
         assertThat(err.toString(UTF_8)).contains("holds no cluster's data", "--bootstrap");
         Files.createDirectory(data);
@@ -103,28 +104,28 @@ class StartupCheckTest {
         assertThat(run("--id=n1")).isEqualTo(ExitCode.USAGE);
     }
 
-    /** A new file system has a directory of its own at its top. */
+    /** A new file system has a lost+found directory at its root. */
     @Test
     void aDirectoryWithLostAndFoundIsEmpty() throws IOException {
         Files.createDirectories(data.resolve("lost+found"));
         assertThat(check("n1")).isEqualTo(ExitCode.STOPPED);
         assertThat(out.toString(UTF_8)).contains("is empty");
-        live("n1");
+        createMemberDirectory("n1");
         assertThat(check("n1")).isEqualTo(ExitCode.STOPPED);
         assertThat(err.size()).isZero();
     }
 
     @Test
-    void aDirectoryWithFilesOfOthers() throws IOException {
+    void rejectsDirectoryWithUnrelatedFiles() throws IOException {
         Files.createDirectories(data.resolve("photos"));
         Files.createFile(data.resolve("thesis.odt"));
         assertThat(check("n1")).isEqualTo(ExitCode.USAGE);
         assertThat(err.toString(UTF_8)).contains("holds other files: photos, thesis.odt;");
     }
 
-    /** The node may be told to keep its pid file there, and a killed one leaves it. */
+    /** The pid file may be inside the data directory, and a killed node does not remove it. */
     @Test
-    void itsOwnPidFileIsNoFileOfOthers() throws IOException {
+    void allowsOwnPidFileInDirectory() throws IOException {
         Files.createDirectories(data);
         Files.createFile(data.resolve("raftd.pid"));
         assertThat(run("--id=n1", "--join=h:1", "--pid-file=" + data.resolve("raftd.pid")))
@@ -132,23 +133,23 @@ class StartupCheckTest {
     }
 
     @Test
-    void anotherNodesDirectory() throws IOException {
-        live("n2");
+    void rejectsDirectoryOfAnotherNode() throws IOException {
+        createMemberDirectory("n2");
         assertThat(check("n1")).isEqualTo(ExitCode.FOREIGN);
         assertThat(err.toString(UTF_8)).contains("of node n2, not n1");
     }
 
     @Test
-    void aDamagedDirectory() throws IOException {
-        live("n1");
+    void reportsMissingHardState() throws IOException {
+        createMemberDirectory("n1");
         Files.delete(data.resolve("hardstate"));
         assertThat(check("n1")).isEqualTo(ExitCode.CORRUPT);
         assertThat(err.toString(UTF_8)).contains("hardstate");
     }
 
     @Test
-    void aReplicaThatWasRemoved() throws IOException {
-        live("n1");
+    void reportsRemovedReplica() throws IOException {
+        createMemberDirectory("n1");
         DataDirectory storage = open("n1");
         storage.retire();
         storage.close();
@@ -157,15 +158,15 @@ class StartupCheckTest {
     }
 
     @Test
-    void aDamagedSnapshot() throws IOException {
-        live("n1");
+    void reportsCorruptSnapshot() throws IOException {
+        createMemberDirectory("n1");
         Files.write(data.resolve("snapshots/00000000000000000007-1.snap"), new byte[100]);
         assertThat(check("n1")).isEqualTo(ExitCode.CORRUPT);
         assertThat(err.toString(UTF_8)).contains("00000000000000000007-1.snap");
     }
 
     @Test
-    void aPortThatSomebodyElseHas() throws IOException {
+    void reportsPortInUse() throws IOException {
         try (ServerSocket taken = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             Thread closing = new Thread(() -> {
                 try {

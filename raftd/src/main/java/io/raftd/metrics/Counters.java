@@ -6,23 +6,23 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * What a node has counted since its process started. The numbers only grow, so that a reader can
- * take any two moments and compute a rate.
+ * Counts a node's requests, fsyncs and elections since the process started. Counters only grow, so
+ * any two readings give a rate.
  */
 public final class Counters {
-    /** One number. */
+    /** The available counters. */
     public enum Counter {
-        /** Reads of the store that clients had answered. */
+        /** Client reads that were answered. */
         READS,
-        /** Writes to the store that clients had acknowledged. */
+        /** Client writes that were acknowledged. */
         WRITES,
-        /** Bytes of the commands of those writes. */
+        /** The total command size of the acknowledged writes. */
         WRITTEN_BYTES,
         /** Fsyncs of the log and the hard state. */
         FSYNCS,
-        /** How long those took together, in ns. */
+        /** The total duration of the fsyncs, in ns. */
         FSYNC_NS,
-        /** Elections in which this node stood. */
+        /** Elections in which this node was a candidate. */
         CAMPAIGNS,
         /** Elections that this node won. */
         ELECTIONS_WON,
@@ -30,25 +30,25 @@ public final class Counters {
         LEADER_CHANGES
     }
 
-    /** Complete from the beginning, so that reading it needs no lock. */
+    /** The constructor adds every key, so reading the map needs no lock. */
     private final Map<Counter, AtomicLong> counts = new EnumMap<>(Counter.class);
 
-    /** All counters at 0. */
+    /** Creates counters that start at 0. */
     public Counters() {
         for (Counter counter : Counter.values()) {
             counts.put(counter, new AtomicLong());
         }
     }
 
-    /** Counts {@code more} >= 0. */
-    public void add(Counter counter, long more) {
-        if (more < 0) {
-            throw new IllegalArgumentException(counter + " cannot grow by " + more);
+    /** Adds a non-negative amount to a counter. */
+    public void add(Counter counter, long amount) {
+        if (amount < 0) {
+            throw new IllegalArgumentException(counter + " cannot grow by " + amount);
         }
-        of(counter).addAndGet(more);
+        of(counter).addAndGet(amount);
     }
 
-    /** For any thread. */
+    /** Returns a counter's value. Any thread may call this. */
     public long get(Counter counter) {
         return of(counter).get();
     }

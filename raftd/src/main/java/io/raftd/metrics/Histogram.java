@@ -5,11 +5,12 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How values >= 0, such as durations, have been distributed of late: over the current and the
- * previous window of time. Buckets are exact below 64 and at most 1/32 of their values wide above.
+ * A histogram of recent non-negative values, such as durations. It covers the current and the
+ * previous time window. Values below 64 are exact, and larger values have a relative error of at
+ * most 1/32.
  */
 public final class Histogram {
-    /** Each doubling of values is cut into 2^BITS buckets. */
+    /** The range between two consecutive powers of two is split into 2^BITS buckets. */
     private static final int BITS = 5;
 
     private static final int BUCKETS = indexOf(Long.MAX_VALUE) + 1;
@@ -17,7 +18,7 @@ public final class Histogram {
     private final long windowNs;
     private final AtomicReferenceArray<@Nullable Window> windows = new AtomicReferenceArray<>(2);
 
-    /** The values of one window; number n covers the times from n * windowNs up to the next. */
+    /** The values of one time window. Window n starts at {@code n * windowNs}. */
     private static final class Window {
         private final long number;
         private final AtomicLongArray counts = new AtomicLongArray(BUCKETS);
@@ -29,13 +30,12 @@ public final class Histogram {
     }
 
     /**
-     * The distribution of the values, in their own unit; all 0 when there are none.
-     *
-     * @param p50 half of the values are no greater, up to the width of a bucket; the others alike
+     * The count, percentiles and maximum of the values, or all 0 if there are none. Percentiles are
+     * accurate to the width of a bucket.
      */
     public record Summary(long count, long p50, long p90, long p99, long p999, long max) {}
 
-    /** A histogram over the last one to two windows. */
+    /** Creates a histogram with windows of the given length. */
     public Histogram(long windowNs) {
         if (windowNs <= 0) {
             throw new IllegalArgumentException("window of " + windowNs + " ns <= 0");
@@ -43,7 +43,7 @@ public final class Histogram {
         this.windowNs = windowNs;
     }
 
-    /** Records a value >= 0; always called by the same thread. */
+    /** Records a non-negative value. All calls must come from the same thread. */
     public void record(long now, long value) {
         if (value < 0) {
             throw new IllegalArgumentException("value " + value + " < 0");
@@ -57,23 +57,23 @@ public final class Histogram {
     }
 
     private Window window(long number) {
-        int place = (int) (number & 1);
-        Window window = windows.get(place);
+        int slot = (int) (number & 1);
+        Window window = windows.get(slot);
         if (window == null || window.number != number) {
             window = new Window(number);
-            windows.set(place, window);
+            windows.set(slot, window);
         }
         return window;
     }
 
-    /** What has been recorded in the window of {@code now} and the one before. */
+    /** Summarizes the window that contains {@code now} and the window before it. */
     public Summary summary(long now) {
         long number = Math.floorDiv(now, windowNs);
         long[] counts = new long[BUCKETS];
         long count = 0;
         long max = 0;
-        for (int place = 0; place < 2; place++) {
-            Window window = windows.get(place);
+        for (int slot = 0; slot < 2; slot++) {
+            Window window = windows.get(slot);
             if (window == null || window.number < number - 1) {
                 continue;
             }

@@ -4,47 +4,48 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How many events a second there have been of late: over the last {@value #SECONDS} full seconds.
- */
+/** Measures events per second, averaged over the last {@value #SECONDS} full seconds. */
 public final class Rate {
     private static final int SECONDS = 10;
     private static final long SECOND_NS = 1_000_000_000;
 
-    /** One more for the second that is not over yet. */
-    private static final int PLACES = SECONDS + 1;
+    /** The extra slot holds the current, incomplete second. */
+    private static final int SLOTS = SECONDS + 1;
 
     private final long begin;
     private final AtomicReferenceArray<@Nullable Second> seconds =
-            new AtomicReferenceArray<>(PLACES);
+            new AtomicReferenceArray<>(SLOTS);
 
-    /** The events of the second of this number, counted from the beginning. */
+    /** The event count of one second. Seconds are numbered from the start of the measurement. */
     private record Second(long number, AtomicLong events) {}
 
-    /** A rate of events from {@code now} on. */
+    /** Starts measuring at {@code now}, in ns. */
     public Rate(long now) {
         begin = now;
     }
 
-    /** Counts events that happened now; always called by the same thread, now >= the beginning. */
+    /**
+     * Counts events. All calls must come from the same thread, and {@code now} must not be before
+     * the start.
+     */
     public void mark(long now, int events) {
         long number = (now - begin) / SECOND_NS;
-        int place = (int) (number % PLACES);
-        Second second = seconds.get(place);
+        int slot = (int) (number % SLOTS);
+        Second second = seconds.get(slot);
         if (second == null || second.number != number) {
             second = new Second(number, new AtomicLong());
-            seconds.set(place, second);
+            seconds.set(slot, second);
         }
         second.events.setRelease(second.events.getPlain() + events);
     }
 
-    /** Events a second; 0 before the first second is over. */
+    /** Returns the events per second, or 0 during the first second. */
     public double perSecond(long now) {
         long number = (now - begin) / SECOND_NS;
         long oldest = Math.max(0, number - SECONDS);
         long events = 0;
         for (long n = oldest; n < number; n++) {
-            Second second = seconds.get((int) (n % PLACES));
+            Second second = seconds.get((int) (n % SLOTS));
             if (second != null && second.number == n) {
                 events += second.events.getAcquire();
             }

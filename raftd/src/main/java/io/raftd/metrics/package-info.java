@@ -1,6 +1,6 @@
 /**
- * What a node counts of itself: recorded by one thread, read by any other, without locks. Times are
- * ns of one monotonic clock and come from the caller.
+ * Lock-free counters, rates and histograms. One thread records values, and any thread may read
+ * them. Callers pass in the time, in ns of a monotonic clock.
  */
 @NullMarked
 package io.raftd.metrics;

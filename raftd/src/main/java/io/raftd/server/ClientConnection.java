@@ -16,24 +16,28 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A client's connection: its requests that wait, and the answers that it has not taken yet. */
+/**
+ * Handles one client connection. It tracks pending requests and unsent responses, and stops reading
+ * from the socket when there are too many of either.
+ */
 final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
     /**
-     * With so many requests or bytes waiting nothing more is read, until half of them are answered.
+     * Reading pauses when the pending requests reach this count or {@link #MAX_WAITING_BYTES}. It
+     * resumes below half of both limits.
      */
     static final int MAX_WAITING = 1024;
 
     static final long MAX_WAITING_BYTES = 8 << 20;
 
-    private static final ClientResponse CROWDED =
+    private static final ClientResponse TOO_MANY_UNSENT =
             ClientResponse.failed(ErrorCode.BUSY, "too many answers wait to be taken");
 
     private final ClientService service;
     private final LongObjectMap<ClientRequest<?>> waiting = new LongObjectHashMap<>();
     private @Nullable ChannelHandlerContext context;
     private long waitingBytes;
-    private long earliest;
-    private long untaken;
+    private long earliestDeadline;
+    private long unsent;
     private long stuckSince;
     private boolean stuck;
     private boolean full;
@@ -53,8 +57,8 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
     public void handlerRemoved(ChannelHandlerContext ctx) {
         context = null;
         waiting.clear();
-        service.took(untaken);
-        untaken = 0;
+        service.removeUnsent(unsent);
+        unsent = 0;
         service.closed(this);
     }
 
@@ -87,26 +91,31 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
         ctx.fireChannelReadComplete();
     }
 
-    /** From here on {@link #settle} answers the request; false when the service takes no more. */
+    /**
+     * Registers a request for {@link #settle} to answer. Returns false if the node has too many.
+     */
     boolean await(ClientRequest<?> pending) {
         if (!service.begin(pending.bytes())) {
             return false;
         }
-        if (waiting.isEmpty() || pending.deadline() - earliest < 0) {
-            earliest = pending.deadline();
+        if (waiting.isEmpty() || pending.deadline() - earliestDeadline < 0) {
+            earliestDeadline = pending.deadline();
         }
         waiting.put(pending.id(), pending);
         waitingBytes += pending.bytes();
-        readOrRest();
+        updateAutoRead();
         return true;
     }
 
-    /** The node is done with it, though the client may have gone or been answered before. */
+    /**
+     * Stops counting a request that the node has finished. The request may already have timed out,
+     * or the client may have disconnected.
+     */
     void ended(ClientRequest<?> pending) {
         service.end(pending.bytes());
     }
 
-    /** The request's outcome; only the first one counts. */
+    /** Sends the response to a pending request. Later calls for the same request are ignored. */
     void settle(ClientRequest<?> pending, ClientResponse answer) {
         if (waiting.get(pending.id()) != pending) {
             return;
@@ -115,17 +124,17 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
         waitingBytes -= pending.bytes();
         Frame frame = answer.frame(pending.id());
         boolean fits =
-                pending.isWrite() || service.hasRoom(untaken, frame.prefix().rest());
-        write(fits ? frame : CROWDED.frame(pending.id()));
-        readOrRest();
+                pending.isWrite() || service.hasRoom(unsent, frame.prefix().rest());
+        write(fits ? frame : TOO_MANY_UNSENT.frame(pending.id()));
+        updateAutoRead();
     }
 
-    /** At once, for a request that never waited. */
+    /** Sends the response to a request that was never registered. */
     void answer(long id, ClientResponse answer) {
         write(answer.frame(id));
     }
 
-    /** Once more, with what has changed since. */
+    /** Sends a new WELCOME frame, which updates the client's list of members. */
     void welcome(byte[] welcome) {
         write(Frame.of(FrameKind.WELCOME, 0, welcome, Frame.EMPTY));
     }
@@ -135,8 +144,8 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
         if (ctx == null) {
             return;
         }
-        untaken += frame.prefix().rest();
-        service.gave(frame.prefix().rest());
+        unsent += frame.prefix().rest();
+        service.addUnsent(frame.prefix().rest());
         ctx.write(frame, ctx.voidPromise());
         if (!dirty) {
             dirty = true;
@@ -149,22 +158,25 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
         if (dirty && ctx != null) {
             dirty = false;
             ctx.flush();
-            taken(ctx);
+            updateUnsent(ctx);
         }
     }
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext ctx) {
-        taken(ctx);
-        readOrRest();
+        updateUnsent(ctx);
+        updateAutoRead();
         ctx.fireChannelWritabilityChanged();
     }
 
-    /** What is left below the water mark counts as taken. */
-    private void taken(ChannelHandlerContext ctx) {
+    /**
+     * Counts all responses as sent if the channel is writable. Otherwise notes when it became
+     * stuck.
+     */
+    private void updateUnsent(ChannelHandlerContext ctx) {
         if (ctx.channel().isWritable()) {
-            service.took(untaken);
-            untaken = 0;
+            service.removeUnsent(unsent);
+            unsent = 0;
             stuck = false;
         } else if (!stuck) {
             stuck = true;
@@ -172,7 +184,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
         }
     }
 
-    private void readOrRest() {
+    private void updateAutoRead() {
         ChannelHandlerContext ctx = context;
         if (ctx == null) {
             return;
@@ -185,16 +197,19 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
         }
     }
 
-    /** Ends what has waited too long: requests, and a connection whose answers nobody takes. */
+    /**
+     * Times out overdue requests. Closes the connection if the client has stopped reading for too
+     * long.
+     */
     void expire(long now, NodeStatus status) {
-        if (!waiting.isEmpty() && earliest - now <= 0) {
+        if (!waiting.isEmpty() && earliestDeadline - now <= 0) {
             List<ClientRequest<?>> late = new ArrayList<>();
-            earliest = now + ClientService.MAX_TIMEOUT_NS;
+            earliestDeadline = now + ClientService.MAX_TIMEOUT_NS;
             for (ClientRequest<?> p : waiting.values()) {
                 if (p.deadline() - now <= 0) {
                     late.add(p);
-                } else if (p.deadline() - earliest < 0) {
-                    earliest = p.deadline();
+                } else if (p.deadline() - earliestDeadline < 0) {
+                    earliestDeadline = p.deadline();
                 }
             }
             late.forEach(p -> p.expire(status));

@@ -6,17 +6,21 @@ import io.raftd.node.Reply;
 import io.raftd.protocol.ErrorCode;
 import java.util.function.Function;
 
-/** A request in the node's hands: it waits for its one outcome, or for the end of its time. */
+/**
+ * A pending client request. It sends one response, when the node answers or the deadline passes.
+ */
 final class ClientRequest<T> implements Reply<T> {
-    /** What it means that no outcome came in time. */
+    /** The kind of request, which determines the error that is reported on a timeout. */
     enum Kind {
-        /** It may have been accepted. */
+        /** A write. After a timeout it may still take effect. */
         WRITE,
-        /** No quorum confirmed it. */
+        /** A read. A timeout means that no quorum confirmed it. */
         READ,
-        /** The disk is slow; it needs nobody else. */
+        /** A request that involves only this node. A timeout means that the disk is slow. */
         LOCAL,
-        /** It is done in the background, and may be asked for again. */
+        /**
+         * Snapshot work. After a timeout it continues in the background, and the client may retry.
+         */
         SNAPSHOT
     }
 
@@ -28,7 +32,7 @@ final class ClientRequest<T> implements Reply<T> {
     private final Function<T, ClientResponse> answer;
     private boolean ended;
 
-    /** {@code bytes} of the request; {@code deadline} by System.nanoTime. */
+    /** Creates a request. {@code answer} converts the node's result into the response. */
     ClientRequest(Arrival arrival, Kind kind, Function<T, ClientResponse> answer) {
         this.connection = arrival.connection();
         this.id = arrival.id();
@@ -38,15 +42,20 @@ final class ClientRequest<T> implements Reply<T> {
         this.answer = answer;
     }
 
-    /** A request as it came. */
+    /**
+     * The origin, size and deadline of an incoming request. The deadline is a System.nanoTime
+     * value.
+     */
     record Arrival(ClientConnection connection, long id, int bytes, long deadline) {
-        /** At once, instead of waiting. */
+        /** Responds immediately, without involving the node. */
         void answer(ClientResponse answer) {
             connection.answer(id, answer);
         }
     }
 
-    /** From here on the connection waits for the outcome; false when too much waits already. */
+    /**
+     * Registers the request with its connection. Returns false if too many requests are pending.
+     */
     boolean await() {
         return connection.await(this);
     }
@@ -67,7 +76,7 @@ final class ClientRequest<T> implements Reply<T> {
         return kind == Kind.WRITE;
     }
 
-    /** Instead of {@link #await}. */
+    /** Refuses a request that {@link #await} could not register. */
     void reject(Refusal refusal) {
         connection.answer(id, ClientResponse.refused(refusal));
     }

@@ -21,9 +21,9 @@ import io.raftd.raft.ReadLease;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** The header and the body of a response. */
+/** A response to a client. The factory methods convert the node's results to the wire format. */
 record ClientResponse(Response.Builder header, byte[] body) {
-    /** The last code of the first version. */
+    /** The highest error code that clients of the first release understand. */
     private static final ErrorCode KNOWN_TO_ALL = ErrorCode.REMOVED;
 
     private static final int DEFAULT_PAGE_BYTES = 256 << 10;
@@ -43,7 +43,10 @@ record ClientResponse(Response.Builder header, byte[] body) {
         return new ClientResponse(header, Frame.EMPTY);
     }
 
-    /** A code that not every client knows goes along with one that says less. */
+    /**
+     * Returns an error response. A newer code is sent in a separate field, and old clients see
+     * FAILED.
+     */
     static ClientResponse failed(ErrorCode code, String message) {
         Response.Builder header = Response.newBuilder().setMessage(message);
         return of(
@@ -96,7 +99,7 @@ record ClientResponse(Response.Builder header, byte[] body) {
                 .build();
     }
 
-    /** Of a command. */
+    /** Returns the response to a write. */
     static ClientResponse written(StateMachine.Result result) {
         if (result instanceof CommandResult.Written w) {
             return of(Response.newBuilder()
@@ -156,7 +159,7 @@ record ClientResponse(Response.Builder header, byte[] body) {
         };
     }
 
-    /** Of a {@link io.raftd.kv.Query.Get}. */
+    /** Returns the response to a {@link io.raftd.kv.Query.Get}. */
     static ClientResponse got(StateMachine.Answer answer) {
         Got got = (Got) answer;
         Item item = got.item();
@@ -174,7 +177,7 @@ record ClientResponse(Response.Builder header, byte[] body) {
         return new ClientResponse(header, item.value());
     }
 
-    /** Of a {@link io.raftd.kv.Query.Scan}. */
+    /** Returns the response to a {@link io.raftd.kv.Query.Scan}. */
     static ClientResponse page(StateMachine.Answer answer) {
         Page page = (Page) answer;
         Response.Builder header = Response.newBuilder();
@@ -194,12 +197,12 @@ record ClientResponse(Response.Builder header, byte[] body) {
         return of(header);
     }
 
-    /** Of a read whose answer does not matter, only that there is one. */
+    /** Returns the response to a barrier, which is a read whose result is ignored. */
     static ClientResponse done(StateMachine.Answer answer) {
         return of(Response.newBuilder());
     }
 
-    /** Of a read of the log; the records as they are stored. */
+    /** Returns the response to a log read. The body holds the entries in their disk format. */
     static ClientResponse records(List<Entry> entries, long commit) {
         int length = 0;
         for (Entry e : entries) {

@@ -13,24 +13,27 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** The clients of a node: their connections, and what these may use together. On the loop only. */
+/**
+ * Manages all client connections of a node. It enforces request timeouts and the memory limits that
+ * the connections share. It is used only on the event loop.
+ */
 public final class ClientService implements AutoCloseable {
     static final long DEFAULT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     static final long MAX_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
-    /** A connection that has not taken its answers for so long is closed. */
+    /** A connection is closed if its client reads no responses for this long. */
     static final long MAX_STUCK_NS = TimeUnit.SECONDS.toNanos(60);
 
     private static final long SWEEP_MS = 50;
-    private static final int SMALL = 4 << 10;
+    private static final int SMALL_RESPONSE_BYTES = 4 << 10;
 
-    /** For requests, and for answers, of all clients; less with a small heap. */
+    /** The byte limit for all pending requests, and separately for all unsent responses. */
     private static final long SHARE = Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 7);
 
-    private static final long UNTAKEN_BY_ONE = SHARE / 4;
-    private static final long UNTAKEN_BY_ALL = SHARE;
+    private static final long MAX_UNSENT_PER_CLIENT = SHARE / 4;
+    private static final long MAX_UNSENT_TOTAL = SHARE;
 
-    /** Requests that the node may hold, and their bytes. */
+    /** The maximum number of requests that may be pending in the node. */
     static final int MAX_HELD = 100_000;
 
     private static final long MAX_HELD_BYTES = SHARE;
@@ -41,15 +44,16 @@ public final class ClientService implements AutoCloseable {
     private final Set<ClientConnection> connections = new LinkedHashSet<>();
     private final Future<?> sweeping;
     private List<ClientConnection> dirty = new ArrayList<>();
-    private long untakenByAll;
+    private long unsentTotal;
     private int held;
     private long heldBytes;
-    private long toldConfiguration;
+    private long announcedConfiguration;
 
     /**
-     * Begins to watch the time of requests on the loop; {@code fatal} hears what ends that watch.
+     * Creates the service and starts its periodic check for timeouts.
      *
-     * @param welcome what a client is welcomed with now
+     * @param welcome supplies the current handshake response, which lists the members
+     * @param fatal receives any exception from the periodic check
      */
     public ClientService(
             EventLoop loop,
@@ -59,7 +63,7 @@ public final class ClientService implements AutoCloseable {
             Consumer<Throwable> fatal) {
         this.status = status;
         this.welcome = welcome;
-        this.toldConfiguration = status.get().membership().index();
+        this.announcedConfiguration = status.get().membership().index();
         this.requests = requests;
         this.sweeping = loop.scheduleWithFixedDelay(
                         () -> sweep(System.nanoTime()), SWEEP_MS, SWEEP_MS, TimeUnit.MILLISECONDS)
@@ -70,19 +74,19 @@ public final class ClientService implements AutoCloseable {
                 });
     }
 
-    /** The handler of one client's connection: takes frames, writes frames. */
+    /** Returns a handler for a new client connection. */
     public ChannelHandler connection() {
         return new ClientConnection(this);
     }
 
-    /** The end of a turn: the answers given in it leave. */
+    /** Sends the responses that were written since the last flush. */
     public void flush() {
         List<ClientConnection> due = dirty;
         dirty = new ArrayList<>(due.size());
         due.forEach(ClientConnection::flush);
     }
 
-    /** Writes that have no answer yet. */
+    /** Returns the number of unanswered writes. */
     public int writesWaiting() {
         return connections.stream().mapToInt(ClientConnection::writesWaiting).sum();
     }
@@ -92,15 +96,17 @@ public final class ClientService implements AutoCloseable {
         sweeping.cancel(false);
     }
 
-    /** Ends what has waited too long by {@code now}, and tells who has become a member. */
+    /**
+     * Times out overdue requests and stuck connections, and notifies clients of membership changes.
+     */
     void sweep(long now) {
         List<ClientConnection> all = new ArrayList<>(connections);
         NodeStatus current = status.get();
         all.forEach(c -> c.expire(now, current));
-        if (current.membership().index() != toldConfiguration) {
-            toldConfiguration = current.membership().index();
-            byte[] news = welcome.get().toByteArray();
-            all.forEach(c -> c.welcome(news));
+        if (current.membership().index() != announcedConfiguration) {
+            announcedConfiguration = current.membership().index();
+            byte[] update = welcome.get().toByteArray();
+            all.forEach(c -> c.welcome(update));
             flush();
         }
     }
@@ -121,7 +127,10 @@ public final class ClientService implements AutoCloseable {
         dirty.add(connection);
     }
 
-    /** By System.nanoTime; {@code timeoutMs} as on the wire, unsigned, 0 for the default. */
+    /**
+     * Returns a request's deadline as a System.nanoTime value. {@code timeoutMs} is unsigned, and 0
+     * selects the default.
+     */
     long deadline(int timeoutMs) {
         long timeout = timeoutMs == 0
                 ? DEFAULT_TIMEOUT_NS
@@ -129,22 +138,25 @@ public final class ClientService implements AutoCloseable {
         return System.nanoTime() + Math.min(timeout, MAX_TIMEOUT_NS);
     }
 
-    /** Whether an answer may be held for a connection that has not taken {@code untaken} bytes. */
-    boolean hasRoom(long untaken, int bytes) {
-        return bytes <= SMALL
-                || ((untaken == 0 || untaken + bytes <= UNTAKEN_BY_ONE)
-                        && untakenByAll + bytes <= UNTAKEN_BY_ALL);
+    /**
+     * Returns whether a response may be queued on a connection that has {@code unsent} bytes
+     * queued.
+     */
+    boolean hasRoom(long unsent, int bytes) {
+        return bytes <= SMALL_RESPONSE_BYTES
+                || ((unsent == 0 || unsent + bytes <= MAX_UNSENT_PER_CLIENT)
+                        && unsentTotal + bytes <= MAX_UNSENT_TOTAL);
     }
 
-    void gave(long bytes) {
-        untakenByAll += bytes;
+    void addUnsent(long bytes) {
+        unsentTotal += bytes;
     }
 
-    void took(long bytes) {
-        untakenByAll -= bytes;
+    void removeUnsent(long bytes) {
+        unsentTotal -= bytes;
     }
 
-    /** The node is to have another request; false when it has too many that it cannot settle. */
+    /** Counts a new pending request. Returns false if the request would exceed a limit. */
     boolean begin(int bytes) {
         if (held >= MAX_HELD || heldBytes + bytes > MAX_HELD_BYTES) {
             return false;

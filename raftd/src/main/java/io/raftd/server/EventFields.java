@@ -15,8 +15,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Events as the journal keeps them. The names of types and fields are promises to scripts; replicas
- * are named by their node ids.
+ * Converts events to the format of the event journal. Scripts rely on the names of types and
+ * fields, so the names must not change. Replicas are written as their node ids.
  */
 final class EventFields {
     private final JournalEvent.Builder event = JournalEvent.newBuilder();
@@ -25,7 +25,10 @@ final class EventFields {
         event.setType(type).setTerm(term);
     }
 
-    /** An event of no core; values are text, whole numbers, booleans, lists of text, and null. */
+    /**
+     * Converts an event from outside the Raft core. Values may be strings, integers, booleans,
+     * lists of strings, or null.
+     */
     static JournalEvent.Builder of(String type, long term, Map<String, ?> values) {
         EventFields fields = new EventFields(type, term);
         values.forEach(fields::put);
@@ -33,18 +36,18 @@ final class EventFields {
     }
 
     /**
-     * What the core of {@code self} decided.
+     * Converts an event from the Raft core of {@code self}.
      *
-     * @param times how often it has, with nothing new in between, of what may be repeated for long
+     * @param times how often the event has occurred in a row; used for timeouts and pre-votes
      */
-    static JournalEvent.Builder of(Event decided, ReplicaId self, long times) {
+    static JournalEvent.Builder of(Event source, ReplicaId self, long times) {
         EventFields fields;
-        if (decided instanceof Event.ElectionTimeout e) {
+        if (source instanceof Event.ElectionTimeout e) {
             fields = new EventFields("election_timeout", e.term())
                     .hearing(e.hearing())
                     .put("hindrance", e.hindrance())
                     .put("times", times);
-        } else if (decided instanceof Event.VotesRequested e) {
+        } else if (source instanceof Event.VotesRequested e) {
             fields = new EventFields(e.preVote() ? "prevote_requested" : "vote_requested", e.term())
                     .put("candidate", self)
                     .put("lastIndex", e.lastIndex())
@@ -52,19 +55,19 @@ final class EventFields {
                     .hearing(e.hearing());
             fields =
                     e.preVote() ? fields.put("times", times) : fields.put("transfer", e.transfer());
-        } else if (decided instanceof Event.VoteCast e) {
+        } else if (source instanceof Event.VoteCast e) {
             fields = vote(e.preVote(), e.term(), e.candidate(), self, e.reason())
                     .hearing(e.hearing());
             fields =
                     e.preVote() ? fields.put("times", times) : fields.put("transfer", e.transfer());
-        } else if (decided instanceof Event.VoteReceived e) {
+        } else if (source instanceof Event.VoteReceived e) {
             fields = vote(e.preVote(), e.term(), self, e.voter(), e.reason())
                     .put("leader", null)
                     .put("silentMs", null)
                     .put("gone", null);
             fields = e.preVote() ? fields.put("times", times) : fields.put("transfer", null);
         } else {
-            fields = leadership(decided);
+            fields = leadership(source);
         }
         return fields.event;
     }
@@ -78,74 +81,77 @@ final class EventFields {
                 .put("reason", reason.granted() ? null : lower(reason));
     }
 
-    private static EventFields leadership(Event decided) {
-        if (decided instanceof Event.RoleChanged e) {
+    private static EventFields leadership(Event source) {
+        if (source instanceof Event.RoleChanged e) {
             return new EventFields("role_changed", e.term())
                     .put("from", lower(e.from()))
                     .put("to", lower(e.to()))
                     .put("reason", e.reason());
-        } else if (decided instanceof Event.LeaderElected e) {
+        } else if (source instanceof Event.LeaderElected e) {
             return new EventFields("leader_elected", e.term()).result(e.result());
-        } else if (decided instanceof Event.ElectionLearned e) {
+        } else if (source instanceof Event.ElectionLearned e) {
             return new EventFields("election_learned", e.term())
                     .result(e.result())
                     .put("electedMs", e.wallTimeMs());
-        } else if (decided instanceof Event.LeaderChanged e) {
+        } else if (source instanceof Event.LeaderChanged e) {
             return new EventFields("leader_changed", e.term()).put("leader", e.leader());
-        } else if (decided instanceof Event.SteppedDown e) {
+        } else if (source instanceof Event.SteppedDown e) {
             return new EventFields("stepped_down", e.term())
                     .put("reason", lower(e.reason()))
                     .put("to", e.to());
-        } else if (decided instanceof Event.QuorumLost e) {
+        } else if (source instanceof Event.QuorumLost e) {
             return new EventFields("quorum_lost", e.term()).put("silent", names(e.silent()));
-        } else if (decided instanceof Event.QuorumRegained e) {
+        } else if (source instanceof Event.QuorumRegained e) {
             return new EventFields("quorum_regained", e.term()).put("lostMs", e.lostMs());
-        } else if (decided instanceof Event.HandoverBegun e) {
+        } else if (source instanceof Event.HandoverBegun e) {
             return new EventFields("transfer_started", e.term())
                     .put("target", e.target())
                     .put("diskStalled", e.diskStalled())
                     .put("diskFull", e.diskFull());
-        } else if (decided instanceof Event.HandoverFailed e) {
+        } else if (source instanceof Event.HandoverFailed e) {
             return new EventFields("transfer_failed", e.term()).put("target", e.target());
         }
-        return storage(decided);
+        return storage(source);
     }
 
-    private static EventFields storage(Event decided) {
-        if (decided instanceof Event.LogTruncated e) {
+    private static EventFields storage(Event source) {
+        if (source instanceof Event.LogTruncated e) {
             return new EventFields("log_truncated", e.term())
                     .put("from", e.from())
                     .put("to", e.to());
-        } else if (decided instanceof Event.SnapshotTaken e) {
+        } else if (source instanceof Event.SnapshotTaken e) {
             return new EventFields("snapshot_taken", e.term())
                     .put("index", e.index())
                     .put("snapshotTerm", e.snapshotTerm());
-        } else if (decided instanceof Event.SnapshotSent e) {
+        } else if (source instanceof Event.SnapshotSent e) {
             return new EventFields("snapshot_sent", e.term())
                     .put("to", e.peer())
                     .put("index", e.index())
                     .put("snapshotTerm", e.snapshotTerm());
-        } else if (decided instanceof Event.SnapshotInstalled e) {
+        } else if (source instanceof Event.SnapshotInstalled e) {
             return new EventFields("snapshot_installed", e.term())
                     .put("index", e.index())
                     .put("snapshotTerm", e.snapshotTerm());
-        } else if (decided instanceof Event.EntriesLost e) {
+        } else if (source instanceof Event.EntriesLost e) {
             return new EventFields("entries_lost", e.term())
                     .put("acknowledged", e.acknowledged())
                     .put("lastIndex", e.lastIndex());
-        } else if (decided instanceof Event.Diverged e) {
+        } else if (source instanceof Event.Diverged e) {
             return new EventFields("diverged", e.term())
                     .put("other", e.other())
                     .put("index", e.index());
-        } else if (decided instanceof Event.Rebuilt e) {
+        } else if (source instanceof Event.Rebuilt e) {
             return new EventFields("log_rebuilt", e.term()).put("index", e.index());
-        } else if (decided instanceof Event.ConfigurationChanged e) {
+        } else if (source instanceof Event.ConfigurationChanged e) {
             return new EventFields("config_changed", e.term()).configuration(e);
         }
-        throw new IllegalArgumentException("no name for " + decided);
+        throw new IllegalArgumentException("no name for " + source);
     }
 
-    /** {@code heard}: the leader that the winner had heard last when it stood. */
+    /**
+     * Adds an election's result. The field {@code heard} is the last leader that the winner heard
+     * from before it campaigned.
+     */
     private EventFields result(ElectionResult result) {
         List<String> refusals = result.refusals().stream()
                 .map(r -> r.voter().node() + " " + lower(r.reason()))
@@ -172,7 +178,7 @@ final class EventFields {
                 .put("leaseMs", c.lease() == null ? null : c.lease().durationMs());
     }
 
-    /** Voters of the half that is being left that are none of the next. */
+    /** Returns the voters of a joint configuration that will no longer vote after the change. */
     private static List<String> leaving(Configuration c) {
         return names(c.members().stream()
                 .map(Member::replica)

@@ -18,14 +18,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a node's events in its {@link Journal}, and reads them again. Whoever tells of an event
- * never waits: a thread of the journal's own writes it, and where too much waits for that, or the
- * disk takes nothing, events are dropped, counted, and the gap told in their place.
+ * Writes a node's events, such as elections, to its {@link Journal} and reads them back.
+ *
+ * <p>A separate thread does the I/O, so recording an event never blocks. Events are dropped if too
+ * many are queued or if a write fails. An {@code events_dropped} event then records how many were
+ * lost.
  */
 public final class EventJournal implements Consumer<Event> {
     private static final Logger log = LoggerFactory.getLogger(EventJournal.class);
 
-    /** Bytes of events that may wait for the disk. */
+    /** The maximum total size of queued events, in bytes. */
     private static final long MAX_WAITING = 1 << 20;
 
     private static final int MAX_READS = 16;
@@ -39,14 +41,14 @@ public final class EventJournal implements Consumer<Event> {
     private final AtomicLong dropped = new AtomicLong();
     private final AtomicInteger reads = new AtomicInteger();
 
-    /** Used by the writer alone. */
+    /** Whether the last write failed. Only the writer thread uses this field. */
     private boolean failing;
 
     /**
-     * Takes events from now on.
+     * Creates an event journal.
      *
-     * @param writer a thread that may wait; only there the journal is used
-     * @param loop where answers are given
+     * @param writer the thread that makes all calls to {@code journal}; it may block
+     * @param loop the event loop, on which reads are answered
      */
     public EventJournal(ReplicaId self, Journal journal, Executor writer, Executor loop) {
         this.self = self;
@@ -55,7 +57,7 @@ public final class EventJournal implements Consumer<Event> {
         this.loop = loop;
     }
 
-    /** What the core decided; on the loop. */
+    /** Records an event from the Raft core. This must be called on the event loop. */
     @Override
     public void accept(Event event) {
         long times = repeats.count(event);
@@ -65,11 +67,11 @@ public final class EventJournal implements Consumer<Event> {
     }
 
     /**
-     * What else happened; from any thread.
+     * Records an event from outside the Raft core. Any thread may call this. Scripts rely on the
+     * type and on the names of the values, so they must not change.
      *
-     * @param type in lower case, words joined by underscores; a promise to scripts, as are the
-     *     names of the values
-     * @param values text, whole numbers, booleans, lists of text, or null
+     * @param type the event type, in snake_case
+     * @param values strings, integers, booleans, lists of strings, or null
      */
     public void record(String type, long term, Map<String, ?> values) {
         add(EventFields.of(type, term, values));
@@ -119,7 +121,10 @@ public final class EventJournal implements Consumer<Event> {
         }
     }
 
-    /** Events behind a number; all that was told before is among them. On the loop. */
+    /**
+     * Reads the events after a sequence number. The read runs after all queued writes. This must be
+     * called on the event loop.
+     */
     void read(long after, int maxBytes, Reply<JournalPage> reply) {
         if (reads.incrementAndGet() > MAX_READS) {
             reads.decrementAndGet();
@@ -144,12 +149,15 @@ public final class EventJournal implements Consumer<Event> {
         }
     }
 
-    /** Done when all that was told before has been written, or dropped. From any thread. */
+    /**
+     * Returns a future that completes when all queued events are written or dropped. Any thread may
+     * call this.
+     */
     public CompletableFuture<Void> written() {
         return CompletableFuture.runAsync(() -> {}, writer);
     }
 
-    /** Takes the journal away behind all that was told. */
+    /** Closes the journal after the queued events are written. */
     public void close() {
         writer.execute(() -> {
             try {

@@ -9,8 +9,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * Writes what the core decided to the log, one line each; what only leads to a decision is left to
- * the journal.
+ * Writes the Raft core's main events to the diagnostic log, one line each. Minor events, such as
+ * election timeouts, appear only in the event journal.
  */
 public final class EventLog implements Consumer<Event> {
     private static final Logger log = LoggerFactory.getLogger(EventLog.class);

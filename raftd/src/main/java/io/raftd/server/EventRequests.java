@@ -7,12 +7,14 @@ import io.raftd.protocol.wire.EventsRead;
 import io.raftd.protocol.wire.JournalEvent;
 import io.raftd.protocol.wire.Response;
 
-/** Questions about this node's own journal of events. */
+/** Decodes client requests to read this node's event journal, and encodes the responses. */
 final class EventRequests {
 
     private EventRequests() {}
 
-    /** Behind which event {@code node} is to begin. */
+    /**
+     * Returns the sequence number of the last event that the client has from {@code node}, or 0.
+     */
     static long after(EventsRead wire, String node) {
         return wire.getAfterList().stream()
                 .filter(after -> after.getNode().equals(node))

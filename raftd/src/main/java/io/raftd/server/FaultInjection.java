@@ -4,19 +4,21 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 
-/** Where faults are put into this node on purpose. On the loop only. */
+/**
+ * Injects network and disk faults into this node for testing. It is used only on the event loop.
+ */
 public interface FaultInjection {
-    /** Those that are there now. */
+    /** Returns the active faults. */
     Faults active();
 
-    /** In place of those in force. */
+    /** Replaces the active faults. */
     void put(Faults faults);
 
     /**
-     * What goes wrong.
+     * A set of faults.
      *
-     * @param links by the names of peers
-     * @param fsyncDelayMs by which fsyncs take longer
+     * @param links the network faults, keyed by the peer's node id
+     * @param fsyncDelayMs the delay added to each fsync
      */
     record Faults(Map<String, Link> links, long fsyncDelayMs) {
         public Faults {
@@ -35,9 +37,9 @@ public interface FaultInjection {
     }
 
     /**
-     * Between this node and one peer.
+     * The faults on the link between this node and one peer.
      *
-     * @param delayMs by which messages are late, both ways
+     * @param delayMs the delay added to messages in both directions
      */
     record Link(boolean dropSent, boolean dropReceived, long delayMs) {
         @Override

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Faults as they are asked for, and shown. */
+/** Handles requests to inject faults, and converts faults to and from the wire format. */
 final class FaultRequests {
     private static final int MAX_DELAY_MS = 60_000;
     private static final int MAX_LINKS = 64;
@@ -17,8 +17,9 @@ final class FaultRequests {
     private FaultRequests() {}
 
     /**
-     * Puts them into the node, unless it takes none. Throws IllegalArgumentException when they
-     * can't be.
+     * Activates the faults, or returns a refusal if fault injection is off.
+     *
+     * @throws IllegalArgumentException if the faults are invalid
      */
     static ClientResponse put(
             io.raftd.protocol.wire.Faults wire, @Nullable FaultInjection injection, String self) {

@@ -4,27 +4,33 @@ import io.raftd.raft.Member;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the daemon measures of its node beside what the node knows of itself. */
+/** Supplies the disk, load and network figures for a node's status report. */
 public interface Gauges {
-    /** Bytes that the log takes on the disk. */
+    /** Returns the size of the log on disk. */
     long logBytes();
 
-    /** The log's files, oldest first. */
+    /** Returns the log's files, oldest first. */
     List<LogFile> logFiles();
 
     long diskFreeBytes();
 
-    /** The 99th percentile of the last fsyncs' durations in us; null when there was none. */
+    /**
+     * Returns the 99th percentile of recent fsync times in microseconds, or null if there were
+     * none.
+     */
     @Nullable
     Long fsyncP99Us();
 
-    /** Reads and writes of the store carried out per second, over the last few seconds. */
+    /** Returns the rate of reads and writes over the last few seconds. */
     double opsPerSecond();
 
-    /** What keeps this node from others: one line each. */
+    /** Returns one line for each peer that this node cannot reach, with the reason. */
     List<String> problems();
 
-    /** Members that call from another address than where they are called, and from where. */
+    /**
+     * Returns the members that report an address other than the one this node connects to. Each has
+     * its reported address.
+     */
     List<Member> elsewhere();
 
     /** One file of the log. */

@@ -14,7 +14,7 @@ import io.raftd.server.ClientRequest.Kind;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** Questions about this node's own log. */
+/** Handles client requests to read this node's Raft log, verify it, or get its statistics. */
 final class LogRequests {
     private static final int VERIFY_BYTES = 4 << 20;
 

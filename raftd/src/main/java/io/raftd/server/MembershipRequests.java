@@ -25,13 +25,15 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Changes of members, from the wire to the node and back. */
+/** Decodes client requests for membership changes, and encodes the results. */
 final class MembershipRequests {
     private static final int MAX_ADDRESS = 255;
 
     private MembershipRequests() {}
 
-    /** Throws IllegalArgumentException when the request names what no member can be. */
+    /**
+     * Submits a change to the node. Throws IllegalArgumentException if an id or address is invalid.
+     */
     static void change(
             Arrival arrival, ChangeMembers wire, BiConsumer<ClientRequest<?>, Input> submit) {
         MembershipChange change = change(wire);
@@ -48,15 +50,15 @@ final class MembershipRequests {
     }
 
     /**
-     * A member is elsewhere. While there is a leader, that one writes the new address down, and
-     * this is refused.
+     * Makes this node connect to a member at a new address. The request is refused while there is a
+     * leader, because the address should then be changed in the configuration.
      */
-    static ClientResponse moved(MemberInfo wire, NodeStatus now, PeerAddresses whereabouts) {
+    static ClientResponse moved(MemberInfo wire, NodeStatus now, PeerAddresses addresses) {
         ReplicaId replica = new ReplicaId(NodeId.parse(wire.getNode()), Uuids.uuid(wire.getDisk()));
         String address = address(wire.getAddress());
         ReplicaId leader = now.leader();
         String refusal = leader == null
-                ? whereabouts.moved(replica, address)
+                ? addresses.moved(replica, address)
                 : leader.node() + " leads: raftctl member update " + replica.node() + " " + address;
         return refusal == null
                 ? ClientResponse.of(Response.newBuilder())

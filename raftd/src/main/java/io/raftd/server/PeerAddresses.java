@@ -3,12 +3,13 @@ package io.raftd.server;
 import io.raftd.raft.ReplicaId;
 import org.jspecify.annotations.Nullable;
 
-/** Where a node calls the others. */
+/** Overrides the addresses at which a node connects to its peers. */
 public interface PeerAddresses {
     /**
-     * Calls a member at another address than the configuration has, until that names another one.
+     * Connects to a member at the given address, until the member's address in the configuration
+     * changes.
      *
-     * @return why not, or null when it is called there
+     * @return null on success, otherwise the reason for refusing
      */
     @Nullable
     String moved(ReplicaId replica, String address);

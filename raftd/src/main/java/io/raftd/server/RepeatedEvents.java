@@ -8,31 +8,33 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts what a node decides again and again while it can neither win nor be won, as when it is cut
- * off: elections that nobody answers would otherwise push out of a bounded journal what led there.
- * The first few are told, then those whose number is a power of two.
+ * Thins out repeated election timeouts and pre-votes before they reach the event journal.
+ *
+ * <p>A partitioned node produces these events endlessly. The journal is bounded, so they would push
+ * out the events that explain the problem. The first {@value #ALWAYS_RECORDED} occurrences are
+ * recorded, then the 8th, the 16th and so on.
  */
 final class RepeatedEvents {
-    private static final int TOLD = 4;
+    private static final int ALWAYS_RECORDED = 4;
     private static final int MAX_KINDS = 1000;
 
     private final Map<List<?>, Long> counts = new HashMap<>();
 
-    /** How often this came about; 0: it is not to be told. */
+    /** Returns how often the event has occurred, or 0 if this occurrence should not be recorded. */
     long count(Event event) {
         List<?> kind = kind(event);
         if (kind == null) {
-            return told(event);
+            return countOther(event);
         }
         if (counts.size() >= MAX_KINDS) {
             counts.clear();
         }
         long times = counts.merge(kind, 1L, Long::sum);
-        return times <= TOLD || Long.bitCount(times) == 1 ? times : 0;
+        return times <= ALWAYS_RECORDED || Long.bitCount(times) == 1 ? times : 0;
     }
 
-    /** Whatever else happens makes it worth telling again. */
-    private long told(Event event) {
+    /** Handles an event that is always recorded. Progress in an election resets all counts. */
+    private long countOther(Event event) {
         boolean progress = event instanceof Event.LeaderChanged
                 || event instanceof Event.VotesRequested
                 || event instanceof Event.VoteCast
@@ -44,8 +46,9 @@ final class RepeatedEvents {
     }
 
     /**
-     * The same for all that differ in nothing but time; null for what is always told. No record: to
-     * hash or to compare the first of a kind a JVM spins classes, which stay.
+     * Returns a key that is equal for events that differ only in time, or null if the event is
+     * always recorded. The key is a list, because hashing or comparing a record makes the JVM
+     * generate classes that stay in memory.
      */
     private static @Nullable List<?> kind(Event event) {
         if (event instanceof Event.ElectionTimeout e) {

@@ -31,12 +31,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks requests and hands them to the node. What cannot be carried out is answered at once, with
- * a definite error, and nothing of it reaches the node.
+ * Validates client requests and passes them to the node. An invalid request gets an error at once
+ * and never reaches the node.
  */
 public final class RequestDispatcher {
-    /** A question whose answer nobody reads. */
-    private static final Query ANYTHING = new Query.Get(new byte[1]);
+    /** The query that a barrier runs. Its result is ignored. */
+    private static final Query BARRIER_QUERY = new Query.Get(new byte[1]);
 
     private static final Refusal BUSY =
             new Refusal(Refusal.Reason.BUSY, "the node has as many requests in hand as it takes");
@@ -45,33 +45,33 @@ public final class RequestDispatcher {
     private final StatusReport report;
     private final LogRequests logs;
     private final EventJournal journal;
-    private final PeerAddresses whereabouts;
+    private final PeerAddresses addresses;
     private final int maxBytes;
-    private final Served served;
+    private final CompletionListener completions;
 
-    /** Hears of each read and write of the store that was carried out. */
-    public interface Served {
+    /** A listener for completed reads and writes of the key-value store. */
+    public interface CompletionListener {
         void read();
 
-        /** {@code bytes}: of the command. */
+        /** Reports a write whose encoded command has the given size. */
         void written(int bytes);
     }
 
-    /** {@code maxBytes} of a key and its value together. */
+    /** Creates a dispatcher. {@code maxBytes} limits the size of a key plus its value. */
     public RequestDispatcher(
             Inbox inbox,
             StatusReport report,
             EventJournal journal,
-            PeerAddresses whereabouts,
+            PeerAddresses addresses,
             int maxBytes,
-            Served served) {
+            CompletionListener completions) {
         this.inbox = inbox;
         this.report = report;
         this.journal = journal;
-        this.whereabouts = whereabouts;
+        this.addresses = addresses;
         this.logs = new LogRequests(report);
         this.maxBytes = maxBytes;
-        this.served = served;
+        this.completions = completions;
     }
 
     void carryOut(Arrival arrival, Request request, byte[] body) {
@@ -88,7 +88,7 @@ public final class RequestDispatcher {
         }
     }
 
-    /** What of the request is over its limit, or null. */
+    /** Returns an error message if the request exceeds a size limit, otherwise null. */
     private @Nullable String excess(Request request, byte[] body) {
         if (request.hasRestore()) {
             NodeStatus.StateSize now = report.node().machine().size();
@@ -160,7 +160,7 @@ public final class RequestDispatcher {
                         scan(request.getScan()),
                         request.getScan().getStale(),
                         ClientResponse::page);
-            case BARRIER -> read(arrival, ANYTHING, false, ClientResponse::done);
+            case BARRIER -> read(arrival, BARRIER_QUERY, false, ClientResponse::done);
             case STATUS -> arrival.answer(report.answer());
             case TRANSFER -> transfer(arrival, request.getTransfer().getTarget());
             case CHANGE_MEMBERS ->
@@ -180,7 +180,7 @@ public final class RequestDispatcher {
             case INJECT_FAULTS -> injectFaults(arrival, request.getInjectFaults());
             case MEMBER_MOVED ->
                 arrival.answer(MembershipRequests.moved(
-                        request.getMemberMoved().getMember(), report.node(), whereabouts));
+                        request.getMemberMoved().getMember(), report.node(), addresses));
             case OP_NOT_SET ->
                 throw new IllegalArgumentException(
                         "a request of a kind that is not known to this version");
@@ -200,7 +200,7 @@ public final class RequestDispatcher {
         byte[] encoded = CommandCodec.encode(new Proposal(stamp, command));
         ClientRequest<StateMachine.Result> pending =
                 new ClientRequest<>(arrival, Kind.WRITE, result -> {
-                    served.written(encoded.length);
+                    completions.written(encoded.length);
                     return ClientResponse.written(result);
                 });
         submit(pending, new Input.Propose(encoded, pending));
@@ -246,7 +246,7 @@ public final class RequestDispatcher {
             Function<StateMachine.Answer, ClientResponse> f) {
         ClientRequest<StateMachine.Answer> pending =
                 new ClientRequest<>(arrival, Kind.READ, answer -> {
-                    served.read();
+                    completions.read();
                     return f.apply(answer);
                 });
         submit(pending, new Input.Read(query, stale, pending));

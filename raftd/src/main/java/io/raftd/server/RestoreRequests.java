@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The steps of a restore as they come in. */
+/** Decodes and validates the requests with which a client restores a snapshot, step by step. */
 final class RestoreRequests {
     private RestoreRequests() {}
 
-    /** Throws IllegalArgumentException when it can't be one. */
+    /** Decodes one step. Throws IllegalArgumentException if the step is malformed. */
     static RestoreStep step(io.raftd.protocol.wire.Restore wire, byte[] body) {
         UUID id = Uuids.uuid(wire.getId());
         return switch (wire.getStepCase()) {
@@ -37,8 +37,9 @@ final class RestoreRequests {
     }
 
     /**
-     * Why a restore is not begun while the state is so large, or null. For a while every node holds
-     * the old items and the new ones at once, and what it has accepted it must apply.
+     * Returns an error message if the restore would not fit into the heap, otherwise null. During a
+     * restore, every node holds both the old and the new items. The check must come first, because
+     * a node has to apply every committed entry.
      */
     static @Nullable String excess(io.raftd.protocol.wire.Restore wire, StateSize now) {
         long bytes = wire.getBegin().getBytes();

@@ -17,7 +17,7 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** This node's own snapshots: taken, listed, and read piece by piece. */
+/** Handles client requests to take, list and download snapshots, or to send one to a peer. */
 final class SnapshotRequests {
 
     private SnapshotRequests() {}
@@ -32,7 +32,7 @@ final class SnapshotRequests {
         submit.accept(pending, new Input.TakeSnapshot(enough, pending));
     }
 
-    /** {@code newest}: all that a client may count on. */
+    /** Lists only the newest snapshot, because older ones may be deleted at any time. */
     static ClientResponse list(@Nullable Snapshot newest) {
         SnapshotsListed.Builder listed = SnapshotsListed.newBuilder();
         if (newest != null) {

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A node as it shows itself to operators. */
+/** Builds the response to a status request from the node's status and metrics. */
 public final class StatusReport {
     private final Supplier<NodeStatus> node;
     private final Gauges gauges;
@@ -27,7 +27,7 @@ public final class StatusReport {
     private final String version;
     private final long startedAt = System.nanoTime();
 
-    /** {@code faults}: where they are put into this node, or null where it takes none. */
+    /** Creates the report. {@code faults} is null if fault injection is off. */
     public StatusReport(
             Supplier<NodeStatus> node,
             Gauges gauges,
@@ -117,7 +117,7 @@ public final class StatusReport {
                 && now.membership().configuration().isVoter(m.replica());
     }
 
-    /** What an operator should do next; null when there is nothing. */
+    /** Returns the next step for the operator, or null if no action is needed. */
     public static @Nullable String hint(NodeStatus now) {
         Configuration c = now.membership().configuration();
         Member entry = c == null ? null : c.member(now.self());
@@ -167,7 +167,7 @@ public final class StatusReport {
         }
     }
 
-    /** A node without a cluster says what it supports itself. */
+    /** Adds the feature levels. A node without a cluster reports only its own highest level. */
     private static void addLevel(Status.Builder status, NodeStatus now) {
         Configuration c = now.membership().configuration();
         if (c == null) {
@@ -175,9 +175,9 @@ public final class StatusReport {
             status.setMaxFeatureLevel(own == null ? 0 : own.featureLevel());
             return;
         }
-        FeatureLevelSupport outlook = FeatureLevelSupport.of(c, now.membership().capabilities());
-        status.setFeatureLevel(c.featureLevel()).setMaxFeatureLevel(outlook.highest());
-        for (FeatureLevelSupport.Laggard by : outlook.heldBackBy()) {
+        FeatureLevelSupport support = FeatureLevelSupport.of(c, now.membership().capabilities());
+        status.setFeatureLevel(c.featureLevel()).setMaxFeatureLevel(support.highest());
+        for (FeatureLevelSupport.Laggard by : support.heldBackBy()) {
             status.addHeldBackByBuilder().setNode(by.node()).setFeatureLevel(by.featureLevel());
         }
     }

@@ -1,11 +1,16 @@
 /**
- * What clients and operators ask of a node. A connection's REQUEST frames become inputs of the
- * node, their outcomes RESPONSE frames with the same ids, in whatever order they come. Each request
- * gets exactly one answer, or the end of its connection.
+ * Serves the requests of clients and operators. Each REQUEST frame becomes an input of the node.
+ * Its result is sent as a RESPONSE frame with the same id, possibly out of order. Every request
+ * gets exactly one response, unless its connection closes.
  *
- * <p>Nothing grows without bound: a connection is not read while too many of its requests wait or
- * while it does not take its answers; when all connections together hold too many bytes that nobody
- * takes, reads are turned away with BUSY; and the node turns commands away when its inbox is full.
+ * <p>Three limits bound the memory in use:
+ *
+ * <ul>
+ *   <li>The server stops reading from a client that has too many pending requests or does not read
+ *       its responses.
+ *   <li>Reads fail with BUSY while the unsent responses of all connections are too large.
+ *   <li>The node refuses commands while its inbox is full.
+ * </ul>
  */
 @NullMarked
 package io.raftd.server;

@@ -6,11 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.raftd.metrics.Counters.Counter;
 import org.junit.jupiter.api.Test;
 
+/** Tests that a node's metric counters are independent and only grow. */
 class CountersTest {
     private final Counters counters = new Counters();
 
     @Test
-    void eachCounterGrowsByItself() {
+    void countersAreIndependent() {
         counters.add(Counter.WRITES, 2);
         counters.add(Counter.WRITTEN_BYTES, Integer.MAX_VALUE);
         counters.add(Counter.WRITTEN_BYTES, Integer.MAX_VALUE);
@@ -20,7 +21,7 @@ class CountersTest {
     }
 
     @Test
-    void noCounterShrinks() {
+    void rejectsNegativeAmount() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> counters.add(Counter.READS, -1))
                 .withMessage("READS cannot grow by -1");

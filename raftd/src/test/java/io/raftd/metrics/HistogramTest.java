@@ -10,13 +10,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Tests the percentiles, time windows and concurrent reads of {@link Histogram}. */
 class HistogramTest {
     private static final long WINDOW = 1_000;
 
     private final Histogram histogram = new Histogram(WINDOW);
 
     @Test
-    void nothingRecordedIsAllZero() {
+    void emptySummaryIsAllZero() {
         assertThat(histogram.summary(0)).isEqualTo(new Summary(0, 0, 0, 0, 0, 0));
     }
 
@@ -51,7 +52,7 @@ class HistogramTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void percentilesAreWithinABucketOfTheTruth(long seed) {
+    void percentilesAreAccurateToOneBucket(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         long[] values = random.longs(10_000).map(v -> v >>> (2 + (v & 0x1f))).toArray();
         for (long value : values) {
@@ -71,7 +72,7 @@ class HistogramTest {
     }
 
     @Test
-    void forgetsWhatIsOlderThanThePreviousWindow() {
+    void dropsValuesOlderThanPreviousWindow() {
         histogram.record(-1, 7);
         histogram.record(0, 5);
         assertThat(histogram.summary(WINDOW - 1).count()).isEqualTo(2);
@@ -85,7 +86,7 @@ class HistogramTest {
     }
 
     @Test
-    void anotherThreadSeesEveryRecordedValueInTheEnd() throws InterruptedException {
+    void readerThreadEventuallySeesAllValues() throws InterruptedException {
         Thread writer = new Thread(() -> {
             for (int i = 0; i < 100_000; i++) {
                 histogram.record(0, i % 100);

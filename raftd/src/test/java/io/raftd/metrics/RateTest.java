@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Tests the moving average of events per second that {@link Rate} computes. */
 class RateTest {
     private static final long S = 1_000_000_000;
 
@@ -27,7 +28,7 @@ class RateTest {
 
     @ParameterizedTest
     @ValueSource(longs = {11, 22, 1_000_000})
-    void aPlaceUsedBeforeCountsAfresh(long later) {
+    void reusedSlotStartsAtZero(long later) {
         Rate rate = new Rate(0);
         rate.mark(0, 1_000);
         rate.mark(later * S, 20);

@@ -24,7 +24,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Pipelining, backpressure and time. */
+/** Tests pipelining, backpressure and timeouts on the server's client connections. */
 class ClientConnectionTest {
     private static final byte[] VALUE = new byte[10];
 
@@ -32,7 +32,7 @@ class ClientConnectionTest {
     private final EmbeddedChannel client = server.client();
 
     @Test
-    void answersGoOutAsTheyCome() {
+    void sendsResponsesInCompletionOrder() {
         for (int id = 1; id <= 3; id++) {
             client.writeInbound(frame(id, put(id, "k"), VALUE));
         }
@@ -53,7 +53,7 @@ class ClientConnectionTest {
     }
 
     @Test
-    void aFullInboxIsBusyAtOnceAndNothingIsTaken() {
+    void answersBusyWhenInboxIsFull() {
         server.inboxFull = true;
         client.writeInbound(frame(1, put(1, "k"), VALUE));
         expect(client, 1, ErrorCode.BUSY);
@@ -75,23 +75,23 @@ class ClientConnectionTest {
     }
 
     @Test
-    void whoIsConnectedIsToldWhenTheMembersChange() {
+    void notifiesClientsOfMembershipChange() {
         EmbeddedChannel second = server.client();
         server.pass(100);
         assertThat(next(client)).as("while they are as at its welcome").isNull();
         server.configurationIndex = 20;
         server.pass(100);
         for (EmbeddedChannel each : List.of(client, second)) {
-            Frame told = Objects.requireNonNull(next(each), "nothing was told");
-            assertThat(told.kind()).isEqualTo(FrameKind.WELCOME);
-            assertThat(told.header()).isEqualTo(ServerFixture.WELCOME.toByteArray());
+            Frame update = Objects.requireNonNull(next(each), "nothing was told");
+            assertThat(update.kind()).isEqualTo(FrameKind.WELCOME);
+            assertThat(update.header()).isEqualTo(ServerFixture.WELCOME.toByteArray());
         }
         server.pass(100);
         assertThat(next(client)).as("a second time").isNull();
     }
 
     @Test
-    void anIdThatWaitsCannotBeUsedAgain() {
+    void rejectsIdOfPendingRequest() {
         client.writeInbound(frame(1, put(1, "k"), VALUE));
         assertThatThrownBy(() -> client.writeInbound(frame(1, put(2, "k"), VALUE)))
                 .isInstanceOf(FrameException.class)
@@ -99,7 +99,7 @@ class ClientConnectionTest {
     }
 
     @Test
-    void clientsSendRequestsOnly() {
+    void rejectsFramesOtherThanRequests() {
         assertThatThrownBy(() -> client.writeInbound(
                         Frame.of(FrameKind.MESSAGE, 0, Frame.EMPTY, Frame.EMPTY)))
                 .isInstanceOf(FrameException.class)
@@ -107,7 +107,7 @@ class ClientConnectionTest {
     }
 
     @Test
-    void nothingMoreIsReadWhileTooManyRequestsWait() {
+    void pausesReadingWhileTooManyRequestsArePending() {
         for (int id = 1; id <= ClientConnection.MAX_WAITING; id++) {
             assertThat(client.config().isAutoRead()).isTrue();
             client.writeInbound(frame(id, get("k"), Frame.EMPTY));
@@ -121,7 +121,7 @@ class ClientConnectionTest {
     }
 
     @Test
-    void nothingMoreIsReadWhileTooManyBytesWait() {
+    void pausesReadingWhileTooManyBytesArePending() {
         byte[] large = new byte[1_000_000];
         for (int id = 1; id <= 9; id++) {
             client.writeInbound(frame(id, put(id, "k"), large));
@@ -134,7 +134,7 @@ class ClientConnectionTest {
     }
 
     @Test
-    void aReaderThatDoesNotReadIsNotReadFrom() {
+    void pausesReadingWhileChannelIsNotWritable() {
         setWritable(client, false);
         client.runPendingTasks();
         assertThat(client.config().isAutoRead()).isFalse();
@@ -144,7 +144,7 @@ class ClientConnectionTest {
     }
 
     @Test
-    void largeAnswersThatNobodyTakesTurnIntoBusyButWritesAreAnswered() {
+    void slowClientGetsBusyForLargeReadsButNotForWrites() {
         setWritable(client, false);
         for (int id = 1; id <= 40; id++) {
             client.writeInbound(frame(id, get("k"), Frame.EMPTY));
@@ -172,7 +172,7 @@ class ClientConnectionTest {
     }
 
     @Test
-    void allConnectionsTogetherHoldNoMoreThanTheirShare() {
+    void limitsUnsentBytesAcrossConnections() {
         byte[] large = new byte[1 << 20];
         int held = 0;
         for (int c = 0; c < 10; c++) {
@@ -188,7 +188,7 @@ class ClientConnectionTest {
     }
 
     @Test
-    void whatEndsTheWatchOverTimeIsToldAndNotSwallowed() {
+    void reportsExceptionFromTimeoutCheck() {
         server.pass(100);
         assertThat(server.failures).isEmpty();
         RuntimeException bug = new IllegalStateException("a bug");
@@ -198,14 +198,14 @@ class ClientConnectionTest {
     }
 
     @Test
-    void theWatchOverTimeEndsQuietlyWithTheService() {
+    void closeCancelsTimeoutCheckWithoutError() {
         server.service.close();
         server.pass(100);
         assertThat(server.failures).isEmpty();
     }
 
     @Test
-    void whatTakesTooLongHasAnAnswerThatSaysWhatIsKnown() {
+    void timeoutErrorDependsOnKindOfRequest() {
         client.writeInbound(frame(1, put(1, "k").setTimeoutMs(1), VALUE));
         client.writeInbound(frame(2, get("k").setTimeoutMs(1), Frame.EMPTY));
         client.writeInbound(frame(3, put(2, "k"), VALUE));
@@ -234,7 +234,7 @@ class ClientConnectionTest {
     }
 
     @Test
-    void aConnectionThatTakesNothingForTooLongIsClosed() {
+    void closesConnectionOfClientThatStopsReading() {
         client.writeInbound(frame(1, get("k"), Frame.EMPTY));
         setWritable(client, false);
         server.read(ServerFixture.got(VALUE));
@@ -245,7 +245,7 @@ class ClientConnectionTest {
     }
 
     @Test
-    void outcomesForAClosedConnectionGoNowhere() {
+    void dropsResponsesForClosedConnection() {
         client.writeInbound(frame(1, put(1, "k"), VALUE));
         client.close();
         server.write(new CommandResult.Written(1, false, 0));
@@ -253,9 +253,12 @@ class ClientConnectionTest {
         assertThat(server.service.writesWaiting()).isZero();
     }
 
-    /** Whoever goes away leaves its requests with the node, so they go on counting. */
+    /**
+     * The requests of a disconnected client stay in the node, so they still count towards the
+     * limit.
+     */
     @Test
-    void theNodeIsGivenOnlySoManyRequests() {
+    void limitsPendingRequestsAcrossConnections() {
         int connections = ClientService.MAX_HELD / 1000;
         for (int c = 0; c < connections; c++) {
             EmbeddedChannel visitor = server.client();

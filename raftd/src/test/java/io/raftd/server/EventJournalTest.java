@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The journal between those who tell of events, its disk, and those who ask. */
+/** Tests how a node records events in its journal, and how clients read them. */
 class EventJournalTest {
     private final ServerFixture server = new ServerFixture();
     private final EventJournal journal =
@@ -65,7 +65,7 @@ class EventJournalTest {
         assertThat(event.getNode()).isEqualTo("n1");
         assertThat(event.getTerm()).isEqualTo(7);
         assertThat(event.getTimeMs()).isPositive();
-        assertThat(event.getFieldsList().stream().map(ServerFixture::told))
+        assertThat(event.getFieldsList().stream().map(ServerFixture::describe))
                 .containsExactly(
                         "candidate=n2",
                         "voter=n1",
@@ -78,7 +78,7 @@ class EventJournalTest {
     }
 
     @Test
-    void whatTheDiskDoesNotTakeIsCountedAndTheGapTold() {
+    void recordsNumberOfEventsLostToWriteErrors() {
         journal.accept(new Event.LeaderChanged(1, N1));
         write();
         server.journal.failing = true;
@@ -93,7 +93,7 @@ class EventJournalTest {
     }
 
     @Test
-    void aDiskThatStallsHoldsNobodyUpAndNotMoreThanAMebibyte() {
+    void queuesAtMostOneMebibyteWhileDiskStalls() {
         String text = "x".repeat(1000);
         for (int i = 0; i < 3000; i++) {
             journal.record("storage_fault", 1, Map.of("message", text));
@@ -106,9 +106,11 @@ class EventJournalTest {
         assertThat(types()).hasSize(waiting + 1);
     }
 
-    /** A node that is cut off asks for opinions for ever, and must not fill its journal so. */
+    /**
+     * A partitioned node requests pre-votes endlessly, and these events must not fill its journal.
+     */
     @Test
-    void whatRepeatsIsToldLessAndLess() {
+    void thinsOutRepeatedEvents() {
         for (int i = 0; i < 1000; i++) {
             journal.accept(new Event.ElectionTimeout(3, new LeaderContact(N2, i, false), null));
             journal.accept(new Event.VotesRequested(
@@ -121,7 +123,8 @@ class EventJournalTest {
         assertThat(server.writes).hasSize(3 * 11 + 2);
         write();
         JournalEvent last = written().get(3 * 11 - 1);
-        assertThat(last.getFieldsList().stream().map(ServerFixture::told)).contains("times=512");
+        assertThat(last.getFieldsList().stream().map(ServerFixture::describe))
+                .contains("times=512");
     }
 
     private Response ask(EmbeddedChannel client, EventsRead.Builder read) {
@@ -133,7 +136,7 @@ class EventJournalTest {
     }
 
     @Test
-    void aPageBeginsBehindWhatTheClientHasOfThisNode() {
+    void pageStartsAfterCursorForThisNode() {
         EmbeddedChannel client = server.client();
         journal.accept(new Event.LeaderChanged(1, N1));
         journal.accept(new Event.LeaderChanged(2, N2));
@@ -152,7 +155,7 @@ class EventJournalTest {
     }
 
     @Test
-    void whatIsNoEventIsToldAsAFlaw() {
+    void reportsUndecodableEvent() {
         EmbeddedChannel client = server.client();
         server.journal.events.add(new byte[] {-1});
         EventsPage page = ask(client, EventsRead.newBuilder()).getEvents();
@@ -162,7 +165,7 @@ class EventJournalTest {
     }
 
     @Test
-    void aJournalThatCannotBeReadIsADefiniteFailure() {
+    void readErrorFailsRequest() {
         EmbeddedChannel client = server.client();
         server.journal.failing = true;
         Response answer = ask(client, EventsRead.newBuilder());
@@ -172,7 +175,7 @@ class EventJournalTest {
     }
 
     @Test
-    void moreReadersThanTheDiskServesAreBusy() {
+    void answersBusyWhenTooManyReadsAreQueued() {
         EmbeddedChannel client = server.client();
         for (int id = 1; id <= 17; id++) {
             client.writeInbound(ServerFixture.frame(

@@ -16,7 +16,7 @@ import io.raftd.server.FaultInjection.Link;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Faults are put into a node that takes them, and into no other. */
+/** Tests requests to inject network and disk faults into a node. */
 class FaultRequestsTest {
     private static Faults.Builder cutOff(String node) {
         Faults.Builder faults = Faults.newBuilder().setForceDelayMs(50);
@@ -46,7 +46,7 @@ class FaultRequestsTest {
     }
 
     @Test
-    void aNodeThatWasNotToldToTakeThemRefuses() {
+    void refusesFaultsUnlessInjectionIsEnabled() {
         ServerFixture server = new ServerFixture();
         assertThat(put(server, cutOff("n2"), ErrorCode.REFUSED).getMessage())
                 .isEqualTo("n1 takes no faults: it was started without --enable-fault-injection");
@@ -54,7 +54,7 @@ class FaultRequestsTest {
     }
 
     @Test
-    void oneThatWasShowsWhatIsInForce() {
+    void statusShowsActiveFaults() {
         ServerFixture server = new ServerFixture(true);
         assertThat(status(server).getStatus().getFaults()).isEqualTo(Faults.getDefaultInstance());
         put(server, cutOff("n2"), ErrorCode.OK);
@@ -68,7 +68,7 @@ class FaultRequestsTest {
     }
 
     @Test
-    void whatCanNotBeIsRefusedWhole() {
+    void invalidRequestInjectsNothing() {
         ServerFixture server = new ServerFixture(true);
         assertThat(put(server, cutOff("n1"), ErrorCode.INVALID).getMessage())
                 .isEqualTo("n1 has no link to itself");
@@ -85,7 +85,7 @@ class FaultRequestsTest {
     }
 
     @Test
-    void theLogSaysWhichWayNothingGoes() {
+    void descriptionNamesBlockedDirection() {
         assertThat(new FaultInjection.Faults(
                         Map.of(
                                 "n2", new Link(true, false, 0),

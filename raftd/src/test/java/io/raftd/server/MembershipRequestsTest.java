@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each change of members: what the node gets, and what the operator gets. */
+/** Tests how the server decodes membership requests for the node, and encodes the results. */
 class MembershipRequestsTest {
     private static final UUID DISK = new UUID(30, 31);
     private static final Member N3 = new Member(new ReplicaId("n3", DISK), "127.0.0.1:7003");
@@ -49,8 +49,11 @@ class MembershipRequestsTest {
         client.writeInbound(frame(1, Request.newBuilder().setChangeMembers(change), Frame.EMPTY));
     }
 
-    /** What the node was given; it refuses it. */
-    private Input.ChangeMembers taken(ChangeMembers.Builder change) {
+    /**
+     * Sends a request and returns the input that reaches the node. The request is then refused,
+     * which frees its id.
+     */
+    private Input.ChangeMembers submit(ChangeMembers.Builder change) {
         ask(change);
         Input.ChangeMembers input = (Input.ChangeMembers) server.inputs.remove();
         input.reply().refused(new Refusal(Reason.BUSY, "busy", null));
@@ -60,7 +63,7 @@ class MembershipRequestsTest {
     }
 
     private MembershipChange change(ChangeMembers.Builder change) {
-        return taken(change).change();
+        return submit(change).change();
     }
 
     private static ChangeMembers.Builder any() {
@@ -88,7 +91,7 @@ class MembershipRequestsTest {
     }
 
     @Test
-    void whereAMemberIsNowCanBeSaidWhileNobodyLeads() {
+    void acceptsAddressOverrideOnlyWithoutLeader() {
         moved("n2", "127.0.0.1:9");
         assertThat(expect(client, 1, ErrorCode.REFUSED).getMessage())
                 .isEqualTo("n1 leads: raftctl member update n2 127.0.0.1:9");
@@ -105,7 +108,7 @@ class MembershipRequestsTest {
     }
 
     @Test
-    void eachChangeHasItsInput() {
+    void decodesEveryKindOfChange() {
         assertThat(change(any().setAddLearner(AddLearner.newBuilder().setMember(info()))))
                 .isEqualTo(new MembershipChange.AddLearner(N3, false));
         assertThat(change(any().setAddLearner(
@@ -138,12 +141,12 @@ class MembershipRequestsTest {
     }
 
     @Test
-    void theConditionsAreHandedOn() {
-        Input.ChangeMembers plain = taken(any().setPromote(wire("n2")));
+    void passesOptionsToNode() {
+        Input.ChangeMembers plain = submit(any().setPromote(wire("n2")));
         assertThat(plain.ifConfig()).isNull();
         assertThat(plain.dryRun()).isFalse();
         assertThat(plain.force()).isFalse();
-        Input.ChangeMembers full = taken(
+        Input.ChangeMembers full = submit(
                 any().setPromote(wire("n2")).setIfConfig(0).setDryRun(true).setForce(true));
         assertThat(full.ifConfig()).isZero();
         assertThat(full.dryRun()).isTrue();
@@ -151,7 +154,7 @@ class MembershipRequestsTest {
     }
 
     @Test
-    void theOutcomeIsToldInFull() {
+    void encodesAllFieldsOfOutcome() {
         ask(any().setPromote(wire("n3")));
         Input.ChangeMembers input = (Input.ChangeMembers) server.inputs.remove();
         Member voter = new Member(ServerFixture.N1, "127.0.0.1:7001");
@@ -190,7 +193,7 @@ class MembershipRequestsTest {
         "NOT_LEADER,NOT_LEADER,4",
         "UNKNOWN,UNKNOWN_OUTCOME,10"
     })
-    void aRefusalHasItsExitCode(Reason reason, ErrorCode code, int exit) {
+    void mapsRefusalsToExitCodes(Reason reason, ErrorCode code, int exit) {
         ask(any().setPromote(wire("n2")));
         Input.ChangeMembers input = (Input.ChangeMembers) server.inputs.remove();
         input.reply().refused(new Refusal(reason, "because", null));
@@ -200,7 +203,7 @@ class MembershipRequestsTest {
     }
 
     @Test
-    void aChangeThatTakesTooLongIsOfUnknownFate() {
+    void outcomeIsUnknownAfterTimeout() {
         client.writeInbound(frame(
                 1,
                 Request.newBuilder().setTimeoutMs(1).setChangeMembers(any().setPromote(wire("n2"))),
@@ -211,7 +214,7 @@ class MembershipRequestsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "-n", "n 1", "n/1"})
-    void aNameThatNoNodeHasIsInvalid(String node) {
+    void rejectsInvalidNodeId(String node) {
         assertRejected(any().setRemove(wire(node)));
         assertRejected(
                 any().setAddLearner(AddLearner.newBuilder().setMember(info().setNode(node))));
@@ -219,7 +222,7 @@ class MembershipRequestsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "here", "here:0", ":7001", "h\u00f6r:1"})
-    void anAddressThatNobodyHasIsInvalid(String address) {
+    void rejectsInvalidAddress(String address) {
         assertRejected(
                 any().setUpdate(Update.newBuilder().setMember(wire("n2")).setAddress(address)));
         assertRejected(
@@ -227,7 +230,7 @@ class MembershipRequestsTest {
     }
 
     @Test
-    void whatElseMakesNoSense() {
+    void rejectsMalformedRequests() {
         assertRejected(any());
         assertRejected(any().setAddLearner(AddLearner.newBuilder().setMember(info().clearDisk())));
         assertRejected(

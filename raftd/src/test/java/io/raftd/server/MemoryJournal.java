@@ -2,12 +2,11 @@ package io.raftd.server;
 
 import io.raftd.node.journal.Journal;
 import io.raftd.node.journal.JournalPage;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A journal in memory, whose disk fails while a test says so. */
+/** An in-memory event journal for tests. Reads and writes fail while {@link #failing} is set. */
 final class MemoryJournal implements Journal {
     final List<byte[]> events = new ArrayList<>();
     boolean failing;

@@ -48,7 +48,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each kind of request: what the node gets, and what the client gets. */
+/**
+ * Tests how the server decodes each kind of client request for the node, and encodes the result.
+ */
 class RequestDispatcherTest {
     private static final byte[] KEY = {'k'};
     private static final byte[] VALUE = {'v', 'v'};
@@ -61,7 +63,7 @@ class RequestDispatcherTest {
     }
 
     @Test
-    void putWithItsSession() {
+    void proposesPutWithItsSession() {
         ask(put(7, "k"), VALUE);
         assertThat(server.proposed().command())
                 .usingRecursiveComparison()
@@ -75,7 +77,7 @@ class RequestDispatcherTest {
     }
 
     @Test
-    void delete() {
+    void proposesDelete() {
         ask(withSession(1).setDelete(Delete.newBuilder().setKey(bytes("k"))), Frame.EMPTY);
         assertThat(server.proposed().command())
                 .usingRecursiveComparison()
@@ -85,7 +87,7 @@ class RequestDispatcherTest {
     }
 
     @Test
-    void increment() {
+    void proposesIncrement() {
         ask(
                 withSession(1)
                         .setIncrement(Increment.newBuilder().setKey(bytes("k")).setBy(-3)),
@@ -98,7 +100,7 @@ class RequestDispatcherTest {
     }
 
     @Test
-    void compareAndSet() {
+    void proposesCompareAndSet() {
         assertCompares(
                 CompareAndSet.newBuilder().setValue(bytes("old")),
                 new Command.Expect.Value(new byte[] {'o', 'l', 'd'}));
@@ -119,7 +121,7 @@ class RequestDispatcherTest {
 
     @ParameterizedTest
     @EnumSource(CommandResult.Rejected.class)
-    void rejectedWritesAreDefinite(CommandResult.Rejected rejected) {
+    void rejectedWriteHasKnownOutcome(CommandResult.Rejected rejected) {
         ask(put(1, "k"), VALUE);
         server.write(rejected);
         Response response = ServerFixture.response(Objects.requireNonNull(next(client)));
@@ -129,7 +131,7 @@ class RequestDispatcherTest {
     }
 
     @Test
-    void getFound() {
+    void getReturnsValueAndRevision() {
         ask(get("k"), Frame.EMPTY);
         Input.Read read = (Input.Read) Objects.requireNonNull(server.inputs.peek());
         assertThat(read.stale()).isFalse();
@@ -143,7 +145,7 @@ class RequestDispatcherTest {
     }
 
     @Test
-    void getAbsentAndStale() {
+    void staleGetReportsMissingKey() {
         ask(
                 Request.newBuilder().setGet(Get.newBuilder().setKey(bytes("k")).setStale(true)),
                 Frame.EMPTY);
@@ -155,7 +157,7 @@ class RequestDispatcherTest {
     }
 
     @Test
-    void scan() {
+    void scanReturnsPage() {
         ask(
                 Request.newBuilder()
                         .setScan(Scan.newBuilder()
@@ -175,7 +177,7 @@ class RequestDispatcherTest {
     }
 
     @Test
-    void barrier() {
+    void barrierIsLinearizableReadWithoutResult() {
         ask(Request.newBuilder().setBarrier(Barrier.getDefaultInstance()), Frame.EMPTY);
         assertThat(((Input.Read) Objects.requireNonNull(server.inputs.peek())).stale())
                 .isFalse();
@@ -185,7 +187,7 @@ class RequestDispatcherTest {
     }
 
     @Test
-    void status() {
+    void statusReportsAllFields() {
         server.diskFull = true;
         ask(Request.newBuilder().setStatus(StatusQuery.getDefaultInstance()), Frame.EMPTY);
         assertThat(server.inputs).isEmpty();
@@ -217,7 +219,7 @@ class RequestDispatcherTest {
     }
 
     @Test
-    void transfer() {
+    void transferReportsNewLeaderAndTerm() {
         ask(Request.newBuilder().setTransfer(Transfer.newBuilder().setTarget("n2")), Frame.EMPTY);
         Input.TransferLeadership transfer = (Input.TransferLeadership) server.inputs.remove();
         assertThat(transfer.target()).isEqualTo("n2");
@@ -232,7 +234,7 @@ class RequestDispatcherTest {
     }
 
     @Test
-    void logReadAndVerify() {
+    void readsAndVerifiesLog() {
         Entry genesis = Entry.genesis(
                 new UUID(1, 2),
                 Configuration.of(List.of(new Member(ServerFixture.N1, "127.0.0.1:1"))),
@@ -270,7 +272,7 @@ class RequestDispatcherTest {
     }
 
     @Test
-    void logStats() {
+    void reportsLogStatistics() {
         ask(Request.newBuilder().setLogStats(LogStats.getDefaultInstance()), Frame.EMPTY);
         Response response = expect(client, 1, ErrorCode.OK);
         assertThat(response.getLogStats().getAppliedIndex()).isEqualTo(17);
@@ -279,7 +281,7 @@ class RequestDispatcherTest {
 
     @ParameterizedTest
     @EnumSource(Refusal.Reason.class)
-    void refusalsKeepTheirMeaning(Refusal.Reason reason) {
+    void mapsRefusalsToErrorCodes(Refusal.Reason reason) {
         ask(put(1, "k"), VALUE);
         Member leader = new Member(ServerFixture.N2, "127.0.0.1:7002");
         ((Input.Propose) server.inputs.remove())
@@ -298,16 +300,16 @@ class RequestDispatcherTest {
     }
 
     @Test
-    void limits() {
+    void enforcesKeyAndValueLimits() {
         String key = "k".repeat(4096);
-        assertTaken(put(1, key), new byte[MAX_REQUEST - 4096]);
+        assertAccepted(put(1, key), new byte[MAX_REQUEST - 4096]);
         assertRejected(ErrorCode.TOO_LARGE, put(1, key), new byte[MAX_REQUEST - 4095]);
         assertRejected(ErrorCode.TOO_LARGE, put(1, key + "k"), VALUE);
         assertRejected(ErrorCode.TOO_LARGE, get(key + "k"), Frame.EMPTY);
         assertRejected(ErrorCode.INVALID, put(1, ""), VALUE);
         assertRejected(ErrorCode.INVALID, get(""), Frame.EMPTY);
         CompareAndSet.Builder swap = CompareAndSet.newBuilder().setKey(bytes("k"));
-        assertTaken(
+        assertAccepted(
                 withSession(1)
                         .setCompareAndSet(
                                 swap.setValue(ByteString.copyFrom(new byte[MAX_REQUEST - 1]))),
@@ -321,7 +323,7 @@ class RequestDispatcherTest {
     }
 
     @Test
-    void whatMakesNoSense() {
+    void rejectsMalformedRequests() {
         assertRejected(ErrorCode.INVALID, Request.newBuilder(), Frame.EMPTY);
         assertRejected(ErrorCode.INVALID, put(1, "k").clearSession(), VALUE);
         Session.Builder stale = Session.newBuilder().setSequence(1).setFirstIncomplete(2);
@@ -340,7 +342,7 @@ class RequestDispatcherTest {
         expect(client, 1, ErrorCode.INVALID);
     }
 
-    private void assertTaken(Request.Builder request, byte[] body) {
+    private void assertAccepted(Request.Builder request, byte[] body) {
         ask(request, body);
         assertThat(server.inputs).hasSize(1);
         server.write(new CommandResult.Written(1, false, 0));

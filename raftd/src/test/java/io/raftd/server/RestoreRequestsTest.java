@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each step of a restore: what the node gets, and what the operator gets. */
+/** Tests how the server decodes and validates the steps of a snapshot restore. */
 class RestoreRequestsTest {
     private static final UUID ID = new UUID(7, 8);
 
@@ -56,9 +56,11 @@ class RestoreRequestsTest {
         assertThat(response.getWritten().getExisted()).isTrue();
     }
 
-    /** Else every node would run out of memory in the middle, and again at each start. */
+    /**
+     * Otherwise every node would run out of memory during the restore, and again at each restart.
+     */
     @Test
-    void whatWouldNotFitIntoTheHeapIsNotBegun() {
+    void refusesRestoreThatDoesNotFitIntoHeap() {
         Restore.Begin.Builder begin = Restore.Begin.newBuilder().setBytes(300L << 20);
         Restore wire = step().setBegin(begin).build();
         assertThat(RestoreRequests.excess(wire, size(100, 300, 200))).isNull();
@@ -75,7 +77,7 @@ class RestoreRequestsTest {
     }
 
     @Test
-    void everyStepIsAWriteOfItsSession() {
+    void proposesEachStepWithItsSession() {
         Restore.Begin begin = Restore.Begin.newBuilder()
                 .setItems(2)
                 .setBytes(300)
@@ -97,7 +99,7 @@ class RestoreRequestsTest {
     }
 
     @Test
-    void whatIsNoStepIsInvalid() {
+    void rejectsMalformedSteps() {
         List<Restore.Builder> steps = List.of(
                 step(),
                 step().setBegin(Restore.Begin.newBuilder().setItems(-1)),
@@ -122,7 +124,7 @@ class RestoreRequestsTest {
     }
 
     @Test
-    void whatIsTooLargeIsSaidToBe() {
+    void rejectsOversizedKeyOrBatch() {
         ask(batch(List.of("k".repeat(4097)), 2), new byte[2]);
         expect(client, 1, ErrorCode.TOO_LARGE);
         byte[] most = new byte[ServerFixture.MAX_REQUEST];
@@ -133,7 +135,7 @@ class RestoreRequestsTest {
 
     @ParameterizedTest
     @EnumSource(CommandResult.NotRestored.class)
-    void refusedStepsAreDefinite(CommandResult.NotRestored refused) {
+    void refusedStepHasKnownOutcome(CommandResult.NotRestored refused) {
         ask(step().setCommit(Restore.Commit.getDefaultInstance()), Frame.EMPTY);
         server.write(refused);
         Response response = ServerFixture.response(Objects.requireNonNull(next(client)));

@@ -42,7 +42,10 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A client service before a node that does nothing until a test says so. */
+/**
+ * A real {@link ClientService} in front of a fake node. Tests inspect the inputs that reach the
+ * node, and supply its answers.
+ */
 final class ServerFixture {
     static final int MAX_REQUEST = 1 << 20;
     static final ReplicaId N1 = new ReplicaId("n1", new UUID(10, 11));
@@ -52,13 +55,13 @@ final class ServerFixture {
             .addMembers(MemberInfo.newBuilder().setNode("n2"))
             .build();
 
-    /** What the node was given and has not answered. */
+    /** The inputs that the node has received but not answered. */
     final ArrayDeque<Input> inputs = new ArrayDeque<>();
 
-    /** Where members have been said to be. */
+    /** The new addresses that clients have reported for n2. */
     final List<String> moves = new ArrayList<>();
 
-    /** What the journal's thread has yet to do. */
+    /** The queued tasks of the event journal's thread. */
     final ArrayDeque<Runnable> writes = new ArrayDeque<>();
 
     final MemoryJournal journal = new MemoryJournal();
@@ -69,7 +72,7 @@ final class ServerFixture {
     @Nullable
     ReplicaId leader = N1;
 
-    /** Put into the node, or null while it takes none. */
+    /** The injected faults, or null if none have been injected. */
     FaultInjection.@Nullable Faults injected;
 
     private final @Nullable FaultInjection faults;
@@ -88,7 +91,7 @@ final class ServerFixture {
     }
 
     ServerFixture(boolean takesFaults) {
-        faults = takesFaults ? new KeptFaults() : null;
+        faults = takesFaults ? new RecordedFaults() : null;
         StatusReport report = new StatusReport(this::status, new FixedGauges(), faults, "1.2.3");
         RequestDispatcher requests = new RequestDispatcher(
                 input -> !inboxFull && inputs.add(input),
@@ -96,12 +99,12 @@ final class ServerFixture {
                 new EventJournal(N1, journal, writes::add, Runnable::run),
                 this::moved,
                 MAX_REQUEST,
-                new CountingServed());
+                new CountingListener());
         service = new ClientService(
                 loop.eventLoop(), this::status, () -> WELCOME, requests, failures::add);
     }
 
-    private final class CountingServed implements RequestDispatcher.Served {
+    private final class CountingListener implements RequestDispatcher.CompletionListener {
         @Override
         public void read() {
             served++;
@@ -114,7 +117,7 @@ final class ServerFixture {
         }
     }
 
-    private final class KeptFaults implements FaultInjection {
+    private final class RecordedFaults implements FaultInjection {
         @Override
         public Faults active() {
             return injected == null ? new Faults(Map.of(), 0) : injected;
@@ -130,7 +133,7 @@ final class ServerFixture {
         return new EmbeddedChannel(service.connection());
     }
 
-    /** Lets so much time pass for what the service does by itself. */
+    /** Advances the event loop's clock and runs the timers that are due. */
     void pass(long ms) {
         loop.advanceTimeBy(ms, TimeUnit.MILLISECONDS);
         loop.runScheduledPendingTasks();
@@ -223,8 +226,8 @@ final class ServerFixture {
         }
     }
 
-    /** A field of an event, and its value. */
-    static String told(JournalEvent.Field field) {
+    /** Formats a field of an event as {@code name=value}. */
+    static String describe(JournalEvent.Field field) {
         Object value = switch (field.getValueCase()) {
             case TEXT -> field.getText();
             case NUMBER -> field.getNumber();
@@ -260,13 +263,13 @@ final class ServerFixture {
         return ByteString.copyFromUtf8(text);
     }
 
-    /** The oldest command that the node holds, as it is in the log. */
+    /** Decodes the oldest unanswered command. */
     Proposal proposed() {
         Input.Propose propose = (Input.Propose) Objects.requireNonNull(inputs.peek());
         return CommandCodec.decode(propose.command(), 0, propose.command().length);
     }
 
-    /** The node answers its oldest command, or read, and the turn ends. */
+    /** Answers the oldest command and flushes the response. */
     void write(CommandResult result) {
         ((Input.Propose) inputs.remove()).reply().done(result);
         service.flush();
@@ -294,7 +297,7 @@ final class ServerFixture {
         }
     }
 
-    /** The next answer has this id and code. */
+    /** Asserts that the next response has this id and code, and returns it. */
     static Response expect(EmbeddedChannel client, long id, ErrorCode code) {
         Frame frame = Objects.requireNonNull(next(client), "no answer");
         Response response = response(frame);

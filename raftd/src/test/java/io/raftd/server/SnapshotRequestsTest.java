@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Snapshots between the wire and the node. */
+/** Tests how the server handles requests to take, list, read and send snapshots. */
 class SnapshotRequestsTest {
     private static final SnapshotInfo INFO = SnapshotInfo.newBuilder()
             .setIndex(12)
@@ -67,7 +67,7 @@ class SnapshotRequestsTest {
     }
 
     @Test
-    void sendByTheLeader() {
+    void passesSendRequestToNode() {
         UUID disk = new UUID(3, 4);
         ask(Request.newBuilder()
                 .setSnapshotSend(
@@ -89,7 +89,7 @@ class SnapshotRequestsTest {
     }
 
     @Test
-    void take() {
+    void takeReturnsSnapshotInfo() {
         Input.TakeSnapshot take = taken(7);
         assertThat(take.enough()).isEqualTo(7);
         take.reply().done(newest(server.status()));
@@ -98,7 +98,7 @@ class SnapshotRequestsTest {
     }
 
     @Test
-    void withoutAnIndexNoSnapshotThatIsThereWillDo() {
+    void takeWithoutIndexAsksForCurrentState() {
         assertThat(taken(0).enough()).isEqualTo(Long.MAX_VALUE);
         ServerFixture other = new ServerFixture();
         EmbeddedChannel channel = other.client();
@@ -111,7 +111,7 @@ class SnapshotRequestsTest {
     }
 
     @Test
-    void whatTakesLongMayBeAskedForAgain() {
+    void timeoutAnswersBusySoClientCanRetry() {
         taken(7);
         server.service.sweep(System.nanoTime() + TimeUnit.SECONDS.toNanos(6));
         assertThat(expect(client, 1, ErrorCode.BUSY).getMessage()).contains("at work");
@@ -121,7 +121,7 @@ class SnapshotRequestsTest {
     }
 
     @Test
-    void aFailureIsTold() {
+    void reportsFailureToTakeSnapshot() {
         taken(7).reply().refused(new Refusal(Reason.FAILED, "no snapshot was taken: full", null));
         server.service.flush();
         assertThat(expect(client, 1, ErrorCode.FAILED).getMessage())
@@ -129,7 +129,7 @@ class SnapshotRequestsTest {
     }
 
     @Test
-    void list() {
+    void listsNewestSnapshot() {
         ask(Request.newBuilder().setSnapshotList(SnapshotList.getDefaultInstance()));
         assertThat(server.inputs).isEmpty();
         assertThat(expect(client, 1, ErrorCode.OK).getSnapshotsListed().getSnapshotsList())
@@ -141,7 +141,7 @@ class SnapshotRequestsTest {
     }
 
     @Test
-    void read() {
+    void readReturnsRequestedRange() {
         Input.ReadSnapshot read = read(
                 SnapshotRead.newBuilder().setIndex(12).setTerm(2).setOffset(300).setMaxBytes(100));
         assertThat(read.index()).isEqualTo(12);
@@ -156,7 +156,7 @@ class SnapshotRequestsTest {
     }
 
     @Test
-    void aPieceIsAtMostAMebibyte() {
+    void limitsChunkToOneMebibyte() {
         for (int asked : new int[] {(1 << 20) + 1, Integer.MAX_VALUE, -1}) {
             Input.ReadSnapshot read = read(SnapshotRead.newBuilder().setMaxBytes(asked));
             assertThat(read.maxBytes()).isEqualTo(1 << 20);
