@@ -57,7 +57,7 @@
  *   <li>If it says "rebuilding", a damaged or missing log may be restarted after the newest intact
  *       snapshot. {@link io.raftd.storage.LogRebuild} sets this flag durably before it deletes
  *       anything. The last write of the catch-up clears the flag. The replica does not vote in
- *       between, so it never acts as if it had not acknowledged the lost entries.
+ *       between, so it cannot help elect a leader that lacks the lost entries.
  *   <li>If it says "removed", the whole directory is unusable. This is deliberate, because a
  *       replica that the cluster has removed must never come back.
  * </ul>
@@ -77,9 +77,9 @@
  *
  * <p>A batch holds all entries that were waiting for the disk. It takes one write and one fsync.
  * The write goes into space that was zeroed and fsynced earlier, so the fsync has no metadata to
- * write. The zeros are really written, because an fsync would have to convert space that was only
- * reserved. Large batches skip this preallocation, because writing every byte twice would cost more
- * than it saves.
+ * write. The log writes real zeros instead of reserving unwritten extents, which an fsync would
+ * have to convert. Large batches skip this preallocation, because writing every byte twice would
+ * cost more than it saves.
  *
  * <p>Preallocation also keeps a few megabytes available for pending writes when the disk fills up.
  * This does not work on copy-on-write and network file systems, which allocate new space for every

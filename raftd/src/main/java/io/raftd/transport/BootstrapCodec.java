@@ -26,12 +26,13 @@ final class BootstrapCodec {
     private BootstrapCodec() {}
 
     static Frame encode(BootstrapMessage message) {
-        if (message instanceof BootstrapMessage.Bootstrapped formed) {
-            Entry genesis = formed.genesis();
+        if (message instanceof BootstrapMessage.Bootstrapped bootstrapped) {
+            Entry genesis = bootstrapped.genesis();
             byte[] body = new byte[genesis.length()];
             System.arraycopy(genesis.buffer(), genesis.offset(), body, 0, body.length);
-            Born wire =
-                    Born.newBuilder().setCluster(Uuids.bytes(formed.cluster())).build();
+            Born wire = Born.newBuilder()
+                    .setCluster(Uuids.bytes(bootstrapped.cluster()))
+                    .build();
             return frame(Birth.newBuilder().setBorn(wire).build(), body);
         }
         if (message instanceof BootstrapMessage.Admitted admitted) {
@@ -66,7 +67,7 @@ final class BootstrapCodec {
             Birth wire = Birth.parseFrom(frame.header());
             return switch (wire.getKindCase()) {
                 case GREETING -> greeting(wire.getGreeting(), from, address);
-                case BORN -> formed(wire.getBorn(), frame.body(), from, address);
+                case BORN -> bootstrapped(wire.getBorn(), frame.body(), from, address);
                 case ADMITTED -> admitted(wire.getAdmitted(), from, address);
                 case KIND_NOT_SET ->
                     throw new IllegalArgumentException(
@@ -97,7 +98,8 @@ final class BootstrapCodec {
                 ReplicaIdCodec.replica(admitted.getNode(), admitted.getDisk()));
     }
 
-    private static BootstrapMessage formed(Born wire, byte[] body, ReplicaId from, String address) {
+    private static BootstrapMessage bootstrapped(
+            Born wire, byte[] body, ReplicaId from, String address) {
         UUID cluster = Uuids.uuid(wire.getCluster());
         Entry genesis = RecordCodec.at(body, 0);
         if (genesis.length() != body.length) {

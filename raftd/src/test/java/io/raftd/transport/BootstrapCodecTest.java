@@ -39,10 +39,12 @@ class BootstrapCodecTest {
         Entry genesis = SampleMessages.genesis();
         Frame frame = BootstrapCodec.encode(new BootstrapMessage.Bootstrapped(
                 SampleMessages.N1, ADDRESS, SampleMessages.CLUSTER, genesis));
-        BootstrapMessage.Bootstrapped formed = (BootstrapMessage.Bootstrapped) decoded(frame);
-        assertThat(formed.cluster()).isEqualTo(SampleMessages.CLUSTER);
+        BootstrapMessage.Bootstrapped bootstrapped = (BootstrapMessage.Bootstrapped) decoded(frame);
+        assertThat(bootstrapped.cluster()).isEqualTo(SampleMessages.CLUSTER);
         assertThat(Arrays.copyOfRange(
-                        formed.genesis().buffer(), formed.genesis().offset(), genesis.length()))
+                        bootstrapped.genesis().buffer(),
+                        bootstrapped.genesis().offset(),
+                        genesis.length()))
                 .isEqualTo(Arrays.copyOfRange(genesis.buffer(), 0, genesis.length()));
     }
 
@@ -74,12 +76,12 @@ class BootstrapCodecTest {
                         .setDisk(ByteString.copyFrom(new byte[16])));
         assertBad(frame(badName, Frame.EMPTY), "no space");
         assertBad(frame(Birth.newBuilder(), Frame.EMPTY), "not known to this version");
-        Birth.Builder formed = Birth.newBuilder();
-        formed.getBornBuilder().setCluster(Uuids.bytes(SampleMessages.CLUSTER));
-        assertBad(frame(formed, Frame.EMPTY), "cut off");
+        Birth.Builder bootstrapped = Birth.newBuilder();
+        bootstrapped.getBornBuilder().setCluster(Uuids.bytes(SampleMessages.CLUSTER));
+        assertBad(frame(bootstrapped, Frame.EMPTY), "cut off");
         Entry genesis = SampleMessages.genesis();
         assertBad(
-                frame(formed, Arrays.copyOf(genesis.buffer(), genesis.length() + 1)),
+                frame(bootstrapped, Arrays.copyOf(genesis.buffer(), genesis.length() + 1)),
                 "more than one entry");
     }
 
