@@ -32,6 +32,7 @@ import io.raftd.transport.HandshakeInfo;
 import io.raftd.transport.Listener;
 import io.raftd.transport.PeerLinks;
 import io.raftd.transport.Sockets;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -135,15 +136,12 @@ final class Daemon {
         ExecutorService background =
                 Executors.newSingleThreadExecutor(DaemonThreads.named("raftd-bg"));
         NodeOptions options = options(config, opened.recovered().cluster() != null);
-        HandshakeInfo local = new HandshakeInfo(
-                this::status, version, config.limits().maxRequest(), options.capabilities());
+        int maxRequest = config.limits().maxRequest();
+        Duration timeout = config.timing().electionTimeout();
+        HandshakeInfo local =
+                new HandshakeInfo(this::status, version, maxRequest, options.capabilities());
         links = new PeerLinks(
-                sockets,
-                background,
-                local,
-                config.timing().electionTimeout().toMillis(),
-                peerEvents(),
-                this.fatal);
+                sockets, background, local, timeout.toMillis(), peerEvents(), this.fatal);
         InjectedFaults faults = instruments.faults();
         if (faults != null) {
             links.inject(faults.links());
@@ -165,22 +163,13 @@ final class Daemon {
                 opened.recovered(), options, new Random()::nextLong, ports, System.nanoTime());
         nodeLoop = new NodeLoop(loop, node, this::afterTurn, this.fatal);
         StatusReport report = new StatusReport(this::status, metrics, faults, version);
-        clients = new ClientService(
-                loop,
-                this::status,
-                local::welcome,
-                new RequestDispatcher(
-                        nodeLoop,
-                        report,
-                        journal,
-                        links::moved,
-                        config.limits().maxRequest(),
-                        metrics),
-                this.fatal);
+        RequestDispatcher requests =
+                new RequestDispatcher(nodeLoop, report, journal, links::moved, maxRequest, metrics);
+        clients = new ClientService(loop, this::status, local::welcome, requests, this.fatal);
         Identity.Parent parent = storage.parent();
         AddressClaim claim = new AddressClaim(parent == null ? null : parent.cluster());
         listener = new Listener(sockets, local, links, nodeLoop, admission(config), claim);
-        slowDisk = new SlowDiskDetector(instruments.fsyncs(), config.timing().electionTimeout());
+        slowDisk = new SlowDiskDetector(instruments.fsyncs(), timeout);
         this.version = version;
         notes = opened.notes();
         notes.forEach(log::warn);

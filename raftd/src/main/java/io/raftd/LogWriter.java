@@ -13,7 +13,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -77,14 +76,16 @@ final class LogWriter extends UnsynchronizedAppenderBase<ILoggingEvent> {
     }
 
     private void run() {
-        Runnable next = take();
-        while (next != null) {
-            next.run();
-            long lost = dropped.getAndSet(0);
-            if (lost > 0) {
-                write(format.line(dropped(lost)));
+        try {
+            while (true) {
+                queue.take().run();
+                long lost = dropped.getAndSet(0);
+                if (lost > 0) {
+                    write(format.line(dropped(lost)));
+                }
             }
-            next = take();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
@@ -98,15 +99,6 @@ final class LogWriter extends UnsynchronizedAppenderBase<ILoggingEvent> {
                 message,
                 null,
                 null);
-    }
-
-    /** Waits for the next task. Returns null on an interrupt, which is not expected. */
-    private @Nullable Runnable take() {
-        try {
-            return queue.take();
-        } catch (InterruptedException e) {
-            return null;
-        }
     }
 
     private void write(String line) {

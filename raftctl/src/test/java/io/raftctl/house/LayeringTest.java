@@ -33,6 +33,7 @@ import io.raftctl.cli.CodedException;
 import io.raftctl.cli.SystemTerminal;
 import io.raftctl.cli.Verb;
 import io.raftctl.house.Sources.Source;
+import io.raftd.client.view.Quorum;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Map;
@@ -323,6 +324,10 @@ class LayeringTest {
     private static DescribedPredicate<JavaClass> allowedFor(String layer) {
         if (layer.equals(RAFTCTL)) {
             return VERBS.or(in(CLI, OUTPUT, PROTOCOL));
+        }
+        if (layer.equals(NODE) || layer.equals(SERVER)) {
+            // Quorum is the only type of the client library that the daemon may use.
+            return in(LAYERS.getOrDefault(layer, Set.of())).or(belongToAnyOf(Quorum.class));
         }
         return isVerbLayer(layer)
                 ? in(FOR_ALL_VERBS).or(in(FOR_SOME_VERBS.getOrDefault(layer, Set.of())))

@@ -147,16 +147,13 @@ final class Bootstrap {
     private Target formCluster(long wallMillis, UUID cluster) {
         List<Member> members = new ArrayList<>();
         for (Listed l : options.bootstrap()) {
-            ReplicaId replica = l.node().equals(self.node()) ? self : heardFrom(l.node());
+            ReplicaId replica = l.node().equals(self.node())
+                    ? self
+                    : Objects.requireNonNull(heard.get(l.node())).from();
             members.add(new Member(replica, l.address()));
         }
         Entry genesis = Entry.genesis(cluster, Configuration.of(members), wallMillis);
         return new Target(cluster, genesis);
-    }
-
-    private ReplicaId heardFrom(String node) {
-        return Objects.requireNonNull(heard.get(node), "no greeting from " + node)
-                .from();
     }
 
     long nextTurn() {

@@ -477,12 +477,8 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
     }
 
     private @Nullable Member voterNamed(String node) {
-        for (Member m : current.voters()) {
-            if (m.replica().node().equals(node)) {
-                return m;
-            }
-        }
-        return null;
+        List<Member> found = membersNamed(new Name(node, null));
+        return found.isEmpty() || isLearner(found.get(0)) ? null : found.get(0);
     }
 
     private boolean isLearner(Member m) {

@@ -13,6 +13,7 @@ import io.raftd.raft.Configuration;
 import io.raftd.raft.Event.RoleName;
 import io.raftd.raft.Member;
 import io.raftd.raft.ReplicaId;
+import io.raftd.raft.Snapshot;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
@@ -55,6 +56,8 @@ public final class StatusReport {
     ClientResponse answer() {
         NodeStatus now = node.get();
         NodeStatus.LogPosition log = now.log();
+        NodeStatus.Membership members = now.membership();
+        Snapshot snapshot = now.snapshots().newest();
         Status.Builder status = Status.newBuilder()
                 .setNode(now.self().node())
                 .setDisk(Uuids.bytes(now.self().disk()))
@@ -69,7 +72,7 @@ public final class StatusReport {
                 .setFirstIndex(log.firstIndex())
                 .setLastIndex(log.lastIndex())
                 .setLastTerm(log.lastTerm())
-                .setConfigIndex(now.membership().index())
+                .setConfigIndex(members.index())
                 .setStateSize(now.machine().size().bytes())
                 .setStateLimit(now.machine().size().maxBytes())
                 .setStateTwice(now.machine().size().twiceBytes())
@@ -78,15 +81,13 @@ public final class StatusReport {
         if (now.cluster() != null) {
             status.setCluster(Uuids.bytes(now.cluster()));
         }
-        addMembers(status, now.membership().configuration());
+        addMembers(status, members.configuration());
         addLevel(status, now);
-        now.membership()
-                .peers()
-                .forEach(p ->
-                        status.addPeers(peer(p, now.membership().capabilities().get(p.replica()))));
-        if (now.snapshots().newest() != null) {
-            status.setSnapshotIndex(now.snapshots().newest().index())
-                    .setSnapshotTerm(now.snapshots().newest().term());
+        for (NodeStatus.Peer p : members.peers()) {
+            status.addPeers(peer(p, members.capabilities().get(p.replica())));
+        }
+        if (snapshot != null) {
+            status.setSnapshotIndex(snapshot.index()).setSnapshotTerm(snapshot.term());
         }
         if (now.snapshots().incoming() != null) {
             status.setTransfer(transfer(now.snapshots().incoming()));
