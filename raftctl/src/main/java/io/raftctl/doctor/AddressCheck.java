@@ -12,15 +12,10 @@ import org.jspecify.annotations.Nullable;
 /** Whether each member is at the address in the configuration, which the others dial. */
 final class AddressCheck implements DoctorCheck {
     @Override
-    public String subject() {
-        return "addresses";
-    }
-
-    @Override
-    public List<Finding> examine(ClusterFacts seen) {
+    public List<Finding> examine(ClusterFacts facts) {
         List<Finding> findings = new ArrayList<>();
-        for (NodeView member : seen.now().members()) {
-            String address = elsewhere(seen, member);
+        for (NodeView member : facts.now().members()) {
+            String address = elsewhere(facts, member);
             if (address != null) {
                 findings.add(Finding.of(
                                 FindingCode.MOVED,
@@ -36,17 +31,17 @@ final class AddressCheck implements DoctorCheck {
     }
 
     /** What to type for the first member that has moved, and otherwise when none has. */
-    static String next(ClusterFacts seen, String otherwise) {
-        return seen.now().members().stream()
-                .map(member -> next(seen, member, ""))
+    static String next(ClusterFacts facts, String otherwise) {
+        return facts.now().members().stream()
+                .map(member -> next(facts, member, ""))
                 .filter(next -> !next.isEmpty())
                 .findFirst()
                 .orElse(otherwise);
     }
 
     /** What to type for a member if it has moved, and otherwise when it has not. */
-    static String next(ClusterFacts seen, NodeView member, String otherwise) {
-        String address = elsewhere(seen, member);
+    static String next(ClusterFacts facts, NodeView member, String otherwise) {
+        String address = elsewhere(facts, member);
         return address == null ? otherwise : update(member, address);
     }
 
@@ -55,12 +50,12 @@ final class AddressCheck implements DoctorCheck {
     }
 
     /** As the member says itself, or from where it calls others; null when it has not moved. */
-    private static @Nullable String elsewhere(ClusterFacts seen, NodeView member) {
+    private static @Nullable String elsewhere(ClusterFacts facts, NodeView member) {
         if (member.status() != null) {
             String own = member.status().getAddress();
             return Endpoint.areApart(member.address(), own) ? own : null;
         }
-        for (Answer answer : seen.members()) {
+        for (Answer answer : facts.members()) {
             for (MemberInfo caller : answer.status().getElsewhereList()) {
                 if (caller.getNode().equals(member.id())
                         && Objects.equals(

@@ -12,13 +12,8 @@ final class ClockCheck implements DoctorCheck {
     private static final long LIMIT_MS = 500;
 
     @Override
-    public String subject() {
-        return "clocks";
-    }
-
-    @Override
-    public List<Finding> examine(ClusterFacts seen) {
-        List<ClockOffset> clocks = new ArrayList<>(seen.clocks());
+    public List<Finding> examine(ClusterFacts facts) {
+        List<ClockOffset> clocks = new ArrayList<>(facts.clocks());
         clocks.sort(Comparator.comparingLong(ClockOffset::offsetMs));
         List<Finding> findings = new ArrayList<>();
         if (clocks.size() > 1) {

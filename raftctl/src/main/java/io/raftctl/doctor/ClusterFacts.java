@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ClusterFacts(
         long timeMs,
-        List<TimedView> looks,
+        List<TimedView> polls,
         List<ClockOffset> clocks,
         CollectedEvents journals,
         long maxLag) {
@@ -35,21 +35,21 @@ record ClusterFacts(
     }
 
     ClusterFacts {
-        looks = List.copyOf(looks);
+        polls = List.copyOf(polls);
         clocks = List.copyOf(clocks);
     }
 
     ClusterView first() {
-        return looks.get(0).view();
+        return polls.get(0).view();
     }
 
     ClusterView now() {
-        return looks.get(looks.size() - 1).view();
+        return polls.get(polls.size() - 1).view();
     }
 
     /** From the first look to the last. */
     long elapsedMs() {
-        return looks.get(looks.size() - 1).atMs() - looks.get(0).atMs();
+        return polls.get(polls.size() - 1).atMs() - polls.get(0).atMs();
     }
 
     /** The members that answered the last time. */

@@ -15,31 +15,26 @@ import org.jspecify.annotations.Nullable;
 /** Whether all go by one configuration, and how much it can bear. */
 final class ConfigurationCheck implements DoctorCheck {
     @Override
-    public String subject() {
-        return "configuration";
-    }
-
-    @Override
-    public List<Finding> examine(ClusterFacts seen) {
+    public List<Finding> examine(ClusterFacts facts) {
         List<Finding> findings = new ArrayList<>();
-        for (Answer member : seen.members()) {
-            String difference = difference(seen, member);
+        for (Answer member : facts.members()) {
+            String difference = difference(facts, member);
             if (difference != null) {
-                findings.add(otherConfiguration(seen, member, difference));
+                findings.add(otherConfiguration(facts, member, difference));
             }
         }
-        if (staysJoint(seen)) {
+        if (staysJoint(facts)) {
             findings.add(Finding.of(
                             FindingCode.STAYS_JOINT,
                             List.of(),
                             "a change of the voters has not come to its end within "
-                                    + ClusterFacts.duration(seen.elapsedMs())
+                                    + ClusterFacts.duration(facts.elapsedMs())
                                     + ": a majority of the voters before and after it is needed",
                             "member list")
-                    .with("configIndex", Objects.requireNonNull(seen.now().configIndex()))
-                    .with("elapsedMs", seen.elapsedMs()));
+                    .with("configIndex", Objects.requireNonNull(facts.now().configIndex()))
+                    .with("elapsedMs", facts.elapsedMs()));
         }
-        Quorum quorum = seen.now().quorum();
+        Quorum quorum = facts.now().quorum();
         if (quorum != null) {
             arithmetic(quorum, findings);
         }
@@ -50,10 +45,10 @@ final class ConfigurationCheck implements DoctorCheck {
      * In what the member goes by another configuration than the leader, and has for as long as was
      * looked: one that travels is no difference. Null: in nothing.
      */
-    private static @Nullable String difference(ClusterFacts seen, Answer member) {
-        Long first = seen.first().configIndex();
-        Long now = seen.now().configIndex();
-        Status before = seen.statusBefore(member.node());
+    private static @Nullable String difference(ClusterFacts facts, Answer member) {
+        Long first = facts.first().configIndex();
+        Long now = facts.now().configIndex();
+        Status before = facts.statusBefore(member.node());
         long its = member.status().getConfigIndex();
         if (first == null || now == null || before == null) {
             return null;
@@ -61,7 +56,7 @@ final class ConfigurationCheck implements DoctorCheck {
         if (its < first || its > now && before.getConfigIndex() > first) {
             return "that of index " + its + ", and the leader by that of " + now;
         }
-        Answer leader = seen.leader();
+        Answer leader = facts.leader();
         boolean same = leader == null
                 || its != now
                 || voters(member.status()).equals(voters(leader.status()));
@@ -74,14 +69,14 @@ final class ConfigurationCheck implements DoctorCheck {
                 .collect(Collectors.toSet());
     }
 
-    private static Finding otherConfiguration(ClusterFacts seen, Answer member, String what) {
+    private static Finding otherConfiguration(ClusterFacts facts, Answer member, String what) {
         return Finding.of(
                         FindingCode.OTHER_CONFIGURATION,
                         member.name(),
                         member.name() + " goes by another configuration: " + what,
                         "-e " + member.node().address() + " member list")
                 .with("configIndex", member.status().getConfigIndex())
-                .with("leaderConfigIndex", Objects.requireNonNull(seen.now().configIndex()))
+                .with("leaderConfigIndex", Objects.requireNonNull(facts.now().configIndex()))
                 .with(
                         "voters",
                         member.status().getVotersList().stream()
@@ -89,9 +84,9 @@ final class ConfigurationCheck implements DoctorCheck {
                                 .toList());
     }
 
-    private static boolean staysJoint(ClusterFacts seen) {
-        ClusterView before = seen.first();
-        ClusterView now = seen.now();
+    private static boolean staysJoint(ClusterFacts facts) {
+        ClusterView before = facts.first();
+        ClusterView now = facts.now();
         return before.joint()
                 && now.joint()
                 && Objects.equals(before.configIndex(), now.configIndex());

@@ -17,18 +17,13 @@ final class ConnectionCheck implements DoctorCheck {
     private static final String SEPARATOR = ": ";
 
     @Override
-    public String subject() {
-        return "connections";
-    }
-
-    @Override
-    public List<Finding> examine(ClusterFacts seen) {
+    public List<Finding> examine(ClusterFacts facts) {
         List<Finding> findings = new ArrayList<>();
-        for (Answer from : seen.members()) {
-            lasting(seen, from).forEach((to, cause) -> {
-                Answer other = member(seen, to);
+        for (Answer from : facts.members()) {
+            lasting(facts, from).forEach((to, cause) -> {
+                Answer other = member(facts, to);
                 if (other != null) {
-                    boolean oneWay = !lasting(seen, other).containsKey(from.name());
+                    boolean oneWay = !lasting(facts, other).containsKey(from.name());
                     if (oneWay || from.name().compareTo(to) < 0) {
                         findings.add(unconnected(from, to, cause, oneWay));
                     }
@@ -39,23 +34,23 @@ final class ConnectionCheck implements DoctorCheck {
     }
 
     /** Causes by the ids of the peers to which a member had no connection at either look. */
-    private static Map<String, String> lasting(ClusterFacts seen, Answer from) {
-        Status before = seen.statusBefore(from.node());
+    private static Map<String, String> lasting(ClusterFacts facts, Answer from) {
+        Status before = facts.statusBefore(from.node());
         Map<String, String> lasting = problems(from.status());
         lasting.keySet().retainAll(before == null ? Set.of() : problems(before).keySet());
         return lasting;
     }
 
     /** The members without a connection to a node, by their ids. */
-    static List<String> unconnectedTo(ClusterFacts seen, String node) {
-        return seen.members().stream()
+    static List<String> unconnectedTo(ClusterFacts facts, String node) {
+        return facts.members().stream()
                 .filter(member -> problems(member.status()).containsKey(node))
                 .map(Answer::name)
                 .toList();
     }
 
-    private static @Nullable Answer member(ClusterFacts seen, String id) {
-        return seen.members().stream()
+    private static @Nullable Answer member(ClusterFacts facts, String id) {
+        return facts.members().stream()
                 .filter(member -> member.name().equals(id))
                 .findFirst()
                 .orElse(null);

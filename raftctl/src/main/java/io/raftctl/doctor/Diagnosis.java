@@ -3,6 +3,7 @@ package io.raftctl.doctor;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What the checks found.
@@ -17,18 +18,18 @@ record Diagnosis(
         int nodesAnswered,
         List<Finding> findings,
         List<String> checked) {
-    static Diagnosis of(ClusterFacts seen) {
+    static Diagnosis of(ClusterFacts facts) {
         List<Finding> findings = new ArrayList<>();
-        for (DoctorCheck check : DoctorCheck.ALL) {
-            findings.addAll(check.examine(seen));
+        for (Map.Entry<String, DoctorCheck> check : DoctorCheck.ALL) {
+            findings.addAll(check.getValue().examine(facts));
         }
         findings.sort(Comparator.comparing(finding -> finding.code().severity()));
         return new Diagnosis(
-                seen.timeMs(),
+                facts.timeMs(),
                 DiagnosisVerdict.of(findings),
-                seen.now().nodes().size(),
-                seen.answers().size(),
+                facts.now().nodes().size(),
+                facts.answers().size(),
                 List.copyOf(findings),
-                DoctorCheck.ALL.stream().map(DoctorCheck::subject).toList());
+                DoctorCheck.ALL.stream().map(Map.Entry::getKey).toList());
     }
 }

@@ -17,7 +17,7 @@ import java.util.TreeSet;
  */
 final class DigestCheck implements DoctorCheck {
     /** By index, then by replica. */
-    private static final class Seen {
+    private static final class DigestTable {
         final TreeMap<Long, Map<String, Long>> digests = new TreeMap<>();
         final Map<String, String> names = new LinkedHashMap<>();
 
@@ -32,47 +32,42 @@ final class DigestCheck implements DoctorCheck {
         }
 
         /** Those whose state was seen at no index at which another's was. */
-        Set<String> alone() {
-            Set<String> alone = new TreeSet<>(names.keySet());
+        Set<String> uncompared() {
+            Set<String> uncompared = new TreeSet<>(names.keySet());
             for (Map<String, Long> at : digests.values()) {
                 if (at.size() > 1) {
-                    alone.removeAll(at.keySet());
+                    uncompared.removeAll(at.keySet());
                 }
             }
-            return names.size() > 1 ? alone : Set.of();
+            return names.size() > 1 ? uncompared : Set.of();
         }
     }
 
-    @Override
-    public String subject() {
-        return "state";
-    }
-
     /** Whether more looks can show no more. */
-    static boolean isComplete(List<TimedView> looks) {
-        return seen(looks).alone().isEmpty();
+    static boolean isComplete(List<TimedView> polls) {
+        return table(polls).uncompared().isEmpty();
     }
 
-    private static Seen seen(List<TimedView> looks) {
-        Seen seen = new Seen();
-        looks.forEach(look -> ClusterFacts.own(look.view()).forEach(seen::add));
-        return seen;
+    private static DigestTable table(List<TimedView> polls) {
+        DigestTable table = new DigestTable();
+        polls.forEach(poll -> ClusterFacts.own(poll.view()).forEach(table::add));
+        return table;
     }
 
     @Override
-    public List<Finding> examine(ClusterFacts examination) {
-        Seen seen = seen(examination.looks());
+    public List<Finding> examine(ClusterFacts facts) {
+        DigestTable table = table(facts.polls());
         List<Finding> findings = new ArrayList<>();
-        Set<Set<String>> told = new HashSet<>();
-        seen.digests.forEach((index, at) -> {
-            if (new HashSet<>(at.values()).size() > 1 && told.add(at.keySet())) {
-                findings.add(diverged(seen, index, at));
+        Set<Set<String>> reported = new HashSet<>();
+        table.digests.forEach((index, at) -> {
+            if (new HashSet<>(at.values()).size() > 1 && reported.add(at.keySet())) {
+                findings.add(diverged(table, index, at));
             }
         });
         Map<String, Long> newest = new HashMap<>();
-        seen.digests.forEach((index, at) -> at.keySet().forEach(each -> newest.put(each, index)));
-        for (String replica : seen.alone()) {
-            String node = seen.names.getOrDefault(replica, replica);
+        table.digests.forEach((index, at) -> at.keySet().forEach(each -> newest.put(each, index)));
+        for (String replica : table.uncompared()) {
+            String node = table.names.getOrDefault(replica, replica);
             long index = newest.getOrDefault(replica, 0L);
             findings.add(Finding.of(
                             FindingCode.NOT_COMPARED,
@@ -85,13 +80,13 @@ final class DigestCheck implements DoctorCheck {
         return findings;
     }
 
-    private static Finding diverged(Seen seen, long index, Map<String, Long> at) {
+    private static Finding diverged(DigestTable table, long index, Map<String, Long> at) {
         List<String> nodes = at.keySet().stream()
-                .map(replica -> seen.names.getOrDefault(replica, replica))
+                .map(replica -> table.names.getOrDefault(replica, replica))
                 .toList();
         List<String> digests = new ArrayList<>();
         at.forEach((replica, digest) ->
-                digests.add(seen.names.get(replica) + " %016x".formatted(digest)));
+                digests.add(table.names.get(replica) + " %016x".formatted(digest)));
         return Finding.of(
                         FindingCode.DIVERGED,
                         nodes,

@@ -15,23 +15,18 @@ final class DiskCheck implements DoctorCheck {
     private static final long SPARE_BYTES = 512L << 20;
 
     /** A heartbeat, by default: the disk is slower than the interval in which nodes talk. */
-    private static final long SLOW_FORCE_US = 100_000;
+    private static final long SLOW_FSYNC_US = 100_000;
 
     @Override
-    public String subject() {
-        return "disks";
-    }
-
-    @Override
-    public List<Finding> examine(ClusterFacts seen) {
+    public List<Finding> examine(ClusterFacts facts) {
         List<Finding> findings = new ArrayList<>();
-        for (Answer member : seen.members()) {
+        for (Answer member : facts.members()) {
             Status status = member.status();
             long needed = status.getLogBytes() + SPARE_BYTES;
             if (status.getDiskFreeBytes() < needed) {
                 findings.add(low(member, needed));
             }
-            if (status.hasForceP99Us() && status.getForceP99Us() > SLOW_FORCE_US) {
+            if (status.hasForceP99Us() && status.getForceP99Us() > SLOW_FSYNC_US) {
                 findings.add(slow(member));
             }
         }
@@ -64,6 +59,6 @@ final class DiskCheck implements DoctorCheck {
                                 + " that disk waits so long",
                         "status -o wide")
                 .with("forceP99Us", p99)
-                .with("limitUs", SLOW_FORCE_US);
+                .with("limitUs", SLOW_FSYNC_US);
     }
 }

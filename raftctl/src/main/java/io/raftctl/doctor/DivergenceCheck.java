@@ -9,13 +9,8 @@ import java.util.List;
  */
 final class DivergenceCheck implements DoctorCheck {
     @Override
-    public String subject() {
-        return "history";
-    }
-
-    @Override
-    public List<Finding> examine(ClusterFacts seen) {
-        return seen.now().alarms().stream()
+    public List<Finding> examine(ClusterFacts facts) {
+        return facts.now().alarms().stream()
                 .filter(Alarm::isDiverged)
                 .map(alarm -> contradiction(alarm.node()))
                 .toList();

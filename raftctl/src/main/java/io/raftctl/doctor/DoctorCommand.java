@@ -45,8 +45,8 @@ public final class DoctorCommand implements Verb, Callable<Integer> {
         if (maxLag < 0) {
             throw Failure.usage("--max-lag " + maxLag + " < 0");
         }
-        try (FactCollector examiner = new FactCollector(globals, maxLag)) {
-            Diagnosis diagnosis = Diagnosis.of(examiner.examine());
+        try (FactCollector collector = new FactCollector(globals, maxLag)) {
+            Diagnosis diagnosis = Diagnosis.of(collector.examine());
             globals.output()
                     .print(new DiagnosisDocument(
                             diagnosis,

@@ -20,57 +20,57 @@ import java.util.concurrent.TimeUnit;
 /** Gathers what there is to know of a cluster; fails when no node answers. */
 final class FactCollector implements Closeable {
     /** What does not move between two looks so far apart stands. */
-    private static final Duration APART = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /** Between looks that are only to see more states at equal indexes. */
-    private static final Duration AGAIN = Duration.ofMillis(300);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(300);
 
-    private static final int MAX_LOOKS = 5;
+    private static final int MAX_POLLS = 5;
 
     private static final Request QUERY =
             Request.newBuilder().setStatus(StatusQuery.getDefaultInstance()).build();
 
     private final Globals globals;
-    private final ClusterProbe lookout;
+    private final ClusterProbe probe;
     private final Duration timeout;
     /** How long nodes are waited for that did not answer the first look either. */
-    private final Duration patience;
+    private final Duration shortTimeout;
 
     private final long maxLag;
-    private final List<TimedView> looks = new ArrayList<>();
+    private final List<TimedView> polls = new ArrayList<>();
 
     FactCollector(Globals globals, long maxLag) {
         this.globals = globals;
         this.timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
-        this.patience = Quantities.fraction(timeout, 1, 2);
+        this.shortTimeout = Quantities.fraction(timeout, 1, 2);
         this.maxLag = maxLag;
-        this.lookout = new ClusterProbe(globals, timeout);
+        this.probe = new ClusterProbe(globals, timeout);
     }
 
     ClusterFacts examine() {
-        look(timeout);
-        long due = looks.get(0).atMs() + APART.toMillis();
-        CollectedEvents journals = CollectedEvents.of(globals, patience);
+        poll(timeout);
+        long due = polls.get(0).atMs() + POLL_INTERVAL.toMillis();
+        CollectedEvents journals = CollectedEvents.of(globals, shortTimeout);
         globals.pause(Duration.ofMillis(Math.max(1, due - nowMs())));
-        look(patience);
-        while (looks.size() < MAX_LOOKS && !(isAnswered() && DigestCheck.isComplete(looks))) {
-            globals.pause(AGAIN);
-            look(isAnswered() ? patience : timeout);
+        poll(shortTimeout);
+        while (polls.size() < MAX_POLLS && !(isAnswered() && DigestCheck.isComplete(polls))) {
+            globals.pause(RETRY_INTERVAL);
+            poll(isAnswered() ? shortTimeout : timeout);
         }
-        int last = looks.size() - 1;
-        TimedView latest = looks.get(last);
-        looks.set(last, new TimedView(latest.atMs(), lookout.checkService(latest.view(), timeout)));
-        return new ClusterFacts(System.currentTimeMillis(), looks, clocks(), journals, maxLag);
+        int last = polls.size() - 1;
+        TimedView latest = polls.get(last);
+        polls.set(last, new TimedView(latest.atMs(), probe.checkService(latest.view(), timeout)));
+        return new ClusterFacts(System.currentTimeMillis(), polls, clocks(), journals, maxLag);
     }
 
-    private void look(Duration wait) {
-        looks.add(new TimedView(nowMs(), lookout.look(maxLag, wait)));
+    private void poll(Duration wait) {
+        polls.add(new TimedView(nowMs(), probe.look(maxLag, wait)));
     }
 
     /** Whether every node that answered at first did so again. */
     private boolean isAnswered() {
-        ClusterView latest = looks.get(looks.size() - 1).view();
-        return looks.get(0).view().nodes().stream()
+        ClusterView latest = polls.get(polls.size() - 1).view();
+        return polls.get(0).view().nodes().stream()
                 .filter(NodeView::isReachable)
                 .allMatch(node -> latest.nodes().stream()
                         .anyMatch(now -> now.isReachable() && now.name().equals(node.name())));
@@ -79,10 +79,10 @@ final class FactCollector implements Closeable {
     /** One node after the other: the answer to a request by itself tells its time best. */
     private List<ClockOffset> clocks() {
         List<ClockOffset> clocks = new ArrayList<>();
-        for (Answer member : ClusterFacts.members(looks.get(looks.size() - 1).view())) {
+        for (Answer member : ClusterFacts.members(polls.get(polls.size() - 1).view())) {
             long beforeMs = System.currentTimeMillis();
             long before = System.nanoTime();
-            Outcome outcome = lookout.client().ask(member.node().address(), QUERY, patience);
+            Outcome outcome = probe.client().ask(member.node().address(), QUERY, shortTimeout);
             Failure.checkInterrupted();
             long tripMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - before);
             if (outcome.ok()) {
@@ -100,6 +100,6 @@ final class FactCollector implements Closeable {
 
     @Override
     public void close() {
-        lookout.close();
+        probe.close();
     }
 }

@@ -21,32 +21,27 @@ final class HealthCheck implements DoctorCheck {
             Set.of(Reason.Code.DIVERGED, Reason.Code.OTHER_CLUSTER);
 
     @Override
-    public String subject() {
-        return "health";
-    }
-
-    @Override
-    public List<Finding> examine(ClusterFacts seen) {
-        return seen.now().reasons().stream()
+    public List<Finding> examine(ClusterFacts facts) {
+        return facts.now().reasons().stream()
                 .filter(reason -> !OTHERS.contains(reason.code()))
-                .map(reason -> finding(seen, reason))
+                .map(reason -> finding(facts, reason))
                 .toList();
     }
 
-    private static Finding finding(ClusterFacts seen, Reason reason) {
+    private static Finding finding(ClusterFacts facts, Reason reason) {
         return switch (reason.code()) {
             case NOT_FORMED -> of(FindingCode.NOT_FORMED, reason, "status -o wide");
-            case NO_QUORUM -> noQuorum(seen, reason);
-            case NO_LEADER -> noLeader(seen, reason);
+            case NO_QUORUM -> noQuorum(facts, reason);
+            case NO_LEADER -> noLeader(facts, reason);
             case WRITES_REFUSED -> of(FindingCode.WRITES_REFUSED, reason, "log stats");
             case NOT_SERVING ->
                 of(FindingCode.NOT_SERVING, reason, "elections history --since 10m")
-                        .with("leader", String.valueOf(seen.now().leader()));
-            case UNREACHABLE -> unreachable(seen, reason);
-            case CUT_OFF -> cutOff(seen, reason);
-            case LAGGING -> lagging(seen, reason);
+                        .with("leader", String.valueOf(facts.now().leader()));
+            case UNREACHABLE -> unreachable(facts, reason);
+            case CUT_OFF -> cutOff(facts, reason);
+            case LAGGING -> lagging(facts, reason);
             case REBUILDING -> of(FindingCode.REBUILDING, reason, untilCaughtUp(reason.node()));
-            case ALARM -> alarm(seen, reason);
+            case ALARM -> alarm(facts, reason);
             case STATE_SIZE -> of(FindingCode.STATE_SIZE, reason, "status -o wide");
             case DIVERGED, OTHER_CLUSTER ->
                 throw new IllegalArgumentException("left to another check");
@@ -59,22 +54,22 @@ final class HealthCheck implements DoctorCheck {
     }
 
     /** Who rebuilds its log elects nobody, and gets the log from a leader. */
-    private static Finding noLeader(ClusterFacts seen, Reason reason) {
-        List<NodeView> rebuilding = seen.now().nodes().stream()
+    private static Finding noLeader(ClusterFacts facts, Reason reason) {
+        List<NodeView> rebuilding = facts.now().nodes().stream()
                 .filter(node -> node.isVoter() && node.isRebuilding())
                 .toList();
-        Quorum quorum = seen.now().quorum();
+        Quorum quorum = facts.now().quorum();
         if (quorum != null && quorum.reachable() - rebuilding.size() < quorum.needed()) {
-            return noneCanBeElected(seen, quorum, names(rebuilding));
+            return noneCanBeElected(facts, quorum, names(rebuilding));
         }
         String events = "events --since 5m --type election_timeout,prevote,vote";
-        return of(FindingCode.NO_LEADER, reason, AddressCheck.next(seen, events));
+        return of(FindingCode.NO_LEADER, reason, AddressCheck.next(facts, events));
     }
 
     private static Finding noneCanBeElected(
-            ClusterFacts seen, Quorum quorum, List<String> rebuilding) {
+            ClusterFacts facts, Quorum quorum, List<String> rebuilding) {
         int able = quorum.reachable() - rebuilding.size();
-        List<String> missing = missing(seen);
+        List<String> missing = missing(facts);
         String message = "no leader can be elected: " + able + " of " + quorum.voters()
                 + " voters can vote, " + quorum.needed() + " needed. "
                 + String.join(", ", rebuilding) + " can't before a leader has given the log back. "
@@ -90,8 +85,8 @@ final class HealthCheck implements DoctorCheck {
                 .with("missing", missing);
     }
 
-    private static List<String> missing(ClusterFacts seen) {
-        return names(seen.now().nodes().stream()
+    private static List<String> missing(ClusterFacts facts) {
+        return names(facts.now().nodes().stream()
                 .filter(node -> node.isVoter() && !node.isReachable())
                 .toList());
     }
@@ -100,50 +95,50 @@ final class HealthCheck implements DoctorCheck {
         return nodes.stream().map(NodeView::name).toList();
     }
 
-    private static Finding noQuorum(ClusterFacts seen, Reason reason) {
-        Quorum quorum = Objects.requireNonNull(seen.now().quorum());
+    private static Finding noQuorum(ClusterFacts facts, Reason reason) {
+        Quorum quorum = Objects.requireNonNull(facts.now().quorum());
         return of(
                         FindingCode.NO_QUORUM,
                         reason,
-                        AddressCheck.next(seen, "wait leader --timeout 10m"))
+                        AddressCheck.next(facts, "wait leader --timeout 10m"))
                 .with("voters", quorum.voters())
                 .with("needed", quorum.needed())
                 .with("reachable", quorum.reachable())
-                .with("missing", missing(seen));
+                .with("missing", missing(facts));
     }
 
-    private static Finding unreachable(ClusterFacts seen, Reason reason) {
-        NodeView node = member(seen, reason.node(), false);
+    private static Finding unreachable(ClusterFacts facts, Reason reason) {
+        NodeView node = member(facts, reason.node(), false);
         String back = untilCaughtUp(reason.node());
         if (node == null) {
             return of(FindingCode.UNREACHABLE, reason, back);
         }
-        Answer wiped = seen.onAnotherDisk(node);
+        Answer wiped = facts.onAnotherDisk(node);
         String next = wiped == null
-                ? AddressCheck.next(seen, node, back)
+                ? AddressCheck.next(facts, node, back)
                 : NonMemberCheck.replacing(wiped);
         return of(FindingCode.UNREACHABLE, reason, next)
                 .with("address", node.address())
                 .with("voter", node.isVoter())
-                .with("unreachableFrom", ConnectionCheck.unconnectedTo(seen, node.name()));
+                .with("unreachableFrom", ConnectionCheck.unconnectedTo(facts, node.name()));
     }
 
-    private static Finding cutOff(ClusterFacts seen, Reason reason) {
-        NodeView node = member(seen, reason.node(), true);
+    private static Finding cutOff(ClusterFacts facts, Reason reason) {
+        NodeView node = member(facts, reason.node(), true);
         String ask = "-e " + (node == null ? "" : node.address()) + " health --local";
-        String next = node == null ? ask : AddressCheck.next(seen, node, ask);
+        String next = node == null ? ask : AddressCheck.next(facts, node, ask);
         Finding finding = of(FindingCode.CUT_OFF, reason, next)
-                .with("leader", String.valueOf(seen.now().leader()));
+                .with("leader", String.valueOf(facts.now().leader()));
         Progress progress = node == null ? null : node.progress();
         return progress == null || progress.lastContactMs() == null
                 ? finding
                 : finding.with("lastContactMs", progress.lastContactMs());
     }
 
-    private static Finding lagging(ClusterFacts seen, Reason reason) {
-        NodeView node = member(seen, reason.node(), true);
+    private static Finding lagging(ClusterFacts facts, Reason reason) {
+        NodeView node = member(facts, reason.node(), true);
         Finding finding = of(FindingCode.LAGGING, reason, untilCaughtUp(reason.node()))
-                .with("maxLagEntries", seen.maxLag());
+                .with("maxLagEntries", facts.maxLag());
         Progress progress = node == null ? null : node.progress();
         return progress == null
                 ? finding
@@ -151,13 +146,13 @@ final class HealthCheck implements DoctorCheck {
                         .with("matchIndex", progress.matchIndex());
     }
 
-    private static Finding alarm(ClusterFacts seen, Reason reason) {
-        NodeView node = member(seen, reason.node(), true);
+    private static Finding alarm(ClusterFacts facts, Reason reason) {
+        NodeView node = member(facts, reason.node(), true);
         Status status = node == null ? null : node.status();
         Finding finding = of(FindingCode.ALARM, reason, "log stats --node " + reason.node())
                 .with(
                         "alarms",
-                        seen.now().alarms().stream()
+                        facts.now().alarms().stream()
                                 .filter(alarm -> alarm.node().equals(reason.node()))
                                 .map(Alarm::code)
                                 .toList());
@@ -168,8 +163,8 @@ final class HealthCheck implements DoctorCheck {
     }
 
     private static @Nullable NodeView member(
-            ClusterFacts seen, @Nullable String id, boolean answers) {
-        return seen.now().members().stream()
+            ClusterFacts facts, @Nullable String id, boolean answers) {
+        return facts.now().members().stream()
                 .filter(node -> node.name().equals(id) && node.isReachable() == answers)
                 .findFirst()
                 .orElse(null);

@@ -10,20 +10,15 @@ import java.util.function.Predicate;
 /** Whether anybody has put faults into nodes on purpose, or may. */
 final class InjectedFaultCheck implements DoctorCheck {
     @Override
-    public String subject() {
-        return "faults";
-    }
-
-    @Override
-    public List<Finding> examine(ClusterFacts seen) {
+    public List<Finding> examine(ClusterFacts facts) {
         List<Finding> findings = new ArrayList<>();
         List<String> open = new ArrayList<>();
-        for (Answer member : seen.members()) {
+        for (Answer member : facts.members()) {
             if (member.status().hasFaults()) {
                 open.add(member.name());
                 Faults faults = member.status().getFaults();
                 if (!faults.equals(Faults.getDefaultInstance())) {
-                    findings.add(inForce(member.name(), faults));
+                    findings.add(activeFaults(member.name(), faults));
                 }
             }
         }
@@ -37,7 +32,7 @@ final class InjectedFaultCheck implements DoctorCheck {
         return findings;
     }
 
-    private static Finding inForce(String node, Faults faults) {
+    private static Finding activeFaults(String node, Faults faults) {
         return Finding.of(
                         FindingCode.FAULTS_INJECTED,
                         node,

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 /** What the nodes' journals tell of lately: faults of disks, and leaders that came and went. */
 final class JournalCheck implements DoctorCheck {
     private static final long HOUR_MS = Duration.ofHours(1).toMillis();
-    private static final long LATELY_MS = Duration.ofMinutes(10).toMillis();
+    private static final long RECENT_MS = Duration.ofMinutes(10).toMillis();
 
     /** More than failing nodes now and then make in ten minutes. */
     private static final int CHANGES = 3;
@@ -29,23 +29,18 @@ final class JournalCheck implements DoctorCheck {
     private static final String RECOVERED = "storage_recovered";
 
     @Override
-    public String subject() {
-        return "journals";
-    }
-
-    @Override
-    public List<Finding> examine(ClusterFacts seen) {
+    public List<Finding> examine(ClusterFacts facts) {
         List<Finding> findings = new ArrayList<>();
-        leadership(seen, findings);
-        faults(seen, findings);
-        unread(seen, findings);
-        flaws(seen, findings);
+        leadership(facts, findings);
+        faults(facts, findings);
+        unread(facts, findings);
+        flaws(facts, findings);
         return findings;
     }
 
-    private static void leadership(ClusterFacts seen, List<Finding> findings) {
-        List<LeaderChange> changes = ElectionHistory.of(seen.journals().events()).stream()
-                .filter(change -> seen.timeMs() - change.timeMs() <= LATELY_MS)
+    private static void leadership(ClusterFacts facts, List<Finding> findings) {
+        List<LeaderChange> changes = ElectionHistory.of(facts.journals().events()).stream()
+                .filter(change -> facts.timeMs() - change.timeMs() <= RECENT_MS)
                 .filter(change -> !WANTED.contains(change.cause()))
                 .toList();
         if (changes.size() > CHANGES) {
@@ -61,15 +56,15 @@ final class JournalCheck implements DoctorCheck {
         }
     }
 
-    private static void faults(ClusterFacts seen, List<Finding> findings) {
+    private static void faults(ClusterFacts facts, List<Finding> findings) {
         Map<String, NodeEvent> last = new TreeMap<>();
-        for (NodeEvent event : seen.journals().events()) {
-            if (event.is(FAULT) && ageMs(seen, event) <= HOUR_MS) {
+        for (NodeEvent event : facts.journals().events()) {
+            if (event.is(FAULT) && ageMs(facts, event) <= HOUR_MS) {
                 last.merge(event.node(), event, (a, b) -> a.seq() > b.seq() ? a : b);
             }
         }
         last.forEach((node, fault) -> {
-            boolean recovered = seen.journals().events().stream()
+            boolean recovered = facts.journals().events().stream()
                     .anyMatch(event -> event.is(RECOVERED)
                             && event.node().equals(node)
                             && event.seq() > fault.seq());
@@ -77,28 +72,28 @@ final class JournalCheck implements DoctorCheck {
                             recovered ? FindingCode.STORAGE_RECOVERED : FindingCode.STORAGE_FAULT,
                             node,
                             node + " had a fault of its disk "
-                                    + ClusterFacts.duration(ageMs(seen, fault)) + " ago"
+                                    + ClusterFacts.duration(ageMs(facts, fault)) + " ago"
                                     + (recovered ? ", which went by: " : ": ")
                                     + fault.text("message"),
                             "events --since 1h --type " + FAULT + "," + RECOVERED)
                     .with("kind", String.valueOf(fault.text("kind")))
-                    .with("ageMs", ageMs(seen, fault)));
+                    .with("ageMs", ageMs(facts, fault)));
         });
     }
 
     /** By the clock of the event's node, which may be off. */
-    private static long ageMs(ClusterFacts seen, NodeEvent event) {
-        long offset = seen.clocks().stream()
+    private static long ageMs(ClusterFacts facts, NodeEvent event) {
+        long offset = facts.clocks().stream()
                 .filter(clock -> clock.node().equals(event.node()))
                 .mapToLong(ClockOffset::offsetMs)
                 .findFirst()
                 .orElse(0);
-        return Math.max(0, seen.timeMs() + offset - event.timeMs());
+        return Math.max(0, facts.timeMs() + offset - event.timeMs());
     }
 
-    private static void unread(ClusterFacts seen, List<Finding> findings) {
-        for (CollectedEvents.Unread unread : seen.journals().unread()) {
-            for (Answer member : seen.members()) {
+    private static void unread(ClusterFacts facts, List<Finding> findings) {
+        for (CollectedEvents.Unread unread : facts.journals().unread()) {
+            for (Answer member : facts.members()) {
                 if (unread.isOf(member.node().address())) {
                     findings.add(Finding.of(
                                     FindingCode.JOURNAL_UNREAD,
@@ -112,8 +107,8 @@ final class JournalCheck implements DoctorCheck {
         }
     }
 
-    private static void flaws(ClusterFacts seen, List<Finding> findings) {
-        seen.journals()
+    private static void flaws(ClusterFacts facts, List<Finding> findings) {
+        facts.journals()
                 .flaws()
                 .forEach((node, flaws) -> findings.add(Finding.of(
                                 FindingCode.JOURNAL_FLAWED,

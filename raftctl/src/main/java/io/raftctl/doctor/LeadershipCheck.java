@@ -15,32 +15,27 @@ final class LeadershipCheck implements DoctorCheck {
     private static final String HISTORY = "elections history --since 10m";
 
     @Override
-    public String subject() {
-        return "leader";
-    }
-
-    @Override
-    public List<Finding> examine(ClusterFacts seen) {
+    public List<Finding> examine(ClusterFacts facts) {
         List<Finding> findings = new ArrayList<>();
-        twoInOneTerm(seen, findings);
-        Answer leader = seen.leader();
+        twoInOneTerm(facts, findings);
+        Answer leader = facts.leader();
         if (leader != null) {
-            for (Answer member : seen.members()) {
-                Finding astray = astray(leader.status(), member);
-                if (astray != null) {
-                    findings.add(astray);
+            for (Answer member : facts.members()) {
+                Finding disagreement = disagreement(leader.status(), member);
+                if (disagreement != null) {
+                    findings.add(disagreement);
                 }
             }
         }
-        risingTerm(seen, findings);
+        risingTerm(facts, findings);
         return findings;
     }
 
     /** Election Safety (3.6.3): a term has at most one leader, whoever is asked, and whenever. */
-    private static void twoInOneTerm(ClusterFacts seen, List<Finding> findings) {
+    private static void twoInOneTerm(ClusterFacts facts, List<Finding> findings) {
         Map<Long, TreeSet<String>> leaders = new TreeMap<>();
-        for (TimedView look : seen.looks()) {
-            for (Answer member : ClusterFacts.members(look.view())) {
+        for (TimedView poll : facts.polls()) {
+            for (Answer member : ClusterFacts.members(poll.view())) {
                 String leader = followed(member.status());
                 if (!leader.isEmpty()) {
                     leaders.computeIfAbsent(member.status().getTerm(), term -> new TreeSet<>())
@@ -70,29 +65,29 @@ final class LeadershipCheck implements DoctorCheck {
         return status.getRole().equals("leader");
     }
 
-    private static @Nullable Finding astray(Status leader, Answer member) {
+    private static @Nullable Finding disagreement(Status leader, Answer member) {
         Status status = member.status();
         String name = member.name();
-        String rightly = leader.getNode() + " leads term " + leader.getTerm();
+        String actualLeader = leader.getNode() + " leads term " + leader.getTerm();
         Finding finding = null;
         if (leads(status) && status.getTerm() < leader.getTerm()) {
             finding = Finding.of(
                     FindingCode.OLD_LEADER,
                     name,
-                    name + " still leads term " + status.getTerm() + ", and " + rightly
+                    name + " still leads term " + status.getTerm() + ", and " + actualLeader
                             + ": what it accepts is never acknowledged",
                     "-e " + member.node().address() + " health --local");
         } else if (status.getTerm() != leader.getTerm()) {
             finding = Finding.of(
                     FindingCode.OTHER_TERM,
                     name,
-                    name + " is in term " + status.getTerm() + ", and " + rightly,
+                    name + " is in term " + status.getTerm() + ", and " + actualLeader,
                     HISTORY);
         } else if (status.getLeader().isEmpty()) {
             finding = Finding.of(
                     FindingCode.KNOWS_NO_LEADER,
                     name,
-                    name + " knows no leader, and " + rightly,
+                    name + " knows no leader, and " + actualLeader,
                     "-e " + member.node().address() + " health --local");
         }
         return finding == null
@@ -103,20 +98,20 @@ final class LeadershipCheck implements DoctorCheck {
                         .with("leaderTerm", leader.getTerm());
     }
 
-    private static void risingTerm(ClusterFacts seen, List<Finding> findings) {
-        Long before = highest(ClusterFacts.members(seen.first()));
-        Long now = highest(seen.members());
+    private static void risingTerm(ClusterFacts facts, List<Finding> findings) {
+        Long before = highest(ClusterFacts.members(facts.first()));
+        Long now = highest(facts.members());
         if (before != null && now != null && now > before) {
             findings.add(Finding.of(
                             FindingCode.TERM_RISES,
                             List.of(),
                             "the term rose from " + before + " to " + now + " within "
-                                    + ClusterFacts.duration(seen.elapsedMs())
+                                    + ClusterFacts.duration(facts.elapsedMs())
                                     + ": elections are going on",
                             HISTORY)
                     .with("termBefore", before)
                     .with("term", now)
-                    .with("elapsedMs", seen.elapsedMs()));
+                    .with("elapsedMs", facts.elapsedMs()));
         }
     }
 

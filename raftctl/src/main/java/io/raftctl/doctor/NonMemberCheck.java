@@ -9,15 +9,10 @@ import java.util.List;
 /** Nodes that answer and are no members: what they are instead. */
 final class NonMemberCheck implements DoctorCheck {
     @Override
-    public String subject() {
-        return "strangers";
-    }
-
-    @Override
-    public List<Finding> examine(ClusterFacts seen) {
-        return seen.answers().stream()
+    public List<Finding> examine(ClusterFacts facts) {
+        return facts.answers().stream()
                 .filter(answer -> answer.node().membership() == Membership.NONE)
-                .map(answer -> finding(seen, answer)
+                .map(answer -> finding(facts, answer)
                         .with("address", answer.node().address())
                         .with("diskId", String.valueOf(answer.node().diskId()))
                         .with("state", answer.status().getState()))
@@ -29,10 +24,10 @@ final class NonMemberCheck implements DoctorCheck {
         return "member replace " + wiped.name() + " " + wiped.name();
     }
 
-    private static Finding finding(ClusterFacts seen, Answer stranger) {
-        String name = stranger.name();
-        String address = stranger.node().address();
-        if (isRemoved(seen, stranger)) {
+    private static Finding finding(ClusterFacts facts, Answer nonMember) {
+        String name = nonMember.name();
+        String address = nonMember.node().address();
+        if (isRemoved(facts, nonMember)) {
             return Finding.of(
                     FindingCode.REMOVED_ANSWERS,
                     name,
@@ -40,22 +35,22 @@ final class NonMemberCheck implements DoctorCheck {
                             + " its directory deleted",
                     "-e " + address + " health --local");
         }
-        for (NodeView member : seen.now().members()) {
-            if (stranger.equals(seen.onAnotherDisk(member))) {
+        for (NodeView member : facts.now().members()) {
+            if (nonMember.equals(facts.onAnotherDisk(member))) {
                 return Finding.of(
                                 FindingCode.LOST_DISK,
                                 name,
                                 name + " runs on another disk than the member's, which it may"
                                         + " have lost: it neither votes nor acknowledges",
-                                replacing(stranger))
+                                replacing(nonMember))
                         .with("memberDiskId", String.valueOf(member.diskId()));
             }
         }
-        if (stranger.status().getCluster().isEmpty()) {
-            return waiting(stranger);
+        if (nonMember.status().getCluster().isEmpty()) {
+            return waiting(nonMember);
         }
-        String cluster = ClusterFacts.id(stranger.status().getCluster());
-        boolean other = !cluster.equals(String.valueOf(seen.now().clusterId()));
+        String cluster = ClusterFacts.id(nonMember.status().getCluster());
+        boolean other = !cluster.equals(String.valueOf(facts.now().clusterId()));
         return Finding.of(
                         other ? FindingCode.OTHER_CLUSTER : FindingCode.NO_MEMBER,
                         name,
@@ -68,24 +63,25 @@ final class NonMemberCheck implements DoctorCheck {
                 .with("clusterId", cluster);
     }
 
-    private static boolean isRemoved(ClusterFacts seen, Answer stranger) {
-        return stranger.status().getState().equals("removed")
-                || seen.now()
+    private static boolean isRemoved(ClusterFacts facts, Answer nonMember) {
+        return nonMember.status().getState().equals("removed")
+                || facts.now()
                         .removed()
                         .contains(new Removed(
-                                stranger.name(), String.valueOf(stranger.node().diskId())));
+                                nonMember.name(),
+                                String.valueOf(nonMember.node().diskId())));
     }
 
-    private static Finding waiting(Answer stranger) {
-        String name = stranger.name();
-        boolean forming = stranger.status().getState().equals("forming");
-        String hint = stranger.status().getHint();
+    private static Finding waiting(Answer nonMember) {
+        String name = nonMember.name();
+        boolean forming = nonMember.status().getState().equals("forming");
+        String hint = nonMember.status().getHint();
         return Finding.of(
                 forming ? FindingCode.FORMING : FindingCode.WAITING,
                 name,
                 name + (hint.isEmpty() ? " belongs to no cluster yet" : ": " + hint),
                 forming
-                        ? "-e " + stranger.node().address() + " status"
-                        : "member add " + name + " " + stranger.node().address());
+                        ? "-e " + nonMember.node().address() + " status"
+                        : "member add " + name + " " + nonMember.node().address());
     }
 }

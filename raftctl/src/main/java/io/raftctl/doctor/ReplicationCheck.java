@@ -15,33 +15,28 @@ final class ReplicationCheck implements DoctorCheck {
     private static final long LATE_MS = 500;
 
     @Override
-    public String subject() {
-        return "replication";
-    }
-
-    @Override
-    public List<Finding> examine(ClusterFacts seen) {
+    public List<Finding> examine(ClusterFacts facts) {
         List<Finding> findings = new ArrayList<>();
-        Status leaderBefore = leaderBefore(seen);
-        for (NodeView member : seen.now().members()) {
-            NodeView before = seen.before(member);
+        Status leaderBefore = leaderBefore(facts);
+        for (NodeView member : facts.now().members()) {
+            NodeView before = facts.before(member);
             if (leaderBefore != null && before != null && member.isReachable()) {
                 add(findings, lateContact(before, member));
-                add(findings, standing(seen, leaderBefore, before, member));
+                add(findings, checkProgress(facts, leaderBefore, before, member));
             }
-            add(findings, slowApply(seen, member));
+            add(findings, slowApply(facts, member));
         }
         return findings;
     }
 
     /** The leader at the first look, if it leads the same term still; else null. */
-    private static @Nullable Status leaderBefore(ClusterFacts seen) {
-        Answer leader = seen.leader();
-        Status before = leader == null ? null : seen.statusBefore(leader.node());
+    private static @Nullable Status leaderBefore(ClusterFacts facts) {
+        Answer leader = facts.leader();
+        Status before = leader == null ? null : facts.statusBefore(leader.node());
         return leader != null
                         && before != null
                         && before.getTerm() == leader.status().getTerm()
-                        && leader.name().equals(seen.first().leader())
+                        && leader.name().equals(facts.first().leader())
                 ? before
                 : null;
     }
@@ -79,8 +74,8 @@ final class ReplicationCheck implements DoctorCheck {
     }
 
     /** One that lacks an entry which the leader had at the first look has had time to take it. */
-    private static @Nullable Finding standing(
-            ClusterFacts seen, Status leaderBefore, NodeView before, NodeView member) {
+    private static @Nullable Finding checkProgress(
+            ClusterFacts facts, Status leaderBefore, NodeView before, NodeView member) {
         Progress then = before.progress();
         Progress now = member.progress();
         if (then == null || now == null || !now.reachable() || !then.reachable()) {
@@ -88,29 +83,29 @@ final class ReplicationCheck implements DoctorCheck {
         }
         boolean lacks = now.matchIndex() < leaderBefore.getLastIndex();
         if (lacks && now.matchIndex() == then.matchIndex()) {
-            return stalled(seen, before.transfer(), member, now);
+            return stalled(facts, before.transfer(), member, now);
         }
-        if (member.isLearner() && now.lagEntries() > seen.maxLag()) {
+        if (member.isLearner() && now.lagEntries() > facts.maxLag()) {
             long more = now.matchIndex() - then.matchIndex();
             return Finding.of(
                             FindingCode.LEARNER_BEHIND,
                             member.name(),
                             member.name() + " is " + now.lagEntries() + " entries behind, and took "
                                     + more + " within "
-                                    + ClusterFacts.duration(seen.elapsedMs()),
+                                    + ClusterFacts.duration(facts.elapsedMs()),
                             "wait caught-up=" + member.name() + " --timeout 10m")
                     .with("lagEntries", now.lagEntries())
                     .with("matchIndex", now.matchIndex())
-                    .with("elapsedMs", seen.elapsedMs());
+                    .with("elapsedMs", facts.elapsedMs());
         }
         return null;
     }
 
     /** Entries wait for a snapshot that is under way; so that must move. */
     private static @Nullable Finding stalled(
-            ClusterFacts seen, @Nullable Transfer before, NodeView member, Progress now) {
+            ClusterFacts facts, @Nullable Transfer before, NodeView member, Progress now) {
         Transfer transfer = member.transfer();
-        String elapsed = ClusterFacts.duration(seen.elapsedMs());
+        String elapsed = ClusterFacts.duration(facts.elapsedMs());
         if (transfer == null && before == null) {
             return Finding.of(
                             FindingCode.STALLED,
@@ -120,7 +115,7 @@ final class ReplicationCheck implements DoctorCheck {
                             "snapshot install " + member.name())
                     .with("lagEntries", now.lagEntries())
                     .with("matchIndex", now.matchIndex())
-                    .with("elapsedMs", seen.elapsedMs());
+                    .with("elapsedMs", facts.elapsedMs());
         }
         if (transfer == null
                 || before == null
@@ -135,11 +130,11 @@ final class ReplicationCheck implements DoctorCheck {
                         "-e " + member.address() + " status -o wide")
                 .with("doneBytes", transfer.doneBytes())
                 .with("totalBytes", transfer.totalBytes())
-                .with("elapsedMs", seen.elapsedMs());
+                .with("elapsedMs", facts.elapsedMs());
     }
 
-    private static @Nullable Finding slowApply(ClusterFacts seen, NodeView member) {
-        Status before = seen.statusBefore(member);
+    private static @Nullable Finding slowApply(ClusterFacts facts, NodeView member) {
+        Status before = facts.statusBefore(member);
         Status now = member.status();
         if (before == null || now == null || now.getAppliedIndex() >= before.getCommitIndex()) {
             return null;
@@ -148,7 +143,7 @@ final class ReplicationCheck implements DoctorCheck {
                         FindingCode.SLOW_APPLY,
                         member.name(),
                         member.name() + " has not applied what was committed "
-                                + ClusterFacts.duration(seen.elapsedMs()) + " ago",
+                                + ClusterFacts.duration(facts.elapsedMs()) + " ago",
                         "wait caught-up=" + member.name() + " --timeout 10m")
                 .with("commitIndexBefore", before.getCommitIndex())
                 .with("commitIndex", now.getCommitIndex())

@@ -12,15 +12,10 @@ import java.util.TreeMap;
 /** Whether voters share a host, and would fail together; on loopback addresses they all do. */
 final class SharedHostCheck implements DoctorCheck {
     @Override
-    public String subject() {
-        return "hosts";
-    }
-
-    @Override
-    public List<Finding> examine(ClusterFacts seen) {
+    public List<Finding> examine(ClusterFacts facts) {
         Map<String, List<String>> byHost = new TreeMap<>();
         int voters = 0;
-        for (NodeView node : seen.now().nodes()) {
+        for (NodeView node : facts.now().nodes()) {
             if (node.isVoter()) {
                 voters++;
                 byHost.computeIfAbsent(host(node), host -> new ArrayList<>()).add(node.name());

@@ -9,14 +9,9 @@ import java.util.TreeMap;
 /** Whether all members run one version, as they do before and after an upgrade. */
 final class VersionCheck implements DoctorCheck {
     @Override
-    public String subject() {
-        return "versions";
-    }
-
-    @Override
-    public List<Finding> examine(ClusterFacts seen) {
+    public List<Finding> examine(ClusterFacts facts) {
         Map<String, List<String>> byVersion = new TreeMap<>();
-        for (Answer member : seen.members()) {
+        for (Answer member : facts.members()) {
             byVersion
                     .computeIfAbsent(member.status().getVersion(), version -> new ArrayList<>())
                     .add(member.name());

@@ -8,13 +8,13 @@ import io.raftd.protocol.ErrorCode;
  * @param message why, where it is not OK
  * @param value that was read; empty where none was
  */
-public record ClientReply(ErrorCode code, String message, String value) {
+record ClientReply(ErrorCode code, String message, String value) {
     boolean ok() {
         return code == ErrorCode.OK;
     }
 
     /** Whatever the reason, it is neither told that it is done nor shown anything. */
-    boolean isSilent() {
+    boolean isUnavailable() {
         return code.exit() == ErrorCode.NO_QUORUM.exit()
                 || code == ErrorCode.UNREACHABLE
                 || code == ErrorCode.UNKNOWN_OUTCOME;

@@ -3,30 +3,52 @@ package io.raftctl.drill;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /** A rehearsal of something that can go wrong. */
-public interface Drill {
-    /** All that there are, in the order of the help. */
+record Drill(
+        String name,
+        String about,
+        DrillSetup setup,
+        BiFunction<DrillCluster, DrillRunner, DrillScenario> scenario) {
+    /** Returns all drills in the order that the help lists them. */
     static List<Drill> all() {
+        DrillSetup threeNodes = new DrillSetup(3, Map.of(), Set.of());
         return List.of(
-                new SplitBrainDrill(),
-                new LeaderLossDrill(),
-                new LaggingFollowerDrill(),
-                new RollingRestartDrill(),
-                new MembershipDrill(),
-                new QuorumLossDrill());
+                new Drill(
+                        "split-brain",
+                        "two nodes think they lead; nothing acknowledged is lost",
+                        SplitBrainDrill.SETUP,
+                        SplitBrainDrill::new),
+                new Drill(
+                        "leader-loss",
+                        "the leader is killed; another takes over",
+                        threeNodes,
+                        LeaderLossDrill::new),
+                new Drill(
+                        "lagging-follower",
+                        "a follower is cut off, falls behind, and catches up",
+                        threeNodes,
+                        LaggingFollowerDrill::new),
+                new Drill(
+                        "rolling-restart",
+                        "each node is restarted in its turn, and writes go on",
+                        threeNodes,
+                        RollingRestartDrill::new),
+                new Drill(
+                        "membership",
+                        "a fourth node is admitted, and the leader is removed",
+                        MembershipDrill.SETUP,
+                        MembershipDrill::new),
+                new Drill(
+                        "quorum-loss",
+                        "two of three nodes are killed; nothing is acknowledged",
+                        threeNodes,
+                        QuorumLossDrill::new));
     }
 
-    /** As it is called on a command line. */
-    String name();
-
-    /** In a line. */
-    String about();
-
-    default DrillSetup cast() {
-        return new DrillSetup(3, Map.of(), Set.of());
+    /** Runs the drill, and throws {@link FailedClaim} at the first false claim. */
+    void run(DrillCluster cluster, DrillRunner runner) {
+        scenario.apply(cluster, runner).run();
     }
-
-    /** Throws {@link FailedClaim} at the first claim that is false. */
-    void play(DrillCluster cluster, DrillRunner rehearsal);
 }

@@ -7,12 +7,12 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster to rehearse with: what can be done to it, and seen of it. */
-public interface DrillCluster {
+interface DrillCluster {
     /** The ids of its nodes, n1 and so on, in order. */
     List<String> nodes();
 
     /** What each node says of itself, in the order of ids; who does not answer is left out. */
-    List<NodeReport> look();
+    List<NodeReport> probe();
 
     /** The entry of that index in the node's log, or null when it has none. */
     @Nullable
@@ -25,13 +25,13 @@ public interface DrillCluster {
     ClientReply get(String key);
 
     /** A write by a client that reaches this node only, and gives up after a while. */
-    ClientReply putAt(String node, String key, String value, Duration patience);
+    ClientReply putAt(String node, String key, String value, Duration timeout);
 
     /** A linearizable read by a client that reaches this node only. */
-    ClientReply getAt(String node, String key, Duration patience);
+    ClientReply getAt(String node, String key, Duration timeout);
 
     /** Asks the leader to hand over to the node; whether it did is to be looked at. */
-    void handOver(String node);
+    void transferLeadership(String node);
 
     /** Those that vote, as the leader has it; none without a leader that answers. */
     List<String> voters();

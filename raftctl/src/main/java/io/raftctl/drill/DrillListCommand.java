@@ -14,10 +14,10 @@ final class DrillListCommand implements Verb, Callable<Integer> {
             "drills",
             List.of(
                     Column.of("DRILL", Drill::name),
-                    Column.of("NODES", drill -> drill.cast().nodes()),
+                    Column.of("NODES", drill -> drill.setup().nodes()),
                     Column.of("REHEARSES", Drill::about)),
             (json, drill) -> json.put("drill", drill.name())
-                    .put("nodes", drill.cast().nodes())
+                    .put("nodes", drill.setup().nodes())
                     .put("about", drill.about()));
 
     private final Globals globals;

@@ -60,18 +60,18 @@ final class DrillRunCommand implements Verb, Callable<Integer> {
     @Override
     public Integer call() {
         Path given = dir == null ? null : vacant(dir);
-        DrillSetup cast = drill.cast();
-        RequestedLayout plan = PlaygroundCommand.plan(cast.nodes(), basePort);
+        DrillSetup setup = drill.setup();
+        RequestedLayout plan = PlaygroundCommand.plan(setup.nodes(), basePort);
         NodeLauncher.Settings settings = new NodeLauncher.Settings(
                 PlaygroundCommand.daemon(),
                 globals.timeout(UP_TIMEOUT),
                 globals::say,
-                cast.options(),
-                cast.guests());
+                setup.options(),
+                setup.joiningNodes());
         Path place = given == null ? temporary() : given;
         try {
-            NodeLauncher launch = Playground.up(place, plan, settings).orElseThrow();
-            play(Playground.in(place), launch, settings);
+            NodeLauncher launcher = Playground.up(place, plan, settings).orElseThrow();
+            run(Playground.in(place), launcher, settings);
         } finally {
             end(place);
         }
@@ -79,14 +79,14 @@ final class DrillRunCommand implements Verb, Callable<Integer> {
     }
 
     /** A signal ends the drill, and not the process, so that the cluster is removed. */
-    private void play(Playground playground, NodeLauncher launch, NodeLauncher.Settings settings) {
+    private void run(Playground playground, NodeLauncher launcher, NodeLauncher.Settings settings) {
         Interrupts interrupts = Interrupts.ofThisThread();
         try (PlaygroundCluster cluster = new PlaygroundCluster(playground, settings)) {
-            new DrillSession(drill, globals.output()).play(cluster);
+            new DrillSession(drill, globals.output()).run(cluster);
             globals.say("every claim holds");
         } finally {
             interrupts.close();
-            launch.detach();
+            launcher.detach();
         }
     }
 

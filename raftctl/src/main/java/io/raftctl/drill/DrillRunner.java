@@ -4,17 +4,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Plays steps one by one, and tells each when it has been played. */
-public final class DrillRunner {
-    private final Consumer<StepResult> audience;
+final class DrillRunner {
+    private final Consumer<StepResult> listener;
     private int number;
 
     /** Does what a step says, and collects what is seen of it. */
-    interface Act {
-        void play(Evidence evidence);
+    interface StepBody {
+        void run(Evidence evidence);
     }
 
-    public DrillRunner(Consumer<StepResult> audience) {
-        this.audience = audience;
+    DrillRunner(Consumer<StepResult> listener) {
+        this.listener = listener;
     }
 
     /**
@@ -25,10 +25,10 @@ public final class DrillRunner {
      * @param statement what is claimed to come of it
      * @throws FailedClaim when anything that is seen is otherwise; the step has been told then
      */
-    void step(String claim, String action, String statement, Act act) {
+    void step(String claim, String action, String statement, StepBody body) {
         long start = System.nanoTime();
         Evidence evidence = new Evidence();
-        act.play(evidence);
+        body.run(evidence);
         long elapsed = System.nanoTime() - start;
         StepResult step = new StepResult(
                 ++number,
@@ -37,7 +37,7 @@ public final class DrillRunner {
                 statement,
                 evidence.all(),
                 TimeUnit.NANOSECONDS.toMillis(elapsed));
-        audience.accept(step);
+        listener.accept(step);
         if (!step.holds()) {
             throw new FailedClaim(step);
         }

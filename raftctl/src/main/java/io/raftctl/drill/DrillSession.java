@@ -7,14 +7,14 @@ import io.raftd.protocol.ErrorCode;
 /** A drill before an audience. */
 record DrillSession(Drill drill, Output output) {
     /** Tells each step as it is played; fails at the first claim that is false, naming it. */
-    void play(DrillCluster cluster) {
-        StepPrinter narrator = new StepPrinter(drill.name(), output);
+    void run(DrillCluster cluster) {
+        StepPrinter printer = new StepPrinter(drill.name(), output);
         try {
-            drill.play(cluster, new DrillRunner(narrator));
+            drill.run(cluster, new DrillRunner(printer));
         } catch (FailedClaim e) {
             throw new Failure(ErrorCode.FAILED, "drill " + drill.name() + ": " + e.getMessage());
         } finally {
-            narrator.end();
+            printer.end();
         }
     }
 }

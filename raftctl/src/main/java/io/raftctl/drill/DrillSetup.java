@@ -11,4 +11,4 @@ import java.util.Set;
  * @param options of raftd, by the ids of the nodes that are to have them
  * @param guests those that the drill starts itself, and that are no members until admitted
  */
-public record DrillSetup(int nodes, Map<String, List<String>> options, Set<String> guests) {}
+record DrillSetup(int nodes, Map<String, List<String>> options, Set<String> joiningNodes) {}

@@ -4,30 +4,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** What was seen for a claim, or against it; on the way. */
-public final class Evidence {
-    private final List<Seen> all = new ArrayList<>();
+final class Evidence {
+    private final List<Fact> all = new ArrayList<>();
 
     /**
      * One thing that was seen.
      *
      * @param fits whether it is as claimed
      */
-    public record Seen(String what, boolean fits) {}
-
-    Evidence() {}
+    record Fact(String what, boolean fits) {}
 
     /** Notes what was seen, and whether it is as claimed. */
-    Evidence expect(boolean fits, String what) {
-        all.add(new Seen(what, fits));
-        return this;
+    void expect(boolean fits, String what) {
+        all.add(new Fact(what, fits));
     }
 
-    List<Seen> all() {
+    List<Fact> all() {
         return List.copyOf(all);
-    }
-
-    /** All of it is as claimed. */
-    boolean holds() {
-        return all.stream().allMatch(Seen::fits);
     }
 }

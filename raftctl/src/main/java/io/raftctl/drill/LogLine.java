@@ -5,7 +5,7 @@ package io.raftctl.drill;
  *
  * @param crc of its record and, with that, of all before it
  */
-public record LogLine(long index, long term, String summary, int crc) {
+record LogLine(long index, long term, String summary, int crc) {
     @Override
     public String toString() {
         return "entry " + index + ", term " + term + ": " + summary;

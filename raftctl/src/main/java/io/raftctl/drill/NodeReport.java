@@ -7,7 +7,7 @@ package io.raftctl.drill;
  * @param votedFor in its term; empty: nobody
  * @param leader whom it follows, or itself; empty: nobody
  */
-public record NodeReport(
+record NodeReport(
         String id,
         String role,
         long term,

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 /** The processes of a playground, for a drill. */
 final class PlaygroundCluster implements DrillCluster, Closeable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration LOOK = Duration.ofSeconds(2);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration INTERVAL = Duration.ofMillis(20);
 
     private static final Request QUERY =
@@ -48,24 +48,24 @@ final class PlaygroundCluster implements DrillCluster, Closeable {
     private final Playground playground;
     private final NodeLauncher.Settings settings;
     private final ClusterClient client;
-    private final FaultInjector injection;
+    private final FaultInjector injector;
 
     PlaygroundCluster(Playground playground, NodeLauncher.Settings settings) {
         this.playground = playground;
         this.settings = settings;
-        this.client = newClient(founders(), TIMEOUT);
-        this.injection = new FaultInjector(playground, TIMEOUT);
+        this.client = newClient(initialVoters(), TIMEOUT);
+        this.injector = new FaultInjector(playground, TIMEOUT);
     }
 
     private static ClusterClient newClient(String endpoints, Duration timeout) {
         List<Endpoint> all = Endpoint.parseList(endpoints);
-        return new ClusterClient(new ClientOptions(all, timeout, LOOK));
+        return new ClusterClient(new ClientOptions(all, timeout, PROBE_TIMEOUT));
     }
 
     /** Whoever is admitted later, clients learn of from these. */
-    private String founders() {
+    private String initialVoters() {
         return playground.nodes().stream()
-                .filter(node -> !settings.guests().contains(node.id()))
+                .filter(node -> !settings.joiningNodes().contains(node.id()))
                 .map(LocalNode::address)
                 .collect(Collectors.joining(","));
     }
@@ -76,17 +76,18 @@ final class PlaygroundCluster implements DrillCluster, Closeable {
     }
 
     @Override
-    public List<NodeReport> look() {
+    public List<NodeReport> probe() {
         checkInterrupt();
         List<NodeReport> reports = new ArrayList<>();
-        for (NodeReply reply : client.askAll(QUERY, LOOK)) {
+        for (NodeReply reply : client.askAll(QUERY, PROBE_TIMEOUT)) {
             if (reply.outcome().ok()) {
                 reports.add(report(reply.outcome().response().getStatus()));
             }
         }
-        for (String guest : settings.guests()) {
-            boolean known = reports.stream().anyMatch(report -> report.id().equals(guest));
-            Outcome alone = known || playground.node(guest).pid() == null ? null : askAlone(guest);
+        for (String joining : settings.joiningNodes()) {
+            boolean known = reports.stream().anyMatch(report -> report.id().equals(joining));
+            Outcome alone =
+                    known || playground.node(joining).pid() == null ? null : askAlone(joining);
             if (alone != null && alone.ok()) {
                 reports.add(report(alone.response().getStatus()));
             }
@@ -98,7 +99,7 @@ final class PlaygroundCluster implements DrillCluster, Closeable {
     /** Of a node that may belong to no cluster. */
     private Outcome askAlone(String node) {
         LocalNode local = playground.node(node);
-        try (ClusterClient alone = newClient(local.address(), LOOK)) {
+        try (ClusterClient alone = newClient(local.address(), PROBE_TIMEOUT)) {
             return alone.ask(local.address(), QUERY);
         }
     }
@@ -138,18 +139,18 @@ final class PlaygroundCluster implements DrillCluster, Closeable {
 
     /** With a session of its own, for it may end in doubt. */
     @Override
-    public ClientReply putAt(String node, String key, String value, Duration patience) {
+    public ClientReply putAt(String node, String key, String value, Duration timeout) {
         Put put = Put.newBuilder().setKey(bytes(key)).build();
-        try (ClusterClient alone = newClient(founders(), patience)) {
+        try (ClusterClient alone = newClient(initialVoters(), timeout)) {
             return reply(alone.writeAt(
-                    node, Request.newBuilder().setPut(put).build(), bytes(value), patience));
+                    node, Request.newBuilder().setPut(put).build(), bytes(value), timeout));
         }
     }
 
     @Override
-    public ClientReply getAt(String node, String key, Duration patience) {
+    public ClientReply getAt(String node, String key, Duration timeout) {
         Get get = Get.newBuilder().setKey(bytes(key)).build();
-        return reply(client.ask(node, Request.newBuilder().setGet(get).build(), patience));
+        return reply(client.ask(node, Request.newBuilder().setGet(get).build(), timeout));
     }
 
     private static ByteString bytes(String text) {
@@ -162,7 +163,7 @@ final class PlaygroundCluster implements DrillCluster, Closeable {
     }
 
     @Override
-    public void handOver(String node) {
+    public void transferLeadership(String node) {
         Outcome outcome = client.transfer(node);
         if (outcome.code() == ErrorCode.NOT_FOUND) {
             throw Failure.of(outcome);
@@ -171,7 +172,7 @@ final class PlaygroundCluster implements DrillCluster, Closeable {
 
     @Override
     public List<String> voters() {
-        for (NodeReply reply : client.askAll(QUERY, LOOK)) {
+        for (NodeReply reply : client.askAll(QUERY, PROBE_TIMEOUT)) {
             Status status = reply.outcome().response().getStatus();
             if (status.getRole().equals("leader")) {
                 return status.getVotersList().stream()
@@ -234,12 +235,12 @@ final class PlaygroundCluster implements DrillCluster, Closeable {
 
     @Override
     public void partition(List<Set<String>> groups) {
-        injection.put(new PartitionGroups(groups)::partition);
+        injector.put(new PartitionGroups(groups)::partition);
     }
 
     @Override
     public void heal() {
-        injection.put((node, now) -> Faults.getDefaultInstance());
+        injector.put((node, now) -> Faults.getDefaultInstance());
     }
 
     @Override
@@ -279,7 +280,7 @@ final class PlaygroundCluster implements DrillCluster, Closeable {
 
     @Override
     public void close() {
-        injection.close();
+        injector.close();
         client.close();
     }
 }

@@ -1,6 +1,6 @@
 package io.raftctl.drill;
 
-import io.raftctl.drill.Evidence.Seen;
+import io.raftctl.drill.Evidence.Fact;
 import io.raftctl.output.Json;
 import io.raftctl.output.Listing;
 import io.raftctl.output.Output;
@@ -55,7 +55,7 @@ final class StepPrinter implements Consumer<StepResult> {
         StringBuilder text = new StringBuilder();
         wrap(text, step.number() + ". ", step.action());
         wrap(text, "   claim " + step.claim() + ": ", step.statement());
-        for (Seen seen : step.evidence()) {
+        for (Fact seen : step.evidence()) {
             wrap(text, seen.fits() ? "     - " : "     ! ", seen.what());
         }
         text.append("   ").append(step.holds() ? "holds" : "IS FALSE");

@@ -10,14 +10,14 @@ import java.util.List;
  * @param action what was done
  * @param statement what is claimed
  */
-public record StepResult(
+record StepResult(
         int number,
         String claim,
         String action,
         String statement,
-        List<Evidence.Seen> evidence,
+        List<Evidence.Fact> evidence,
         long elapsedMs) {
-    public StepResult {
+    StepResult {
         evidence = List.copyOf(evidence);
         if (evidence.isEmpty()) {
             throw new IllegalArgumentException("nothing was seen for claim " + claim);
@@ -25,7 +25,7 @@ public record StepResult(
     }
 
     /** The claim is true. */
-    public boolean holds() {
-        return evidence.stream().allMatch(Evidence.Seen::fits);
+    boolean holds() {
+        return evidence.stream().allMatch(Evidence.Fact::fits);
     }
 }

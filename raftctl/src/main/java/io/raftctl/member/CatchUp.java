@@ -10,6 +10,7 @@ import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Transfer;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.ChangeMembers.Name;
 import io.raftd.protocol.wire.LogStats;
 import io.raftd.protocol.wire.LogStatsResult;
 import io.raftd.protocol.wire.Request;
@@ -21,21 +22,21 @@ import org.jspecify.annotations.Nullable;
 /** Waits until a learner has nearly all of the leader's log, and shows how far it is. */
 final class CatchUp {
     /** So many entries behind, a learner is near: well within what the leader asks of a voter. */
-    private static final long NEAR = 500;
+    private static final long CAUGHT_UP_LAG = 500;
 
     private static final Request LOG_STATS =
             Request.newBuilder().setLogStats(LogStats.getDefaultInstance()).build();
-    private static final Duration LOOK = Duration.ofSeconds(2);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration INTERVAL = Duration.ofMillis(200);
     private static final long WINDOW = TimeUnit.SECONDS.toNanos(10);
 
     private final Globals globals;
-    private final ClusterProbe lookout;
+    private final ClusterProbe probe;
     private final Duration stallTimeout;
     private final long deadline;
     private final ArrayDeque<Sample> samples = new ArrayDeque<>();
     /** Of an entry; null until it is known. */
-    private @Nullable Long bytesEach;
+    private @Nullable Long bytesPerEntry;
 
     /** How much was left to do at a time, of whatever is counted at that time. */
     private record Sample(long at, boolean snapshot, long left) {}
@@ -48,24 +49,24 @@ final class CatchUp {
     }
 
     /** {@code deadline} by System.nanoTime. */
-    CatchUp(Globals globals, ClusterProbe lookout, Duration stallTimeout, long deadline) {
+    CatchUp(Globals globals, ClusterProbe probe, Duration stallTimeout, long deadline) {
         this.globals = globals;
-        this.lookout = lookout;
+        this.probe = probe;
         this.stallTimeout = stallTimeout;
         this.deadline = deadline;
     }
 
     /** Returns when the replica of that id and disk is near; fails when nothing moves any more. */
-    void await(String id, String diskId) {
+    void await(Name learner) {
         samples.clear();
-        bytesEach = null;
+        bytesPerEntry = null;
         long movedAt = System.nanoTime();
         Reached reached = new Reached(0, 0);
         try (ProgressReporter progress = globals.progress()) {
             while (true) {
-                ClusterView view = lookout.tryLook(ClusterProbe.MAX_LAG, LOOK);
-                NodeView node = find(view, id, diskId);
-                if (isNear(node)) {
+                ClusterView view = probe.tryLook(ClusterProbe.MAX_LAG, PROBE_TIMEOUT);
+                NodeView node = find(view, learner);
+                if (isCaughtUp(node)) {
                     return;
                 }
                 long now = System.nanoTime();
@@ -75,31 +76,31 @@ final class CatchUp {
                 }
                 reached = next;
                 show(progress, view, node, now);
-                check(now, movedAt, id, node);
+                check(now, movedAt, learner.getNode(), node);
                 globals.pause(INTERVAL);
             }
         }
     }
 
     /** Whether it is near at this moment. */
-    boolean isNear(String id, String diskId) {
-        return isNear(find(lookout.tryLook(ClusterProbe.MAX_LAG, LOOK), id, diskId));
+    boolean isCaughtUp(Name learner) {
+        return isCaughtUp(find(probe.tryLook(ClusterProbe.MAX_LAG, PROBE_TIMEOUT), learner));
     }
 
-    private static @Nullable NodeView find(ClusterView view, String id, String diskId) {
+    private static @Nullable NodeView find(ClusterView view, Name learner) {
         return view.members().stream()
-                .filter(node -> id.equals(node.id()) && diskId.equals(node.diskId()))
+                .filter(node -> MemberArguments.exactly(node).equals(learner))
                 .findFirst()
                 .orElse(null);
     }
 
     /** It has acknowledged something, answers, and lacks little. */
-    private static boolean isNear(@Nullable NodeView node) {
+    private static boolean isCaughtUp(@Nullable NodeView node) {
         NodeView.Progress progress = node == null ? null : node.progress();
         return progress != null
                 && progress.reachable()
                 && progress.matchIndex() > 0
-                && progress.lagEntries() <= NEAR;
+                && progress.lagEntries() <= CAUGHT_UP_LAG;
     }
 
     private static Reached reached(@Nullable NodeView node) {
@@ -121,12 +122,12 @@ final class CatchUp {
             throw new Failure(
                     ErrorCode.WAIT_TIMED_OUT,
                     id + " got no further within " + stallTimeout.toMillis() + "ms: "
-                            + standing(node));
+                            + describeProgress(node));
         }
     }
 
     /** Where it stands. */
-    private static String standing(@Nullable NodeView node) {
+    private static String describeProgress(@Nullable NodeView node) {
         if (node == null) {
             return "it is not a member any more";
         }
@@ -164,16 +165,17 @@ final class CatchUp {
 
     /** How much so many entries may be, if the leader can tell. */
     private String bytes(String leader, long entries) {
-        if (bytesEach == null) {
-            Outcome outcome = lookout.client().ask(leader, LOG_STATS);
-            bytesEach =
-                    outcome.ok() ? bytesEach(outcome.response().getLogStats()) : Long.valueOf(0);
+        if (bytesPerEntry == null) {
+            Outcome outcome = probe.client().ask(leader, LOG_STATS);
+            bytesPerEntry = outcome.ok()
+                    ? bytesPerEntry(outcome.response().getLogStats())
+                    : Long.valueOf(0);
         }
-        return bytesEach == 0 ? "" : ", about " + Text.size(bytesEach * entries);
+        return bytesPerEntry == 0 ? "" : ", about " + Text.size(bytesPerEntry * entries);
     }
 
     /** By the files that are full; 0 when none is. Space is set aside in the last one. */
-    private static long bytesEach(LogStatsResult stats) {
+    private static long bytesPerEntry(LogStatsResult stats) {
         long bytes = 0;
         long entries = 0;
         for (LogStatsResult.Segment segment : stats.getSegmentsList()) {

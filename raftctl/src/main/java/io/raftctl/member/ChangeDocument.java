@@ -8,7 +8,7 @@ import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.MembersChanged;
 
 /** A change of members that was made, is not needed, or would be made. */
-record ChangeDocument(ChangeDescription deed, boolean dryRun, MembersChanged changed)
+record ChangeDocument(ChangeDescription description, boolean dryRun, MembersChanged changed)
         implements Document {
     @Override
     public void text(TextPage page) {
@@ -16,7 +16,7 @@ record ChangeDocument(ChangeDescription deed, boolean dryRun, MembersChanged cha
             page.line("unchanged");
             return;
         }
-        page.line(dryRun ? "would " + deed.toDo() : deed.done());
+        page.line(dryRun ? "would " + description.toDo() : description.done());
         page.line("before: " + words(changed.getBefore()));
         page.line("after:  " + words(changed.getAfter()));
     }

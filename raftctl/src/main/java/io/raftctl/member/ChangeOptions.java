@@ -5,13 +5,13 @@ import io.raftctl.cli.Syntax;
 import org.jspecify.annotations.Nullable;
 
 /** The options of every change of the configuration. */
-public final class ChangeOptions {
+final class ChangeOptions {
     private @Nullable Long ifConfig;
     private boolean dryRun;
     private boolean force;
 
     /** Describes them, behind what the verb has of its own. */
-    public void describe(Syntax syntax) {
+    void describe(Syntax syntax) {
         syntax.option("--if-config")
                 .label("N")
                 .about("only while the configuration in force is that of index N")

@@ -20,37 +20,38 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the leader of a cluster for changes of its configuration, and prints what came of them. */
-public final class ChangeRequester implements Closeable {
+final class ChangeRequester implements Closeable {
     private final Globals globals;
     private final ChangeOptions options;
-    private final ClusterProbe lookout;
+    private final ClusterProbe probe;
     private final ClusterView view;
     private @Nullable Long ifConfig;
 
     /** Looks at the cluster; fails unless there is one. */
-    public ChangeRequester(Globals globals, ChangeOptions options) {
+    ChangeRequester(Globals globals, ChangeOptions options) {
         this.globals = globals;
         this.options = options;
         this.ifConfig = options.ifConfig();
         Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
-        this.lookout = new ClusterProbe(globals, timeout);
+        this.probe = new ClusterProbe(globals, timeout);
         try {
-            this.view = formed(lookout.look(ClusterProbe.MAX_LAG, timeout));
+            this.view = requireFormed(probe.look(ClusterProbe.MAX_LAG, timeout));
         } catch (Failure e) {
-            lookout.close();
+            probe.close();
             throw e;
         }
     }
 
-    private static ClusterView formed(ClusterView seen) {
+    /** Returns the view, or fails if no cluster has formed yet. */
+    static ClusterView requireFormed(ClusterView seen) {
         if (seen.clusterId() == null) {
             throw new Failure(ErrorCode.NO_QUORUM, seen.reasons().get(0).message());
         }
         return seen;
     }
 
-    ClusterProbe lookout() {
-        return lookout;
+    ClusterProbe probe() {
+        return probe;
     }
 
     /** The cluster as it was in the beginning. */
@@ -58,42 +59,82 @@ public final class ChangeRequester implements Closeable {
         return view;
     }
 
-    public boolean isDryRun() {
+    boolean isDryRun() {
         return options.isDryRun();
     }
 
     /** Makes the change, or tells what it would do; returns the exit code. */
-    int carryOut(ChangeMembers.Builder change, ChangeDescription deed) {
-        print(deed, attempt(change));
+    int execute(ChangeMembers.Builder change, ChangeDescription description) {
+        print(description, attempt(change));
         return 0;
     }
 
     /** What the leader did, or in a dry run would do; fails where it refuses. */
-    public MembersChanged attempt(ChangeMembers.Builder change) {
+    MembersChanged attempt(ChangeMembers.Builder change) {
         return options.isDryRun() ? plan(change) : request(change);
     }
 
     /** As {@link #carryOut}, once the operator has seen the plan and agreed to it. */
-    int askAndCarryOut(ChangeMembers.Builder change, ChangeDescription deed) {
+    int confirmAndExecute(ChangeMembers.Builder change, ChangeDescription description) {
         if (options.isDryRun() || globals.isConfirmed()) {
-            return carryOut(change, deed);
+            return execute(change, description);
         }
         MembersChanged plan = plan(change);
         if (plan.getUnchanged()) {
-            print(deed, plan);
+            print(description, plan);
             return 0;
         }
         globals.confirm(
-                deed.toDo(),
+                description.toDo(),
                 "before: " + ChangeDocument.words(plan.getBefore()),
                 "after:  " + ChangeDocument.words(plan.getAfter()));
         ifConfig = plan.getConfigIndex();
-        return carryOut(change, deed);
+        return execute(change, description);
     }
 
     /** What the leader would do; fails where it would refuse. */
     MembersChanged plan(ChangeMembers.Builder change) {
         return send(conditional(change).setDryRun(true));
+    }
+
+    /**
+     * Asks the leader for a dry run of a change that seems to conflict with the current members.
+     * Returns only if the leader would accept the change.
+     *
+     * @throws Failure with the leader's reason. The code is also {@code REFUSED} if no leader
+     *     answers.
+     */
+    void checkConflict(ChangeMembers.Builder change) {
+        try {
+            send(change.clone().setDryRun(true));
+        } catch (Failure e) {
+            if (e.code() == ErrorCode.REFUSED) {
+                throw e;
+            }
+            throw new Failure(
+                    ErrorCode.REFUSED,
+                    "this conflicts with the current members (see raftctl member list), and no"
+                            + " leader could check it: " + e.getMessage(),
+                    e.endpoints());
+        }
+    }
+
+    /** Lets the leader check {@code address} if the member is listed at a different one. */
+    void checkAddress(NodeView member, @Nullable Endpoint address) {
+        if (address != null && !member.address().equals(address.toString())) {
+            checkConflict(addLearner(MemberArguments.exactly(member), address));
+        }
+    }
+
+    /** Builds the request that adds a replica as a learner. */
+    static ChangeMembers.Builder addLearner(ChangeMembers.Name replica, Endpoint address) {
+        ChangeMembers.Builder change = ChangeMembers.newBuilder();
+        change.getAddLearnerBuilder()
+                .getMemberBuilder()
+                .setNode(replica.getNode())
+                .setDisk(replica.getDisk())
+                .setAddress(address.toString());
+        return change;
     }
 
     /** What the leader did. Only the first change is for the configuration that was asked for. */
@@ -110,19 +151,19 @@ public final class ChangeRequester implements Closeable {
 
     /** By another client than that of the look. */
     MembersChanged send(ClusterClient client, ChangeMembers.Builder change) {
-        return sent(client, conditional(change));
+        return call(client, conditional(change));
     }
 
     private MembersChanged send(ChangeMembers.Builder change) {
-        return sent(lookout.client(), change);
+        return call(probe.client(), change);
     }
 
-    private static MembersChanged sent(ClusterClient client, ChangeMembers.Builder change) {
+    private static MembersChanged call(ClusterClient client, ChangeMembers.Builder change) {
         return Failure.check(client.changeMembers(change.build())).response().getMembersChanged();
     }
 
-    void print(ChangeDescription deed, MembersChanged changed) {
-        globals.output().print(new ChangeDocument(deed, options.isDryRun(), changed));
+    void print(ChangeDescription description, MembersChanged changed) {
+        globals.output().print(new ChangeDocument(description, options.isDryRun(), changed));
         if (!options.isDryRun()) {
             adviseOnEndpoints(changed);
         }
@@ -145,11 +186,11 @@ public final class ChangeRequester implements Closeable {
 
     /** Nothing is to be done, as far as is seen here. */
     MembersChanged unchanged() {
-        return asSeen().setUnchanged(true).build();
+        return currentMembers().setUnchanged(true).build();
     }
 
     /** The members as they are seen here. */
-    MembersChanged.Builder asSeen() {
+    MembersChanged.Builder currentMembers() {
         Quorum quorum = view.quorum();
         MembersChanged.Quorum count = quorum(quorum == null ? new Quorum(0, 0) : quorum);
         MembersChanged.Builder seen =
@@ -183,6 +224,6 @@ public final class ChangeRequester implements Closeable {
 
     @Override
     public void close() {
-        lookout.close();
+        probe.close();
     }
 }

@@ -31,38 +31,26 @@ final class JoinProcedure implements Closeable {
     }
 
     /** Lets it follow. {@code inPlace}: of the voter of its id. */
-    MembersChanged admit(JoiningNode candidate, boolean inPlace) {
-        ChangeMembers.Builder wish =
-                ChangeMembers.newBuilder().setAddLearner(candidate.asLearner(inPlace));
-        MembersChanged admitted = orPartly(() -> changes.request(wish));
+    MembersChanged admit(JoiningNode joining, boolean inPlace) {
+        MembersChanged admitted = orPartlyDone(() -> changes.request(joining.asLearner(inPlace)));
         if (first == null) {
             first = admitted;
         }
-        follows(MemberArguments.exactly(candidate.id(), candidate.disk()));
+        track(joining.name());
         return admitted;
     }
 
     /** It follows already, as an earlier run may have left it. */
-    void follows(Name learner) {
+    void track(Name learner) {
         learners.add(learner);
     }
 
     /** Waits until all have caught up. */
     void await() {
-        orPartly(() -> {
-            learners.forEach(this::await);
+        orPartlyDone(() -> {
+            learners.forEach(catchUp::await);
             return MembersChanged.getDefaultInstance();
         });
-    }
-
-    private void await(Name learner) {
-        catchUp.await(learner.getNode(), String.valueOf(MemberArguments.diskId(learner.getDisk())));
-    }
-
-    private boolean areNear() {
-        return learners.stream()
-                .allMatch(each -> catchUp.isNear(
-                        each.getNode(), String.valueOf(MemberArguments.diskId(each.getDisk()))));
     }
 
     /**
@@ -70,13 +58,14 @@ final class JoinProcedure implements Closeable {
      * then, it is waited for anew. The arithmetic of the result is that of the whole way.
      */
     MembersChanged complete(ChangeMembers.Builder last) {
-        MembersChanged done = orPartly(() -> {
+        MembersChanged done = orPartlyDone(() -> {
             while (true) {
-                learners.forEach(this::await);
+                learners.forEach(catchUp::await);
                 try {
                     return changes.request(last);
                 } catch (Failure e) {
-                    if (e.code() != ErrorCode.REFUSED || areNear()) {
+                    if (e.code() != ErrorCode.REFUSED
+                            || learners.stream().allMatch(catchUp::isCaughtUp)) {
                         throw e;
                     }
                 }
@@ -91,7 +80,7 @@ final class JoinProcedure implements Closeable {
     }
 
     /** What goes wrong while learners stand is not a failure of the whole. */
-    private MembersChanged orPartly(Supplier<MembersChanged> step) {
+    private MembersChanged orPartlyDone(Supplier<MembersChanged> step) {
         try {
             return step.get();
         } catch (Failure e) {

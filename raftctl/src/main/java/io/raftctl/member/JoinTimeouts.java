@@ -19,8 +19,9 @@ final class JoinTimeouts {
     }
 
     /** For as long as it gets further; with {@code --timeout}, for no longer than that. */
-    CatchUp catchUp(Globals globals, ChangeRequester changes) {
+    JoinProcedure startJoin(Globals globals, ChangeRequester changes) {
         long deadline = System.nanoTime() + globals.timeout(NO_LIMIT).toNanos();
-        return new CatchUp(globals, changes.lookout(), stallTimeout, deadline);
+        return new JoinProcedure(
+                changes, new CatchUp(globals, changes.probe(), stallTimeout, deadline));
     }
 }

@@ -1,16 +1,14 @@
 package io.raftctl.member;
 
-import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
-import io.raftd.client.view.ClusterView;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
-import io.raftd.protocol.wire.ChangeMembers.AddLearner;
-import io.raftd.protocol.wire.MemberInfo;
+import io.raftd.protocol.wire.ChangeMembers;
+import io.raftd.protocol.wire.ChangeMembers.Name;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
@@ -50,8 +48,8 @@ record JoiningNode(Endpoint address, Status status) {
         return status.getNode();
     }
 
-    ByteString disk() {
-        return status.getDisk();
+    Name name() {
+        return MemberArguments.exactly(id(), status.getDisk());
     }
 
     String diskId() {
@@ -68,17 +66,15 @@ record JoiningNode(Endpoint address, Status status) {
     }
 
     /** Fails if it can never belong to the cluster, or is about to form another. */
-    JoiningNode checkFree(ClusterView cluster) {
+    JoiningNode checkCanJoin(ChangeRequester changes, boolean inPlace) {
         String anew = "; stop it, delete its directory, and start it with an empty one and --join";
         String other = MemberArguments.diskId(status.getCluster());
-        if (other != null && !other.equals(String.valueOf(cluster.clusterId()))) {
+        if (other != null && !other.equals(String.valueOf(changes.view().clusterId()))) {
             throw new Failure(
                     ErrorCode.MISMATCH,
                     id() + " at " + address + " belongs to another cluster, " + other + anew);
         }
-        boolean removed = cluster.removed().stream()
-                .anyMatch(gone -> gone.id().equals(id()) && gone.diskId().equals(diskId()));
-        if (removed || status.getState().equals("removed")) {
+        if (status.getState().equals("removed")) {
             throw new Failure(
                     ErrorCode.REFUSED,
                     id() + " at " + address + " was removed from the cluster, and a removed "
@@ -90,17 +86,19 @@ record JoiningNode(Endpoint address, Status status) {
                     id() + " at " + address + " is about to form a cluster of its own: "
                             + status.getHint() + anew);
         }
+        if (other != null) {
+            // The node has data of this cluster but is not a member, so it may have been removed.
+            changes.checkConflict(asLearner(inPlace));
+        }
         return this;
     }
 
     /** The wish to let it follow. */
-    AddLearner.Builder asLearner(boolean inPlace) {
-        return AddLearner.newBuilder()
-                .setMember(MemberInfo.newBuilder()
-                        .setNode(id())
-                        .setDisk(disk())
-                        .setAddress(address.toString()))
+    ChangeMembers.Builder asLearner(boolean inPlace) {
+        ChangeMembers.Builder change = ChangeRequester.addLearner(name(), address);
+        change.getAddLearnerBuilder()
                 .setInPlace(inPlace)
                 .setFeatureLevel(Math.max(FIRST_LEVEL, status.getMaxFeatureLevel()));
+        return change;
     }
 }

@@ -26,8 +26,8 @@ final class LeaderShowCommand implements Verb, Callable<Integer> {
     @Override
     public Integer call() {
         Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
-        try (ClusterProbe lookout = new ClusterProbe(globals, timeout)) {
-            ClusterView view = lookout.look(ClusterProbe.MAX_LAG, timeout);
+        try (ClusterProbe probe = new ClusterProbe(globals, timeout)) {
+            ClusterView view = probe.look(ClusterProbe.MAX_LAG, timeout);
             String leader = LeaderCommand.required(view);
             NodeView node = view.member(leader);
             globals.output()

@@ -55,7 +55,7 @@ final class LeaderlessAddressUpdate implements Closeable {
         return client;
     }
 
-    void arrange() {
+    void announceAddresses() {
         List<Place> moved = places.stream().filter(Place::isMoved).toList();
         globals.say("no node leads: telling "
                 + places.stream().map(p -> p.member.name()).collect(Collectors.joining(", "))
@@ -87,7 +87,7 @@ final class LeaderlessAddressUpdate implements Closeable {
     }
 
     /** What is left to be written down once there is a leader. */
-    void tellOthers(NodeView done) {
+    void printRemainingUpdates(NodeView done) {
         for (Place place : places) {
             if (place.isMoved() && !place.member.equals(done)) {
                 globals.say("also moved: raftctl member update " + place.member.name() + " "

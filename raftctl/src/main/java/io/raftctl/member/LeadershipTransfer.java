@@ -23,8 +23,8 @@ final class LeadershipTransfer {
     /** To the node of that id or address, or, when null, to the best follower. */
     int to(@Nullable String name) {
         Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
-        try (ClusterProbe lookout = new ClusterProbe(globals, timeout)) {
-            ClusterView view = lookout.look(ClusterProbe.MAX_LAG, timeout);
+        try (ClusterProbe probe = new ClusterProbe(globals, timeout)) {
+            ClusterView view = probe.look(ClusterProbe.MAX_LAG, timeout);
             String from = LeaderCommand.required(view);
             String target = name == null ? "" : voter(view, name);
             if (target.equals(from)) {
@@ -33,7 +33,7 @@ final class LeadershipTransfer {
                 String to = target.isEmpty() ? "the best follower" : target;
                 print("would go from " + from + " to " + to, false, from, view.term());
             } else {
-                Transferred done = Failure.check(lookout.client().transfer(target))
+                Transferred done = Failure.check(probe.client().transfer(target))
                         .response()
                         .getTransferred();
                 print(done.getLeader(), true, done.getLeader(), done.getTerm());

@@ -4,14 +4,15 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
-import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
 import io.raftd.protocol.Endpoint;
-import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.ChangeMembers;
+import io.raftd.protocol.wire.ChangeMembers.Name;
 import io.raftd.protocol.wire.MembersChanged;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,7 @@ final class MemberAddCommand implements Verb, Callable<Integer> {
     private boolean learner;
     private boolean noWait;
 
-    private final JoinTimeouts patience = new JoinTimeouts();
+    private final JoinTimeouts timeouts = new JoinTimeouts();
 
     private final ChangeOptions options = new ChangeOptions();
 
@@ -51,7 +52,7 @@ final class MemberAddCommand implements Verb, Callable<Integer> {
         syntax.option("--no-wait")
                 .about("only let it follow, and do not wait")
                 .flag(on -> noWait = on);
-        patience.describe(syntax);
+        timeouts.describe(syntax);
         options.describe(syntax);
         syntax.examples(
                 "raftctl member add n4 10.0.0.4:7001",
@@ -65,137 +66,105 @@ final class MemberAddCommand implements Verb, Callable<Integer> {
         String id = MemberArguments.id(idText);
         Endpoint address = MemberArguments.address(addressText);
         try (ChangeRequester changes = new ChangeRequester(globals, options)) {
-            List<NodeView> present = changes.view().members().stream()
+            List<NodeView> sameId = changes.view().members().stream()
                     .filter(node -> id.equals(node.id()))
                     .toList();
-            if (!present.isEmpty() && isSatisfied(present, address)) {
-                changes.print(deed(id, address), changes.unchanged());
-                return 0;
+            if (sameId.size() > 1) {
+                // Two members share an id only while `member replace` is unfinished.
+                changes.checkConflict(promotion(Name.newBuilder().setNode(id).build()));
             }
-            NodeView follower = present.isEmpty() ? null : present.get(0);
-            if (follower == null) {
-                checkAddress(changes.view(), address);
-            }
-            JoiningNode candidate = candidate(changes.view(), id, address, follower);
-            if (options.isDryRun()) {
-                return dryRun(changes, id, address, follower, candidate);
-            }
-            return add(changes, deed(id, address), follower, candidate);
-        }
-    }
-
-    private ChangeDescription deed(String id, Endpoint address) {
-        String role = learner || noWait ? " as a learner" : " as a voter";
-        String whom = id + " at " + address + role;
-        return new ChangeDescription("add " + whom, "added " + whom);
-    }
-
-    /** True when there is nothing to do; fails when it is a member in another way. */
-    private boolean isSatisfied(List<NodeView> present, Endpoint address) {
-        NodeView node = present.get(0);
-        if (present.size() > 1) {
-            throw new Failure(
-                    ErrorCode.REFUSED,
-                    node.id() + " is being replaced; to go on with that: raftctl member replace "
-                            + node.id() + " " + node.id());
-        }
-        if (!node.address().equals(address.toString())) {
-            throw new Failure(
-                    ErrorCode.REFUSED,
-                    node.id() + " is a member at " + node.address() + ", not at " + address
-                            + "; to change that: raftctl member update " + node.id() + " "
-                            + address);
-        }
-        if (node.isVoter() && (learner || noWait)) {
-            throw new Failure(
-                    ErrorCode.REFUSED,
-                    node.id() + " is a voter already; to make it a learner: raftctl member demote "
-                            + node.id());
-        }
-        if (!node.isReachable()) {
-            globals.say(node.id() + " is a member, but does not answer: " + node.error());
-        }
-        return node.isVoter() || noWait;
-    }
-
-    private static void checkAddress(ClusterView view, Endpoint address) {
-        for (NodeView node : view.members()) {
-            if (node.address().equals(address.toString())) {
-                throw new Failure(
-                        ErrorCode.REFUSED,
-                        address + " is the address of " + node.name()
-                                + " already, and each member needs its own");
-            }
-        }
-    }
-
-    /** Who answers there. One that follows already may be silent: it is waited for. Null then. */
-    private @Nullable JoiningNode candidate(
-            ClusterView view, String id, Endpoint address, @Nullable NodeView follower) {
-        JoiningNode candidate;
-        try {
-            candidate = JoiningNode.at(address, globals);
-        } catch (Failure e) {
-            if (follower == null) {
-                throw e;
-            }
-            return null;
-        }
-        candidate.checkId(id);
-        if (follower == null) {
-            return candidate.checkFree(view);
-        }
-        if (!candidate.diskId().equals(follower.diskId())) {
-            throw new Failure(
-                    ErrorCode.REFUSED,
-                    id + " at " + address + " has another disk, " + candidate.diskId()
-                            + ", than the learner " + follower.diskId() + "; if that is lost: "
-                            + "raftctl member remove " + id + ", then add it again");
-        }
-        return candidate;
-    }
-
-    private int add(
-            ChangeRequester changes,
-            ChangeDescription deed,
-            @Nullable NodeView follower,
-            @Nullable JoiningNode candidate) {
-        try (JoinProcedure admission =
-                new JoinProcedure(changes, patience.catchUp(globals, changes))) {
-            MembersChanged admitted = changes.unchanged();
-            ChangeMembers.Builder promotion = ChangeMembers.newBuilder();
-            if (follower != null) {
-                admission.follows(MemberArguments.exactly(follower));
-                promotion.setPromote(MemberArguments.exactly(follower));
-            } else if (candidate != null) {
-                admitted = admission.admit(candidate, false);
-                promotion.setPromote(MemberArguments.exactly(candidate.id(), candidate.disk()));
-            }
-            if (learner && !noWait) {
-                admission.await();
-            }
-            changes.print(deed, learner || noWait ? admitted : admission.complete(promotion));
+            MembersChanged result = sameId.isEmpty()
+                    ? addNew(changes, id, address)
+                    : resume(changes, sameId.get(0), address);
+            String what =
+                    id + " at " + address + (staysLearner() ? " as a learner" : " as a voter");
+            changes.print(new ChangeDescription("add " + what, "added " + what), result);
             return 0;
         }
     }
 
-    private int dryRun(
-            ChangeRequester changes,
-            String id,
-            Endpoint address,
-            @Nullable NodeView follower,
-            @Nullable JoiningNode candidate) {
-        MembersChanged plan = follower != null || candidate == null
-                ? changes.asSeen().build()
-                : changes.plan(
-                        ChangeMembers.newBuilder().setAddLearner(candidate.asLearner(false)));
-        if (!learner && !noWait) {
-            Quorum voting = new Quorum(
-                    plan.getBefore().getVoters() + 1,
-                    plan.getBefore().getReachable() + (candidate == null ? 0 : 1));
-            plan = plan.toBuilder().setAfter(ChangeRequester.quorum(voting)).build();
+    private boolean staysLearner() {
+        return learner || noWait;
+    }
+
+    private MembersChanged addNew(ChangeRequester changes, String id, Endpoint address) {
+        if (changes.view().member(address.toString()) != null) {
+            // The member at this address may be down, so ask the leader before connecting.
+            // The dry run needs a disk id, and any unused one will do.
+            Name placeholder = MemberArguments.exactly(id, Uuids.bytes(UUID.randomUUID()));
+            changes.checkConflict(ChangeRequester.addLearner(placeholder, address));
         }
-        changes.print(deed(id, address), plan);
-        return 0;
+        JoiningNode node =
+                JoiningNode.at(address, globals).checkId(id).checkCanJoin(changes, false);
+        if (options.isDryRun()) {
+            return withPromotion(changes.plan(node.asLearner(false)), true);
+        }
+        try (JoinProcedure join = timeouts.startJoin(globals, changes)) {
+            return finish(join, node.name(), join.admit(node, false));
+        }
+    }
+
+    /** Performs the remaining steps, if any, for a node that is already a member. */
+    private MembersChanged resume(ChangeRequester changes, NodeView member, Endpoint address) {
+        Name name = MemberArguments.exactly(member);
+        changes.checkAddress(member, address);
+        if (member.isVoter() && staysLearner()) {
+            changes.checkConflict(ChangeRequester.addLearner(name, address));
+        }
+        if (!member.isReachable()) {
+            globals.say(member.id() + " is a member, but does not answer: " + member.error());
+        }
+        if (member.isVoter() || noWait) {
+            return changes.unchanged();
+        }
+        JoiningNode node = tryConnect(address);
+        if (node != null && !node.checkId(name.getNode()).name().equals(name)) {
+            changes.checkConflict(node.asLearner(false));
+        }
+        if (options.isDryRun()) {
+            return withPromotion(changes.currentMembers().build(), node != null);
+        }
+        try (JoinProcedure join = timeouts.startJoin(globals, changes)) {
+            join.track(name);
+            return finish(join, name, changes.unchanged());
+        }
+    }
+
+    /** Returns null if no node answers. An existing learner may come back while we wait for it. */
+    private @Nullable JoiningNode tryConnect(Endpoint address) {
+        try {
+            return JoiningNode.at(address, globals);
+        } catch (Failure e) {
+            return null;
+        }
+    }
+
+    /** Waits for the learner and promotes it, unless the options skip these steps. */
+    private MembersChanged finish(JoinProcedure join, Name name, MembersChanged admitted) {
+        if (!staysLearner()) {
+            return join.complete(promotion(name));
+        }
+        if (!noWait) {
+            join.await();
+        }
+        return admitted;
+    }
+
+    private static ChangeMembers.Builder promotion(Name name) {
+        return ChangeMembers.newBuilder().setPromote(name);
+    }
+
+    /**
+     * Adds the expected promotion to a dry run. The leader cannot plan a promotion until the
+     * learner has caught up.
+     */
+    private MembersChanged withPromotion(MembersChanged plan, boolean reachable) {
+        if (staysLearner()) {
+            return plan;
+        }
+        MembersChanged.Quorum before = plan.getBefore();
+        Quorum after =
+                new Quorum(before.getVoters() + 1, before.getReachable() + (reachable ? 1 : 0));
+        return plan.toBuilder().setAfter(ChangeRequester.quorum(after)).build();
     }
 }

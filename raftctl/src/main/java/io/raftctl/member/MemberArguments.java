@@ -51,15 +51,6 @@ final class MemberArguments {
         return found.size() == 1 ? exactly(found.get(0)) : byId(found.get(0));
     }
 
-    /** Where it must be a member as far as is seen here. */
-    static NodeView member(ClusterView view, String text) {
-        NodeView node = view.member(text);
-        if (node == null) {
-            throw notFound(text);
-        }
-        return node;
-    }
-
     private static Failure notFound(String text) {
         return text.indexOf(':') < 0 && text.indexOf('/') < 0 && !NodeId.isValid(text)
                 ? Failure.usage("'" + text + "' is neither a node's id nor its address")

@@ -40,8 +40,8 @@ final class MemberCanStopCommand implements Verb, Callable<Integer> {
     @Override
     public Integer call() {
         Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
-        try (ClusterProbe lookout = new ClusterProbe(globals, timeout)) {
-            ClusterView view = lookout.look(ClusterProbe.MAX_LAG, timeout);
+        try (ClusterProbe probe = new ClusterProbe(globals, timeout)) {
+            ClusterView view = probe.look(ClusterProbe.MAX_LAG, timeout);
             NodeView node = view.member(name);
             if (node == null) {
                 throw new Failure(ErrorCode.NOT_FOUND, "no member " + name);
@@ -50,7 +50,7 @@ final class MemberCanStopCommand implements Verb, Callable<Integer> {
             String arithmetic = "without " + node.name() + " the leader has " + left.reachable()
                     + " of " + left.voters() + " voters, and needs " + left.needed();
             if (view.leader() == null || !left.isThere()) {
-                throw new Failure(ErrorCode.REFUSED, arithmetic + wayOut(view, node));
+                throw new Failure(ErrorCode.REFUSED, arithmetic + advice(view, node));
             }
             globals.output()
                     .print(
@@ -64,7 +64,7 @@ final class MemberCanStopCommand implements Verb, Callable<Integer> {
         }
     }
 
-    private static String wayOut(ClusterView view, NodeView node) {
+    private static String advice(ClusterView view, NodeView node) {
         StringBuilder text = new StringBuilder();
         view.reasons().stream()
                 .filter(reason -> !String.valueOf(node.id()).equals(reason.node()))

@@ -36,7 +36,7 @@ final class MemberDemoteCommand implements Verb, Callable<Integer> {
         try (ChangeRequester changes = new ChangeRequester(globals, options)) {
             ChangeMembers.Name voter = MemberArguments.of(changes.view(), name);
             String id = voter.getNode();
-            return changes.askAndCarryOut(
+            return changes.confirmAndExecute(
                     ChangeMembers.newBuilder().setDemote(voter),
                     new ChangeDescription("demote " + id, "demoted " + id));
         }

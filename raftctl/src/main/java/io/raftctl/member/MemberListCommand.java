@@ -1,6 +1,5 @@
 package io.raftctl.member;
 
-import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -12,7 +11,6 @@ import io.raftctl.output.TextPage;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Progress;
-import io.raftd.protocol.ErrorCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -49,11 +47,9 @@ final class MemberListCommand implements Verb, Callable<Integer> {
     @Override
     public Integer call() {
         Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
-        try (ClusterProbe lookout = new ClusterProbe(globals, timeout)) {
-            ClusterView view = lookout.look(ClusterProbe.MAX_LAG, timeout);
-            if (view.clusterId() == null) {
-                throw new Failure(ErrorCode.NO_QUORUM, view.reasons().get(0).message());
-            }
+        try (ClusterProbe probe = new ClusterProbe(globals, timeout)) {
+            ClusterView view =
+                    ChangeRequester.requireFormed(probe.look(ClusterProbe.MAX_LAG, timeout));
             globals.output().print(new Document() {
                 @Override
                 public void text(TextPage page) {

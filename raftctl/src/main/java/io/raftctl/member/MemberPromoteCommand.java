@@ -39,7 +39,7 @@ final class MemberPromoteCommand implements Verb, Callable<Integer> {
         try (ChangeRequester changes = new ChangeRequester(globals, options)) {
             ChangeMembers.Name learner = MemberArguments.of(changes.view(), name);
             String id = learner.getNode();
-            return changes.carryOut(
+            return changes.execute(
                     ChangeMembers.newBuilder().setPromote(learner),
                     new ChangeDescription("promote " + id, "promoted " + id));
         }

@@ -9,6 +9,7 @@ import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.ChangeMembers;
+import io.raftd.protocol.wire.ChangeMembers.Name;
 import io.raftd.protocol.wire.ChangeMembers.Seat;
 import io.raftd.protocol.wire.MembersChanged;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ final class MemberReconfigureCommand implements Verb, Callable<Integer> {
 
     private String list = "";
 
-    private final JoinTimeouts patience = new JoinTimeouts();
+    private final JoinTimeouts timeouts = new JoinTimeouts();
 
     private final ChangeOptions options = new ChangeOptions();
 
@@ -44,7 +45,7 @@ final class MemberReconfigureCommand implements Verb, Callable<Integer> {
         syntax.parameter("ID=ADDR,...")
                 .about("all voters, and their addresses")
                 .takes(String.class, value -> list = value);
-        patience.describe(syntax);
+        timeouts.describe(syntax);
         options.describe(syntax);
         syntax.examples(
                 "raftctl member reconfigure n1=10.0.0.1:7001,n2=10.0.0.2:7001,n4=10.0.0.4:7001",
@@ -55,10 +56,26 @@ final class MemberReconfigureCommand implements Verb, Callable<Integer> {
     public Integer call() {
         Map<String, Endpoint> wanted = parse(list);
         try (ChangeRequester changes = new ChangeRequester(globals, options)) {
-            List<JoiningNode> strangers = strangers(changes.view(), wanted);
-            return strangers.isEmpty()
-                    ? ofMembers(changes, wanted)
-                    : withStrangers(changes, wanted, strangers);
+            List<JoiningNode> joiningNodes = joiningNodes(changes, wanted);
+            List<Name> learners = changes.view().members().stream()
+                    .filter(node -> node.isLearner() && wanted.containsKey(node.name()))
+                    .map(MemberArguments::exactly)
+                    .toList();
+            ChangeDescription description = description(changes.view(), wanted);
+            if (joiningNodes.isEmpty() && (learners.isEmpty() || options.isDryRun())) {
+                return changes.confirmAndExecute(request(wanted), description);
+            }
+            if (options.isDryRun()) {
+                changes.print(description, plan(changes, wanted, joiningNodes));
+                return 0;
+            }
+            globals.confirm(description.toDo());
+            try (JoinProcedure join = timeouts.startJoin(globals, changes)) {
+                learners.forEach(join::track);
+                joiningNodes.forEach(node -> join.admit(node, false));
+                changes.print(description, join.complete(request(wanted)));
+                return 0;
+            }
         }
     }
 
@@ -82,25 +99,26 @@ final class MemberReconfigureCommand implements Verb, Callable<Integer> {
     }
 
     /** Those of the list that are no members yet, and answer. */
-    private List<JoiningNode> strangers(ClusterView view, Map<String, Endpoint> wanted) {
-        List<JoiningNode> strangers = new ArrayList<>();
+    private List<JoiningNode> joiningNodes(ChangeRequester changes, Map<String, Endpoint> wanted) {
+        List<JoiningNode> joiningNodes = new ArrayList<>();
         wanted.forEach((id, address) -> {
-            if (view.members().stream().noneMatch(node -> id.equals(node.id()))) {
-                strangers.add(JoiningNode.at(address, globals).checkId(id).checkFree(view));
+            if (changes.view().members().stream().noneMatch(node -> id.equals(node.id()))) {
+                joiningNodes.add(
+                        JoiningNode.at(address, globals).checkId(id).checkCanJoin(changes, false));
             }
         });
-        return strangers;
+        return joiningNodes;
     }
 
-    private static ChangeMembers.Builder wish(Map<String, Endpoint> wanted) {
-        ChangeMembers.Reconfigure.Builder wish = ChangeMembers.Reconfigure.newBuilder();
-        wanted.forEach((id, address) -> wish.addVoters(Seat.newBuilder()
-                .setMember(ChangeMembers.Name.newBuilder().setNode(id))
+    private static ChangeMembers.Builder request(Map<String, Endpoint> wanted) {
+        ChangeMembers.Reconfigure.Builder request = ChangeMembers.Reconfigure.newBuilder();
+        wanted.forEach((id, address) -> request.addVoters(Seat.newBuilder()
+                .setMember(Name.newBuilder().setNode(id))
                 .setAddress(address.toString())));
-        return ChangeMembers.newBuilder().setReconfigure(wish);
+        return ChangeMembers.newBuilder().setReconfigure(request);
     }
 
-    private static ChangeDescription deed(ClusterView view, Map<String, Endpoint> wanted) {
+    private static ChangeDescription description(ClusterView view, Map<String, Endpoint> wanted) {
         String voters = String.join(", ", wanted.keySet()) + " the voters";
         String leaving = view.members().stream()
                 .filter(node -> !wanted.containsKey(node.name()))
@@ -113,48 +131,14 @@ final class MemberReconfigureCommand implements Verb, Callable<Integer> {
                         "made " + voters + ", and removed " + leaving);
     }
 
-    private int ofMembers(ChangeRequester changes, Map<String, Endpoint> wanted) {
-        ChangeDescription deed = deed(changes.view(), wanted);
-        boolean learners = changes.view().members().stream()
-                .anyMatch(node -> node.isLearner() && wanted.containsKey(node.name()));
-        if (learners && !options.isDryRun()) {
-            return withStrangers(changes, wanted, List.of());
-        }
-        return changes.askAndCarryOut(wish(wanted), deed);
-    }
-
-    private int withStrangers(
-            ChangeRequester changes, Map<String, Endpoint> wanted, List<JoiningNode> strangers) {
-        ClusterView view = changes.view();
-        ChangeDescription deed = deed(view, wanted);
-        if (options.isDryRun()) {
-            changes.print(deed, plan(changes, wanted, strangers));
-            return 0;
-        }
-        globals.confirm(deed.toDo());
-        try (JoinProcedure admission =
-                new JoinProcedure(changes, patience.catchUp(globals, changes))) {
-            for (NodeView node : view.members()) {
-                if (node.isLearner() && wanted.containsKey(node.name())) {
-                    admission.follows(MemberArguments.exactly(node));
-                }
-            }
-            strangers.forEach(stranger -> admission.admit(stranger, false));
-            changes.print(deed, admission.complete(wish(wanted)));
-            return 0;
-        }
-    }
-
     /** The leader plans the first steps; the last is as good as the listed ones answer. */
     private static MembersChanged plan(
-            ChangeRequester changes, Map<String, Endpoint> wanted, List<JoiningNode> strangers) {
-        MembersChanged.Builder plan = changes.asSeen();
-        for (JoiningNode stranger : strangers) {
-            plan.setBefore(changes.plan(
-                            ChangeMembers.newBuilder().setAddLearner(stranger.asLearner(false)))
-                    .getBefore());
+            ChangeRequester changes, Map<String, Endpoint> wanted, List<JoiningNode> joiningNodes) {
+        MembersChanged.Builder plan = changes.currentMembers();
+        for (JoiningNode joining : joiningNodes) {
+            plan.setBefore(changes.plan(joining.asLearner(false)).getBefore());
         }
-        int reachable = strangers.size();
+        int reachable = joiningNodes.size();
         for (NodeView node : changes.view().members()) {
             Endpoint address = wanted.get(node.name());
             boolean stays = address != null && address.toString().equals(node.address());

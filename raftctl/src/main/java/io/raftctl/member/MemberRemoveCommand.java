@@ -42,7 +42,7 @@ final class MemberRemoveCommand implements Verb, Callable<Integer> {
         try (ChangeRequester changes = new ChangeRequester(globals, options)) {
             ChangeMembers.Name member = MemberArguments.of(changes.view(), name);
             String id = member.getNode();
-            return changes.askAndCarryOut(
+            return changes.confirmAndExecute(
                     ChangeMembers.newBuilder().setRemove(member),
                     new ChangeDescription("remove " + id, "removed " + id));
         }

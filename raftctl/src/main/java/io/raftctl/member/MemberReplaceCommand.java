@@ -23,23 +23,18 @@ final class MemberReplaceCommand implements Verb, Callable<Integer> {
     private String newName = "";
     private @Nullable String addressText;
 
-    private final JoinTimeouts patience = new JoinTimeouts();
+    private final JoinTimeouts timeouts = new JoinTimeouts();
 
     private final ChangeOptions options = new ChangeOptions();
 
-    /** Who takes the place: a member already, or a stranger that answers. */
+    /**
+     * The node that takes the old voter's place.
+     *
+     * @param isLearner whether the node is already a learner
+     * @param joining the node's answer, or null if the node was found among the other members
+     */
     private record Successor(
-            @Nullable NodeView member, @Nullable JoiningNode stranger) {
-        Name name() {
-            if (stranger != null) {
-                return MemberArguments.exactly(stranger.id(), stranger.disk());
-            }
-            if (member == null) {
-                throw new IllegalStateException("neither a member nor a stranger");
-            }
-            return MemberArguments.exactly(member);
-        }
-    }
+            Name name, boolean isLearner, @Nullable JoiningNode joining) {}
 
     MemberReplaceCommand(Globals globals) {
         this.globals = globals;
@@ -66,7 +61,7 @@ final class MemberReplaceCommand implements Verb, Callable<Integer> {
                 .about("where the others reach it; needed unless it is a member already, or "
                         + "has the same id")
                 .takes(String.class, value -> addressText = value);
-        patience.describe(syntax);
+        timeouts.describe(syntax);
         options.describe(syntax);
         syntax.examples(
                 "raftctl member replace n3 n3                      n3 lost its disk",
@@ -85,14 +80,15 @@ final class MemberReplaceCommand implements Verb, Callable<Integer> {
                 return withoutOld(changes, id);
             }
             if (old.isLearner()) {
+                // The leader could refuse this only after the successor had been added.
                 throw new Failure(
                         ErrorCode.REFUSED,
                         old.name() + " is a learner; instead: raftctl member remove " + old.name()
                                 + ", and raftctl member add for the other");
             }
-            Successor successor = successor(view, old, id, address);
+            Successor successor = successor(changes, old, id, address);
             if (successor.name().equals(MemberArguments.exactly(old))) {
-                checkAddress(old, address);
+                changes.checkAddress(old, address);
                 changes.print(new ChangeDescription("", ""), changes.unchanged());
                 return 0;
             }
@@ -112,90 +108,78 @@ final class MemberReplaceCommand implements Verb, Callable<Integer> {
 
     /** It may have been replaced already; the leader knows. */
     private int withoutOld(ChangeRequester changes, String id) {
-        ChangeMembers.Replace.Builder wish = ChangeMembers.Replace.newBuilder()
+        ChangeMembers.Replace.Builder request = ChangeMembers.Replace.newBuilder()
                 .setOld(MemberArguments.of(changes.view(), oldName))
                 .setNew(Name.newBuilder().setNode(id));
-        return changes.askAndCarryOut(
-                ChangeMembers.newBuilder().setReplace(wish), deed(oldName, id));
+        return changes.confirmAndExecute(
+                ChangeMembers.newBuilder().setReplace(request), description(oldName, id));
     }
 
-    private static ChangeDescription deed(String old, String successor) {
+    private static ChangeDescription description(String old, String successor) {
         String words = old + " by " + successor;
         return new ChangeDescription("replace " + words, "replaced " + words);
     }
 
     private Successor successor(
-            ClusterView view, NodeView old, String id, @Nullable Endpoint address) {
-        NodeView member = view.members().stream()
+            ChangeRequester changes, NodeView old, String id, @Nullable Endpoint address) {
+        NodeView member = changes.view().members().stream()
                 .filter(node -> id.equals(node.id()) && !node.equals(old))
                 .findFirst()
                 .orElse(null);
         if (member != null) {
-            checkAddress(member, address);
-            return new Successor(member, null);
+            changes.checkAddress(member, address);
+            return new Successor(MemberArguments.exactly(member), member.isLearner(), null);
         }
-        boolean same = id.equals(old.id());
-        if (address == null && !same) {
+        boolean sameId = id.equals(old.id());
+        if (address == null && !sameId) {
             throw Failure.usage(id + " is not a member yet: give its address, too");
         }
         Endpoint at = address == null ? MemberArguments.address(old.address()) : address;
-        JoiningNode candidate = JoiningNode.at(at, globals).checkId(id);
-        if (!candidate.diskId().equals(old.diskId())) {
-            candidate.checkFree(view);
+        JoiningNode joining = JoiningNode.at(at, globals).checkId(id);
+        if (!joining.diskId().equals(old.diskId())) {
+            joining.checkCanJoin(changes, sameId);
         }
-        return new Successor(null, candidate);
-    }
-
-    private static void checkAddress(NodeView member, @Nullable Endpoint address) {
-        if (address != null && !member.address().equals(address.toString())) {
-            throw new Failure(
-                    ErrorCode.REFUSED,
-                    member.name() + " is a member at " + member.address() + ", not at " + address
-                            + "; to change that: raftctl member update "
-                            + MemberArguments.withDisk(member.id(), member.diskId()) + " "
-                            + address);
-        }
+        return new Successor(joining.name(), false, joining);
     }
 
     private int replace(ChangeRequester changes, NodeView old, Successor successor) {
         Name next = successor.name();
-        boolean same = next.getNode().equals(old.id());
-        ChangeDescription deed = same
-                ? deed(
+        boolean sameId = next.getNode().equals(old.id());
+        ChangeDescription description = sameId
+                ? description(
                         MemberArguments.withDisk(old.id(), old.diskId()),
                         MemberArguments.withDisk(
                                 next.getNode(), MemberArguments.diskId(next.getDisk())))
-                : deed(old.name(), next.getNode());
+                : description(old.name(), next.getNode());
         ChangeMembers.Builder exchange = ChangeMembers.newBuilder()
                 .setReplace(ChangeMembers.Replace.newBuilder()
                         .setOld(MemberArguments.exactly(old))
                         .setNew(next));
-        JoiningNode stranger = successor.stranger();
+        JoiningNode joining = successor.joining();
         if (options.isDryRun()) {
             changes.print(
-                    deed,
-                    stranger == null ? changes.plan(exchange) : plan(changes, old, stranger, same));
+                    description,
+                    joining == null ? changes.plan(exchange) : plan(changes, old, joining, sameId));
             return 0;
         }
         globals.confirm(
-                deed.toDo(), MemberArguments.described(changes.view(), old) + " leaves for good");
-        try (JoinProcedure admission =
-                new JoinProcedure(changes, patience.catchUp(globals, changes))) {
-            if (stranger != null) {
-                admission.admit(stranger, same);
-            } else if (successor.member() != null && successor.member().isLearner()) {
-                admission.follows(next);
+                description.toDo(),
+                MemberArguments.described(changes.view(), old) + " leaves for good");
+        try (JoinProcedure join = timeouts.startJoin(globals, changes)) {
+            if (joining != null) {
+                join.admit(joining, sameId);
+            } else if (successor.isLearner()) {
+                join.track(next);
             }
-            changes.print(deed, admission.complete(exchange));
+            changes.print(description, join.complete(exchange));
             return 0;
         }
     }
 
     /** The leader plans the first step; the second is as good as the new one answers. */
     private static MembersChanged plan(
-            ChangeRequester changes, NodeView old, JoiningNode stranger, boolean same) {
-        MembersChanged first =
-                changes.plan(ChangeMembers.newBuilder().setAddLearner(stranger.asLearner(same)));
+            ChangeRequester changes, NodeView old, JoiningNode joining, boolean sameId) {
+        MembersChanged first = changes.plan(joining.asLearner(sameId));
         boolean answered = old.progress() != null && old.progress().reachable();
         Quorum after = new Quorum(
                 first.getBefore().getVoters(),

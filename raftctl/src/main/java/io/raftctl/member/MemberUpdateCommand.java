@@ -51,32 +51,33 @@ final class MemberUpdateCommand implements Verb, Callable<Integer> {
         try (ChangeRequester changes = new ChangeRequester(globals, options)) {
             ChangeMembers.Name member = MemberArguments.of(changes.view(), name);
             NodeView node = changes.view().member(name);
-            String deed = member.getNode() + " to " + address;
+            String description = member.getNode() + " to " + address;
             boolean answers = node != null && answers(node, address);
             ChangeMembers.Builder change = ChangeMembers.newBuilder()
                     .setUpdate(ChangeMembers.Update.newBuilder()
                             .setMember(member)
                             .setAddress(address.toString())
                             .setAnswers(answers));
-            ChangeDescription moved = new ChangeDescription("move " + deed, "moved " + deed);
+            ChangeDescription moved =
+                    new ChangeDescription("move " + description, "moved " + description);
             if (node != null && answers && !changes.isDryRun() && changes.view().leader() == null) {
-                return reunite(changes, node, address, change, moved);
+                return updateWithoutLeader(changes, node, address, change, moved);
             }
-            return changes.carryOut(change, moved);
+            return changes.execute(change, moved);
         }
     }
 
-    private int reunite(
+    private int updateWithoutLeader(
             ChangeRequester changes,
             NodeView node,
             Endpoint address,
             ChangeMembers.Builder change,
             ChangeDescription moved) {
-        try (LeaderlessAddressUpdate reunion =
+        try (LeaderlessAddressUpdate update =
                 new LeaderlessAddressUpdate(globals, changes.view(), node, address)) {
-            reunion.arrange();
-            changes.print(moved, changes.send(reunion.client(), change));
-            reunion.tellOthers(node);
+            update.announceAddresses();
+            changes.print(moved, changes.send(update.client(), change));
+            update.printRemainingUpdates(node);
             return 0;
         }
     }
@@ -86,20 +87,20 @@ final class MemberUpdateCommand implements Verb, Callable<Integer> {
         if (node.address().equals(address.toString())) {
             return false;
         }
-        JoiningNode candidate;
+        JoiningNode joining;
         try {
-            candidate = JoiningNode.at(address, globals);
+            joining = JoiningNode.at(address, globals);
         } catch (Failure e) {
             if (!globals.format().isJson()) {
                 globals.say(String.valueOf(e.getMessage()));
             }
             return false;
         }
-        candidate.checkId(node.name());
-        if (!candidate.diskId().equals(node.diskId())) {
+        joining.checkId(node.name());
+        if (!joining.diskId().equals(node.diskId())) {
             throw new Failure(
                     ErrorCode.MISMATCH,
-                    node.name() + " at " + address + " has another disk, " + candidate.diskId()
+                    node.name() + " at " + address + " has another disk, " + joining.diskId()
                             + ", than the member " + node.diskId());
         }
         return true;

@@ -49,7 +49,7 @@ public final class DirectoryOption {
         globals.output().print(changed ? what : "unchanged", json -> json.put("changed", changed));
     }
 
-    FaultInjector injection() {
+    FaultInjector injector() {
         return new FaultInjector(open(), globals.timeout(Globals.REQUEST_TIMEOUT));
     }
 

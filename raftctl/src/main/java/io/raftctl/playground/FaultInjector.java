@@ -30,7 +30,7 @@ public final class FaultInjector implements Closeable {
     private final ClusterClient client;
 
     /** What a node's faults are to be, seen from those that it has. */
-    public interface Change {
+    public interface FaultUpdate {
         Faults apply(String node, Faults now);
     }
 
@@ -41,7 +41,7 @@ public final class FaultInjector implements Closeable {
     }
 
     /** By the ids of the nodes that answer within the time, and take faults. */
-    public Map<String, Faults> inForce(Duration timeout) {
+    public Map<String, Faults> activeFaults(Duration timeout) {
         Map<String, Faults> found = new HashMap<>();
         for (NodeReply reply : client.askAll(QUERY, timeout)) {
             Status status = reply.outcome().response().getStatus();
@@ -56,7 +56,7 @@ public final class FaultInjector implements Closeable {
      * Changes the faults of all nodes that run. False when nothing had to be. Refused when none
      * runs, one is paused, or one takes no faults; then nothing has changed.
      */
-    public boolean put(Change change) {
+    public boolean put(FaultUpdate change) {
         List<LocalNode> running = running();
         Map<LocalNode, Faults> wanted = new LinkedHashMap<>();
         for (LocalNode node : running) {

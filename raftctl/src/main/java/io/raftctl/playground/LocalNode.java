@@ -119,8 +119,7 @@ public final class LocalNode {
                                     .redirectError(Redirect.DISCARD)))
                     .get(0);
         } catch (IOException e) {
-            throw new PlaygroundException(
-                    ErrorCode.FAILED, "can't start " + id + ": " + FileProblem.reason(e));
+            throw PlaygroundException.failed("can't start " + id, e);
         }
     }
 
@@ -147,10 +146,10 @@ public final class LocalNode {
         return new PlaygroundException(
                 ErrorCode.FAILED,
                 id + " ended with exit code " + process.exitValue() + "; its last words:\n"
-                        + lastWords());
+                        + logTail());
     }
 
-    private String lastWords() {
+    private String logTail() {
         try {
             List<String> lines = Files.readAllLines(logFile());
             return String.join(

@@ -6,7 +6,6 @@ import io.raftd.client.Outcome;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardWatchEventKinds;
@@ -41,23 +40,23 @@ public final class NodeLauncher {
             Duration timeout,
             Consumer<String> progress,
             Map<String, List<String>> options,
-            Set<String> guests) {
+            Set<String> joiningNodes) {
         public Settings(Path daemon, Duration timeout, Consumer<String> progress) {
             this(daemon, timeout, progress, Map.of(), Set.of());
         }
 
         Process start(LocalNode node, Playground playground) {
-            List<LocalNode> founders = playground.nodes().stream()
-                    .filter(each -> !guests.contains(each.id()))
+            List<LocalNode> initialVoters = playground.nodes().stream()
+                    .filter(each -> !joiningNodes.contains(each.id()))
                     .toList();
             List<String> words = new ArrayList<>();
-            if (guests.contains(node.id())) {
+            if (joiningNodes.contains(node.id())) {
                 words.add("--join");
                 words.add(String.join(
-                        ",", founders.stream().map(LocalNode::address).toList()));
+                        ",", initialVoters.stream().map(LocalNode::address).toList()));
             } else {
                 words.add("--bootstrap");
-                words.add(founders.stream()
+                words.add(initialVoters.stream()
                         .map(each -> each.id() + "=" + each.address())
                         .collect(Collectors.joining(",")));
             }
@@ -71,24 +70,24 @@ public final class NodeLauncher {
     private final Playground playground;
     private final List<LocalNode> nodes;
     private final Settings settings;
-    private final NodeReaper keeper;
-    private final Thread hook = new Thread(this::stop, "stop nodes");
+    private final NodeReaper reaper;
+    private final Thread hook = new Thread(this::stopAtExit, "stop nodes");
 
     private NodeLauncher(Playground playground, List<LocalNode> nodes, Settings settings) {
         this.playground = playground;
         this.nodes = nodes;
         this.settings = settings;
-        this.keeper = NodeReaper.of(playground.dir(), nodes);
+        this.reaper = NodeReaper.of(playground.dir(), nodes);
     }
 
     static NodeLauncher start(Playground playground, List<LocalNode> nodes, Settings settings) {
-        NodeLauncher launch = new NodeLauncher(playground, nodes, settings);
-        Runtime.getRuntime().addShutdownHook(launch.hook);
+        NodeLauncher launcher = new NodeLauncher(playground, nodes, settings);
+        Runtime.getRuntime().addShutdownHook(launcher.hook);
         try {
-            launch.awaitLeader(launch.startAll());
-            return launch;
+            launcher.awaitLeader(launcher.startAll());
+            return launcher;
         } catch (RuntimeException e) {
-            launch.stopNow();
+            launcher.stopNow();
             throw e;
         }
     }
@@ -140,7 +139,7 @@ public final class NodeLauncher {
     /** Lets the nodes outlive this process. */
     public void detach() {
         Runtime.getRuntime().removeShutdownHook(hook);
-        keeper.dismiss();
+        reaper.dismiss();
     }
 
     private static PlaygroundException interrupted() {
@@ -159,10 +158,19 @@ public final class NodeLauncher {
                 watch.take().reset();
             }
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw PlaygroundException.cannot("watch", dir, e);
         } catch (InterruptedException e) {
             stopNow();
             throw interrupted();
+        }
+    }
+
+    /** Runs as the shutdown hook, where an uncaught exception would print a stack trace. */
+    private void stopAtExit() {
+        try {
+            stop();
+        } catch (PlaygroundException e) {
+            settings.progress().accept(String.valueOf(e.getMessage()));
         }
     }
 
@@ -173,10 +181,11 @@ public final class NodeLauncher {
             }
         }
         try {
-            playground.checkDown();
+            playground.markDownIfAllStopped();
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw PlaygroundException.cannot("delete", playground.running(), e);
+        } finally {
+            reaper.dismiss();
         }
-        keeper.dismiss();
     }
 }

@@ -1,7 +1,5 @@
 package io.raftctl.playground;
 
-import io.raftd.files.FileProblem;
-import io.raftd.protocol.ErrorCode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -37,8 +35,7 @@ final class NodeReaper {
                     .redirectError(Redirect.DISCARD)
                     .start());
         } catch (IOException e) {
-            throw new PlaygroundException(
-                    ErrorCode.FAILED, "can't run sh: " + FileProblem.reason(e));
+            throw PlaygroundException.failed("can't run sh", e);
         }
     }
 

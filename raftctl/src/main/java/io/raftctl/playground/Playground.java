@@ -6,7 +6,6 @@ import io.raftctl.playground.LocalNode.State;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
@@ -34,10 +33,10 @@ public final class Playground {
     private final Path dir;
     private final List<LocalNode> nodes;
 
-    private Playground(Path dir, PortLayout shape) {
+    private Playground(Path dir, PortLayout layout) {
         this.dir = dir;
         List<LocalNode> all = new ArrayList<>();
-        for (int port : shape.ports()) {
+        for (int port : layout.ports()) {
             String id = "n" + (all.size() + 1);
             all.add(new LocalNode(id, port, dir.resolve(id)));
         }
@@ -56,8 +55,7 @@ public final class Playground {
         } catch (NoSuchFileException e) {
             return false;
         } catch (IOException e) {
-            throw new PlaygroundException(
-                    ErrorCode.FAILED, "can't read " + dir + ": " + FileProblem.reason(dir, e));
+            throw PlaygroundException.cannot("read", dir, e);
         }
         throw refused(dir + " is not empty, and no playground made it");
     }
@@ -72,11 +70,11 @@ public final class Playground {
         return at(dir, PortLayout.read(dir));
     }
 
-    private static Playground at(Path dir, PortLayout shape) {
+    private static Playground at(Path dir, PortLayout layout) {
         try {
-            return new Playground(dir.toRealPath(), shape);
+            return new Playground(dir.toRealPath(), layout);
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw PlaygroundException.cannot("read", dir, e);
         }
     }
 
@@ -92,26 +90,26 @@ public final class Playground {
         try {
             Files.createDirectories(dir, PRIVATE);
         } catch (IOException e) {
-            throw new PlaygroundException(
-                    ErrorCode.FAILED, "can't make " + dir + ": " + FileProblem.reason(dir, e));
+            throw PlaygroundException.cannot("make", dir, e);
         }
         return locked(dir, () -> {
-            PortLayout shape = fresh == null || PortLayout.isIn(dir) ? PortLayout.read(dir) : fresh;
-            Playground playground = at(dir, shape);
-            if (!plan.allows(shape)) {
-                throw refused(dir + " holds a playground of another shape, " + shape + " ("
+            PortLayout layout =
+                    fresh == null || PortLayout.isIn(dir) ? PortLayout.read(dir) : fresh;
+            Playground playground = at(dir, layout);
+            if (!plan.allows(layout)) {
+                throw refused(dir + " holds a playground of another shape, " + layout + " ("
                         + playground.processes() + "); to start that one, leave out --nodes and"
                         + " --base-port; to make another one, choose another --dir");
             }
             List<LocalNode> stopped = playground.nodes.stream()
-                    .filter(node -> !settings.guests().contains(node.id()))
+                    .filter(node -> !settings.joiningNodes().contains(node.id()))
                     .filter(node -> node.state() == State.STOPPED)
                     .toList();
             if (stopped.isEmpty()) {
                 return Optional.empty();
             }
             stopped.forEach(node -> RequestedLayout.checkFree(node.port()));
-            shape.write(dir);
+            layout.write(dir);
             Files.write(playground.running(), new byte[0]);
             return Optional.of(NodeLauncher.start(playground, stopped, settings));
         });
@@ -157,13 +155,13 @@ public final class Playground {
             for (LocalNode node : some) {
                 changed |= node.stop();
             }
-            checkDown();
+            markDownIfAllStopped();
             return changed;
         });
     }
 
     /** Without a node that runs, the playground is down. */
-    void checkDown() throws IOException {
+    void markDownIfAllStopped() throws IOException {
         if (nodes.stream().allMatch(node -> node.state() == State.STOPPED)) {
             Files.deleteIfExists(running());
         }
@@ -263,8 +261,7 @@ public final class Playground {
             }
             return work.run();
         } catch (IOException e) {
-            throw new PlaygroundException(
-                    ErrorCode.FAILED, dir + ": " + FileProblem.reason(dir, e));
+            throw PlaygroundException.cannot("write to", dir, e);
         }
     }
 
@@ -274,7 +271,7 @@ public final class Playground {
         } catch (OverlappingFileLockException e) {
             return false;
         } catch (IOException e) {
-            throw new PlaygroundException(ErrorCode.FAILED, "can't lock: " + FileProblem.reason(e));
+            throw PlaygroundException.failed("can't lock", e);
         }
     }
 }

@@ -1,13 +1,28 @@
 package io.raftctl.playground;
 
 import io.raftctl.cli.CodedException;
+import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
+import java.io.IOException;
+import java.nio.file.Path;
 
 /** A playground could not do what it was asked for. */
 public final class PlaygroundException extends CodedException {
 
     PlaygroundException(ErrorCode code, String message) {
         super(code, message);
+    }
+
+    /** Returns a one-line error that gives the operating system's reason after {@code what}. */
+    static PlaygroundException failed(String what, IOException e) {
+        return new PlaygroundException(ErrorCode.FAILED, what + ": " + FileProblem.reason(e));
+    }
+
+    /** Returns a one-line error such as "can't read PATH: Permission denied". */
+    static PlaygroundException cannot(String verb, Path path, IOException e) {
+        return new PlaygroundException(
+                ErrorCode.FAILED,
+                "can't " + verb + " " + path + ": " + FileProblem.reason(path, e));
     }
 
     static PlaygroundException refused(String message) {

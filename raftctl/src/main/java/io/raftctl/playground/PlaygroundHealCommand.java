@@ -21,8 +21,8 @@ final class PlaygroundHealCommand implements Verb, Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (FaultInjector injection = directory.injection()) {
-            directory.print(injection.put((node, now) -> Faults.getDefaultInstance()), "healed");
+        try (FaultInjector injector = directory.injector()) {
+            directory.print(injector.put((node, now) -> Faults.getDefaultInstance()), "healed");
         }
         return 0;
     }

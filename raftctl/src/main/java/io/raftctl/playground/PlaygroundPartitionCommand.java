@@ -36,9 +36,9 @@ final class PlaygroundPartitionCommand implements Verb, Callable<Integer> {
     @Override
     public Integer call() {
         PartitionGroups groups = PartitionGroups.parse(words, directory.open());
-        try (FaultInjector injection = directory.injection()) {
-            directory.print(injection.put(groups::partition), "partitioned: " + groups);
-            for (String id : injection.stopped()) {
+        try (FaultInjector injector = directory.injector()) {
+            directory.print(injector.put(groups::partition), "partitioned: " + groups);
+            for (String id : injector.stopped()) {
                 globals.say(id + " is stopped, and starts without faults");
             }
         }

@@ -7,7 +7,6 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Faults;
 import java.time.Duration;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl playground slow}. */
@@ -50,7 +49,8 @@ final class PlaygroundSlowCommand implements Verb, Callable<Integer> {
         if (link == null && disk == null) {
             throw Failure.usage("slow by how much: --link 100ms, --disk 50ms?");
         }
-        Stream.of("--link", "--disk").forEach(this::check);
+        checkLimit("--link", link);
+        checkLimit("--disk", disk);
         Playground playground = directory.open();
         LocalNode slow = playground.node(id);
         if (slow.state() == LocalNode.State.STOPPED) {
@@ -58,16 +58,15 @@ final class PlaygroundSlowCommand implements Verb, Callable<Integer> {
                     ErrorCode.REFUSED,
                     slow.id() + " is stopped: `raftctl playground start " + slow.id() + "` first");
         }
-        try (FaultInjector injection = directory.injection()) {
-            boolean changed = injection.put((node, now) ->
+        try (FaultInjector injector = directory.injector()) {
+            boolean changed = injector.put((node, now) ->
                     node.equals(slow.id()) ? slowed(now, playground, slow.id()) : now);
             directory.print(changed, slow.id() + " is slow");
         }
         return 0;
     }
 
-    private void check(String option) {
-        Duration given = option.equals("--link") ? link : disk;
+    private static void checkLimit(String option, @Nullable Duration given) {
         if (given != null && given.compareTo(LONGEST) > 0) {
             throw Failure.usage(option + " " + given.toMillis() + "ms is more than "
                     + LONGEST.toSeconds() + "s");

@@ -12,7 +12,7 @@ import java.util.concurrent.Callable;
 /** {@code raftctl playground status}. */
 final class PlaygroundStatusCommand implements Verb, Callable<Integer> {
     /** For what is only shown; a paused node does not answer at all. */
-    private static final Duration LOOK = Duration.ofSeconds(1);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
     private final Globals globals;
     private final DirectoryOption directory;
@@ -35,8 +35,8 @@ final class PlaygroundStatusCommand implements Verb, Callable<Integer> {
         Playground playground = directory.open();
         Map<String, Faults> faults = Map.of();
         if (playground.nodes().stream().anyMatch(node -> node.state() == State.RUNNING)) {
-            try (FaultInjector injection = directory.injection()) {
-                faults = injection.inForce(LOOK);
+            try (FaultInjector injector = directory.injector()) {
+                faults = injector.activeFaults(PROBE_TIMEOUT);
             }
         }
         globals.output().print(new PlaygroundDocument(playground, "", faults));

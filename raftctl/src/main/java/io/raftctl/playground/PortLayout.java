@@ -1,5 +1,6 @@
 package io.raftctl.playground;
 
+import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
 import java.io.IOException;
 import java.io.Reader;
@@ -39,9 +40,9 @@ record PortLayout(List<Integer> ports) {
                     .map(Integer::parseInt)
                     .toList());
         } catch (IOException | IllegalArgumentException e) {
+            String reason = e instanceof IOException io ? FileProblem.reason(io) : e.getMessage();
             throw new PlaygroundException(
-                    ErrorCode.CORRUPT,
-                    file + " is not the mark of a playground: " + e.getMessage());
+                    ErrorCode.CORRUPT, file + " is not the mark of a playground: " + reason);
         }
     }
 
@@ -49,12 +50,12 @@ record PortLayout(List<Integer> ports) {
         String text = "# Marks a playground of raftctl: `raftctl playground destroy` deletes it.\n"
                 + "format=" + FORMAT + "\nports="
                 + ports.stream().map(String::valueOf).collect(Collectors.joining(",")) + "\n";
-        Path aside = dir.resolve(FILE + ".tmp");
-        Files.writeString(aside, text);
-        try (FileChannel channel = FileChannel.open(aside, StandardOpenOption.WRITE)) {
+        Path temporary = dir.resolve(FILE + ".tmp");
+        Files.writeString(temporary, text);
+        try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
             channel.force(true);
         }
-        Files.move(aside, dir.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(temporary, dir.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.raftctl.playground;
 
-import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -40,9 +39,7 @@ final class Processes {
                 pids.add(Long.parseLong(entry.getFileName().toString()));
             }
         } catch (IOException e) {
-            throw new PlaygroundException(
-                    ErrorCode.FAILED,
-                    "a playground needs /proc, and it can't be read: " + FileProblem.reason(e));
+            throw PlaygroundException.failed("a playground needs /proc, and it can't be read", e);
         }
         return pids;
     }
@@ -77,8 +74,7 @@ final class Processes {
         try {
             new ProcessBuilder(command).inheritIO().start().waitFor();
         } catch (IOException e) {
-            throw new PlaygroundException(
-                    ErrorCode.FAILED, "can't run " + command[0] + ": " + FileProblem.reason(e));
+            throw PlaygroundException.failed("can't run " + command[0], e);
         } catch (InterruptedException e) {
             throw new PlaygroundException(ErrorCode.INTERRUPTED, "interrupted");
         }

@@ -20,14 +20,14 @@ public record RequestedLayout(int nodes, @Nullable Integer basePort) {
         if (basePort == null) {
             return new PortLayout(LoopbackPorts.free(nodes));
         }
-        PortLayout shape = new PortLayout(consecutive(basePort));
-        shape.ports().forEach(RequestedLayout::checkFree);
-        return shape;
+        PortLayout layout = new PortLayout(consecutive(basePort));
+        layout.ports().forEach(RequestedLayout::checkFree);
+        return layout;
     }
 
-    boolean allows(PortLayout shape) {
-        return shape.ports().size() == nodes
-                && (basePort == null || shape.ports().equals(consecutive(basePort)));
+    boolean allows(PortLayout layout) {
+        return layout.ports().size() == nodes
+                && (basePort == null || layout.ports().equals(consecutive(basePort)));
     }
 
     private List<Integer> consecutive(int base) {

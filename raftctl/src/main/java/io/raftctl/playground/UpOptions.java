@@ -35,19 +35,19 @@ final class UpOptions {
     int up(Globals globals, DirectoryOption directory) {
         checkNodes(nodes == null ? DEFAULT_NODES : nodes);
         NodeLauncher.Settings settings = directory.settings();
-        Optional<NodeLauncher> launch =
+        Optional<NodeLauncher> launcher =
                 Playground.up(directory.path(), plan(directory.path()), settings);
-        if (launch.isEmpty()) {
+        if (launcher.isEmpty()) {
             globals.output().print(PlaygroundDocument.of(directory.open(), "unchanged"));
             return 0;
         }
         if (detach) {
-            launch.get().detach();
+            launcher.get().detach();
         }
         globals.output().print(PlaygroundDocument.of(directory.open(), "a leader serves"));
         if (!detach) {
             globals.say("Ctrl-C stops the nodes");
-            launch.get().awaitDown();
+            launcher.get().awaitDown();
         }
         return 0;
     }

@@ -149,13 +149,31 @@ final class FakeMembers {
     }
 
     private @Nullable Answer add(MemberInfo member, boolean inPlace) {
-        if (has(member)) {
-            return null;
+        String id = member.getNode();
+        String address = member.getAddress();
+        MemberInfo present = find(all(), exactly(member));
+        if (present != null && !present.getAddress().equals(address)) {
+            return refused(id + " is a member at " + present.getAddress() + ", not at " + address
+                    + "; to change that: raftctl member update " + id + " " + address);
         }
-        if (removed.stream().anyMatch(is(exactly(member)))) {
-            return refused("a removed replica is never admitted again");
+        if (present != null) {
+            return isVoter(member)
+                    ? refused(id + " is a voter already: raftctl member demote " + id)
+                    : null;
         }
-        Name name = Name.newBuilder().setNode(member.getNode()).build();
+        if (find(removed, exactly(member)) != null) {
+            return refused(id + " was removed; stop the node, delete its directory");
+        }
+        Name name = Name.newBuilder().setNode(id).build();
+        if (find(learners, name) != null) {
+            return refused(
+                    id + " is a learner already, on another disk: raftctl member remove " + id);
+        }
+        for (MemberInfo other : all()) {
+            if (other.getAddress().equals(address) && !other.getNode().equals(id)) {
+                return refused(address + " is the address of " + other.getNode() + " already");
+            }
+        }
         if (all().stream().anyMatch(is(name)) != inPlace) {
             return refused(member.getNode() + " is a member already, or is not");
         }
@@ -167,6 +185,11 @@ final class FakeMembers {
         MemberInfo learner = find(learners, name);
         if (learner == null) {
             return find(voters, name) == null ? unknown(name) : null;
+        }
+        if (find(voters, name) != null) {
+            String id = name.getNode();
+            return refused(
+                    id + " is to replace the voter: raftctl member replace " + id + " " + id);
         }
         if (lag.applyAsLong(learner) > MAX_LAG) {
             return refused(name.getNode() + " is " + lag.applyAsLong(learner)

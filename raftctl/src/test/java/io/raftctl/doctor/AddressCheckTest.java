@@ -25,39 +25,39 @@ class AddressCheckTest {
     /** The endpoints lead to its old address; the others hear from it. Waiting would not help. */
     @Test
     void whereAMemberCallsFromIsWhereItIs() {
-        FactsFixture patient = new FactsFixture()
+        FactsFixture fixture = new FactsFixture()
                 .silent("n3")
                 .node("n1", status -> callsFromElsewhere(status, "n3", "127.0.0.1:7009"));
         String update = "member update n3 127.0.0.1:7009";
-        assertThat(patient.finding(FindingCode.MOVED).next()).isEqualTo(update);
-        assertThat(patient.finding(FindingCode.UNREACHABLE).next()).isEqualTo(update);
+        assertThat(fixture.finding(FindingCode.MOVED).next()).isEqualTo(update);
+        assertThat(fixture.finding(FindingCode.UNREACHABLE).next()).isEqualTo(update);
     }
 
     @Test
     void aQuorumThatHasMovedIsNotWaitedFor() {
-        FactsFixture patient = new FactsFixture()
+        FactsFixture fixture = new FactsFixture()
                 .silent("n2")
                 .silent("n3")
                 .node("n1", status -> callsFromElsewhere(status, "n3", "127.0.0.1:7009"));
-        assertThat(patient.finding(FindingCode.NO_QUORUM).next())
+        assertThat(fixture.finding(FindingCode.NO_QUORUM).next())
                 .isEqualTo("member update n3 127.0.0.1:7009");
     }
 
     @Test
     void anotherNameForTheSamePlaceIsNoMove() {
-        FactsFixture patient =
+        FactsFixture fixture =
                 new FactsFixture().node("n3", status -> status.setAddress("localhost:7003"));
-        assertThat(patient.codes()).isEmpty();
+        assertThat(fixture.codes()).isEmpty();
     }
 
     @Test
     void withoutALeaderTheFirstThingToDoIsToSayWhereTheMembersAre() {
-        FactsFixture patient = new FactsFixture()
+        FactsFixture fixture = new FactsFixture()
                 .all(status -> status.clearLeader()
                         .clearPeers()
                         .setRole("precandidate")
                         .setAddress(status.getAddress().replace("700", "800")));
-        assertThat(patient.finding(FindingCode.NO_LEADER).next())
+        assertThat(fixture.finding(FindingCode.NO_LEADER).next())
                 .isEqualTo("member update n1 127.0.0.1:8001");
     }
 }

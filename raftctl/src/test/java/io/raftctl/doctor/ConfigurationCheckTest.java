@@ -8,61 +8,61 @@ import org.junit.jupiter.api.Test;
 class ConfigurationCheckTest {
     @Test
     void whoStaysBehindGoesByAnOldConfiguration() {
-        FactsFixture patient = new FactsFixture()
+        FactsFixture fixture = new FactsFixture()
                 .all(status -> status.setConfigIndex(9))
                 .node("n2", status -> status.setConfigIndex(1));
-        Finding finding = patient.finding(FindingCode.OTHER_CONFIGURATION);
+        Finding finding = fixture.finding(FindingCode.OTHER_CONFIGURATION);
         assertThat(finding.nodes()).containsExactly("n2");
         assertThat(finding.evidence())
                 .containsEntry("configIndex", 1L)
                 .containsEntry("leaderConfigIndex", 9L)
                 .containsEntry("voters", List.of("n1", "n2", "n3"));
-        assertThat(patient.codes()).containsExactly(FindingCode.OTHER_CONFIGURATION);
+        assertThat(fixture.codes()).containsExactly(FindingCode.OTHER_CONFIGURATION);
     }
 
     @Test
     void aConfigurationThatTravelsIsNone() {
-        FactsFixture patient = new FactsFixture()
+        FactsFixture fixture = new FactsFixture()
                 .at(1, "n1", status -> status.setConfigIndex(9))
                 .at(1, "n3", status -> status.setConfigIndex(12));
-        assertThat(patient.codes()).isEmpty();
+        assertThat(fixture.codes()).isEmpty();
     }
 
     @Test
     void whoHasANewerOneThanTheLeaderGoesByAnother() {
-        FactsFixture patient = new FactsFixture().node("n2", status -> status.setConfigIndex(9));
-        assertThat(patient.finding(FindingCode.OTHER_CONFIGURATION).nodes()).containsExactly("n2");
+        FactsFixture fixture = new FactsFixture().node("n2", status -> status.setConfigIndex(9));
+        assertThat(fixture.finding(FindingCode.OTHER_CONFIGURATION).nodes()).containsExactly("n2");
     }
 
     @Test
     void oneIndexIsOneListOfVoters() {
-        FactsFixture patient = new FactsFixture().node("n2", status -> status.removeVoters(2));
-        assertThat(patient.finding(FindingCode.OTHER_CONFIGURATION).message())
+        FactsFixture fixture = new FactsFixture().node("n2", status -> status.removeVoters(2));
+        assertThat(fixture.finding(FindingCode.OTHER_CONFIGURATION).message())
                 .contains("lists other voters");
     }
 
     @Test
     void aChangeMayTakeAMomentAndNoMore() {
-        FactsFixture patient = new FactsFixture().all(status -> status.setJoint(true));
-        assertThat(patient.codes()).containsExactly(FindingCode.STAYS_JOINT);
-        assertThat(patient.at(0, "n1", status -> status.setJoint(false)).codes())
+        FactsFixture fixture = new FactsFixture().all(status -> status.setJoint(true));
+        assertThat(fixture.codes()).containsExactly(FindingCode.STAYS_JOINT);
+        assertThat(fixture.at(0, "n1", status -> status.setJoint(false)).codes())
                 .isEmpty();
     }
 
     @Test
     void anEvenNumberIsNoted() {
-        FactsFixture patient = new FactsFixture(4);
-        assertThat(patient.codes()).containsExactly(FindingCode.EVEN_VOTERS);
-        assertThat(patient.finding(FindingCode.EVEN_VOTERS).message())
+        FactsFixture fixture = new FactsFixture(4);
+        assertThat(fixture.codes()).containsExactly(FindingCode.EVEN_VOTERS);
+        assertThat(fixture.finding(FindingCode.EVEN_VOTERS).message())
                 .isEqualTo("4 voters can lose no more than 3 could");
-        assertThat(DiagnosisVerdict.of(patient.findings())).isEqualTo(DiagnosisVerdict.HEALTHY);
+        assertThat(DiagnosisVerdict.of(fixture.findings())).isEqualTo(DiagnosisVerdict.HEALTHY);
     }
 
     @Test
     void oneVoterIsHealthyAndNoted() {
-        FactsFixture patient = new FactsFixture(1);
-        assertThat(patient.codes()).containsExactly(FindingCode.SINGLE_VOTER);
-        assertThat(DiagnosisVerdict.of(patient.findings())).isEqualTo(DiagnosisVerdict.HEALTHY);
+        FactsFixture fixture = new FactsFixture(1);
+        assertThat(fixture.codes()).containsExactly(FindingCode.SINGLE_VOTER);
+        assertThat(DiagnosisVerdict.of(fixture.findings())).isEqualTo(DiagnosisVerdict.HEALTHY);
     }
 
     @Test

@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Test;
 class ConnectionCheckTest {
     @Test
     void oneWayIsToldFromBothWays() {
-        FactsFixture patient = new FactsFixture()
+        FactsFixture fixture = new FactsFixture()
                 .node("n2", status -> status.addProblems("n3: no answer to the call"));
-        Finding finding = patient.finding(FindingCode.NO_CONNECTION);
+        Finding finding = fixture.finding(FindingCode.NO_CONNECTION);
         assertThat(finding.nodes()).containsExactly("n2", "n3");
         assertThat(finding.message())
                 .isEqualTo(
@@ -21,31 +21,31 @@ class ConnectionCheckTest {
                 .containsEntry("to", "n3")
                 .containsEntry("cause", "no answer to the call")
                 .containsEntry("oneWay", true);
-        patient.node("n3", status -> status.addProblems("n2: connection refused"));
-        assertThat(patient.finding(FindingCode.NO_CONNECTION).message())
+        fixture.node("n3", status -> status.addProblems("n2: connection refused"));
+        assertThat(fixture.finding(FindingCode.NO_CONNECTION).message())
                 .isEqualTo("n2 and n3 have no connection to each other: no answer to the call");
-        assertThat(patient.finding(FindingCode.NO_CONNECTION).evidence())
+        assertThat(fixture.finding(FindingCode.NO_CONNECTION).evidence())
                 .containsEntry("oneWay", false);
-        patient.at(0, "n2", Status.Builder::clearProblems);
-        assertThat(patient.finding(FindingCode.NO_CONNECTION).nodes()).containsExactly("n3", "n2");
+        fixture.at(0, "n2", Status.Builder::clearProblems);
+        assertThat(fixture.finding(FindingCode.NO_CONNECTION).nodes()).containsExactly("n3", "n2");
     }
 
     @Test
     void aMomentWithoutIsNone() {
-        FactsFixture patient = new FactsFixture()
+        FactsFixture fixture = new FactsFixture()
                 .node("n2", status -> status.addProblems("n3: no answer to the call"))
                 .at(0, "n2", Status.Builder::clearProblems);
-        assertThat(patient.codes()).isEmpty();
+        assertThat(fixture.codes()).isEmpty();
     }
 
     @Test
     void whoAnswersNobodyIsFoundOnce() {
-        FactsFixture patient = new FactsFixture()
+        FactsFixture fixture = new FactsFixture()
                 .silent("n3")
                 .node("n1", status -> status.addProblems("n3: connection refused"))
                 .node("n2", status -> status.addProblems("n3: connection refused"));
-        assertThat(patient.codes()).containsExactly(FindingCode.UNREACHABLE, FindingCode.NO_SPARE);
-        assertThat(patient.finding(FindingCode.UNREACHABLE).evidence())
+        assertThat(fixture.codes()).containsExactly(FindingCode.UNREACHABLE, FindingCode.NO_SPARE);
+        assertThat(fixture.finding(FindingCode.UNREACHABLE).evidence())
                 .containsEntry("unreachableFrom", List.of("n1", "n2"));
     }
 }

@@ -7,20 +7,20 @@ import org.junit.jupiter.api.Test;
 class DivergenceCheckTest {
     @Test
     void aNodeThatContradictsItsLeaderIsNamedWithTheWayOut() {
-        FactsFixture patient =
+        FactsFixture fixture =
                 new FactsFixture().node("n3", status -> status.addAlarms("DIVERGED"));
-        assertThat(patient.codes()).containsExactly(FindingCode.DIVERGED);
-        Finding finding = patient.finding(FindingCode.DIVERGED);
+        assertThat(fixture.codes()).containsExactly(FindingCode.DIVERGED);
+        Finding finding = fixture.finding(FindingCode.DIVERGED);
         assertThat(finding.nodes()).containsExactly("n3");
         assertThat(finding.next()).isEqualTo("member replace n3 n3");
-        assertThat(patient.view().isDiverged()).isTrue();
-        assertThat(DiagnosisVerdict.of(patient.findings()).exit()).isEqualTo(9);
+        assertThat(fixture.view().isDiverged()).isTrue();
+        assertThat(DiagnosisVerdict.of(fixture.findings()).exit()).isEqualTo(9);
     }
 
     @Test
     void anotherAlarmSaysNothingOfTheHistory() {
-        FactsFixture patient =
+        FactsFixture fixture =
                 new FactsFixture().node("n3", status -> status.addAlarms("NO_SPACE"));
-        assertThat(patient.codes()).doesNotContain(FindingCode.DIVERGED);
+        assertThat(fixture.codes()).doesNotContain(FindingCode.DIVERGED);
     }
 }

@@ -32,7 +32,7 @@ final class FactsFixture {
     static final long LAST = 300;
     static final ByteString CLUSTER = Uuids.bytes(new UUID(4, 2));
 
-    private final List<Map<String, Sighting>> looks = new ArrayList<>();
+    private final List<Map<String, Sighting>> polls = new ArrayList<>();
     private final Map<String, Long> offsets = new LinkedHashMap<>();
     private final Map<String, Long> errors = new HashMap<>();
     private final List<NodeEvent> events = new ArrayList<>();
@@ -48,13 +48,13 @@ final class FactsFixture {
             ids.add("n" + i);
             offsets.put("n" + i, 0L);
         }
-        for (int look = 0; look < 2; look++) {
+        for (int poll = 0; poll < 2; poll++) {
             Map<String, Sighting> sightings = new LinkedHashMap<>();
             for (String id : ids) {
                 Status status = status(id, ids);
                 sightings.put(id, Sighting.answered(status.getAddress(), status, 0));
             }
-            looks.add(sightings);
+            polls.add(sightings);
         }
     }
 
@@ -117,11 +117,11 @@ final class FactsFixture {
     }
 
     /** The node tells something else at that look; 0 is the first. */
-    FactsFixture at(int look, String id, Consumer<Status.Builder> change) {
-        Sighting sighting = requireNonNull(looks.get(look).get(id), id);
+    FactsFixture at(int poll, String id, Consumer<Status.Builder> change) {
+        Sighting sighting = requireNonNull(polls.get(poll).get(id), id);
         Status.Builder changed = requireNonNull(sighting.status(), id).toBuilder();
         change.accept(changed);
-        looks.get(look).put(id, Sighting.answered(sighting.address(), changed.build(), 0));
+        polls.get(poll).put(id, Sighting.answered(sighting.address(), changed.build(), 0));
         return this;
     }
 
@@ -132,13 +132,13 @@ final class FactsFixture {
 
     /** All nodes do. */
     FactsFixture all(Consumer<Status.Builder> change) {
-        List.copyOf(looks.get(0).keySet()).forEach(id -> node(id, change));
+        List.copyOf(polls.get(0).keySet()).forEach(id -> node(id, change));
         return this;
     }
 
     /** What the leader says of a follower, at that look. */
-    FactsFixture peer(int look, String id, Consumer<PeerStatus.Builder> change) {
-        return at(look, "n1", leader -> {
+    FactsFixture peer(int poll, String id, Consumer<PeerStatus.Builder> change) {
+        return at(poll, "n1", leader -> {
             for (PeerStatus.Builder peer : leader.getPeersBuilderList()) {
                 if (peer.getNode().equals(id)) {
                     change.accept(peer);
@@ -155,13 +155,13 @@ final class FactsFixture {
     /** The node does not answer any more. */
     FactsFixture silent(String id) {
         String address = member(id).getAddress();
-        looks.forEach(look -> look.put(id, Sighting.failed(address, "connection refused")));
+        polls.forEach(poll -> poll.put(id, Sighting.failed(address, "connection refused")));
         return this;
     }
 
     /** Another one that answers at an address. */
-    FactsFixture stranger(String key, Status status) {
-        looks.forEach(look -> look.put(key, Sighting.answered(status.getAddress(), status, 0)));
+    FactsFixture nonMember(String key, Status status) {
+        polls.forEach(poll -> poll.put(key, Sighting.answered(status.getAddress(), status, 0)));
         return this;
     }
 
@@ -170,20 +170,14 @@ final class FactsFixture {
         MemberInfo learner = member(id).toBuilder().setVoter(false).build();
         all(status -> status.addLearners(learner));
         node("n1", leader -> leader.addPeers(peer(id)));
-        Sighting n2 = requireNonNull(looks.get(0).get("n2"));
+        Sighting n2 = requireNonNull(polls.get(0).get("n2"));
         Status status = requireNonNull(n2.status()).toBuilder()
                 .setNode(id)
                 .setDisk(learner.getDisk())
                 .setAddress(learner.getAddress())
                 .setRole("learner")
                 .build();
-        return stranger(id, status);
-    }
-
-    /** A look more, as the last one is; then what is told of look 1 was between. */
-    FactsFixture again() {
-        looks.add(new LinkedHashMap<>(looks.get(looks.size() - 1)));
-        return this;
+        return nonMember(id, status);
     }
 
     FactsFixture clock(String id, long offsetMs, long errorMs) {
@@ -209,7 +203,7 @@ final class FactsFixture {
         return this;
     }
 
-    FactsFixture complaint(Reason reason) {
+    FactsFixture healthReason(Reason reason) {
         more = reason;
         return this;
     }
@@ -220,14 +214,14 @@ final class FactsFixture {
     }
 
     ClusterView view() {
-        return examination().now();
+        return facts().now();
     }
 
-    ClusterFacts examination() {
+    ClusterFacts facts() {
         List<TimedView> all = new ArrayList<>();
-        for (Map<String, Sighting> sightings : looks) {
+        for (Map<String, Sighting> sightings : polls) {
             ClusterView view = ClusterView.of(List.copyOf(sightings.values()), maxLag);
-            boolean last = all.size() == looks.size() - 1;
+            boolean last = all.size() == polls.size() - 1;
             all.add(new TimedView(
                     1_000L * all.size(), last && more != null ? view.with(more) : view));
         }
@@ -240,7 +234,7 @@ final class FactsFixture {
 
     /** What all checks find; what each says to type next is a command line. */
     List<Finding> findings() {
-        List<Finding> findings = Diagnosis.of(examination()).findings();
+        List<Finding> findings = Diagnosis.of(facts()).findings();
         for (Finding finding : findings) {
             String command = finding.command(null);
             assertThat(command).as(finding.toString()).startsWith("raftctl ");

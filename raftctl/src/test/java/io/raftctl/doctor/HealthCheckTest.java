@@ -23,21 +23,21 @@ class HealthCheckTest {
             mode = EnumSource.Mode.EXCLUDE,
             names = {"DIVERGED", "OTHER_CLUSTER"})
     void whatHealthComplainsOfIsAFinding(Reason.Code code) {
-        FactsFixture patient = new FactsFixture().complaint(new Reason(code, "n2", "it is so"));
-        Finding finding = patient.finding(FindingCode.valueOf(code.name()));
+        FactsFixture fixture = new FactsFixture().healthReason(new Reason(code, "n2", "it is so"));
+        Finding finding = fixture.finding(FindingCode.valueOf(code.name()));
         assertThat(finding.nodes()).containsExactly("n2");
         assertThat(finding.message()).isEqualTo("it is so");
         DiagnosisVerdict verdict = DiagnosisVerdict.of(List.of(finding));
-        assertThat(verdict.name()).isEqualTo(patient.view().health().name());
+        assertThat(verdict.name()).isEqualTo(fixture.view().health().name());
         assertThat(verdict.exit()).isEqualTo(5);
     }
 
     @Test
     void whoDoesNotAnswerIsNamedWithThoseThatCannotReachItEither() {
-        FactsFixture patient = new FactsFixture().silent("n3").node("n2", status -> {
+        FactsFixture fixture = new FactsFixture().silent("n3").node("n2", status -> {
             status.addProblems("n3: connection refused");
         });
-        Finding finding = patient.finding(FindingCode.UNREACHABLE);
+        Finding finding = fixture.finding(FindingCode.UNREACHABLE);
         assertThat(finding.nodes()).containsExactly("n3");
         assertThat(finding.message()).isEqualTo("n3 is unreachable: connection refused");
         assertThat(finding.evidence())
@@ -45,7 +45,7 @@ class HealthCheckTest {
                 .containsEntry("voter", true)
                 .containsEntry("unreachableFrom", List.of("n2"));
         assertThat(finding.command(null)).isEqualTo("raftctl wait caught-up=n3 --timeout 10m");
-        assertThat(patient.codes()).containsExactly(FindingCode.UNREACHABLE, FindingCode.NO_SPARE);
+        assertThat(fixture.codes()).containsExactly(FindingCode.UNREACHABLE, FindingCode.NO_SPARE);
     }
 
     @Test
@@ -61,32 +61,32 @@ class HealthCheckTest {
 
     @Test
     void whoIsCutOffIsToBeAskedItself() {
-        FactsFixture patient = new FactsFixture()
+        FactsFixture fixture = new FactsFixture()
                 .peer("n2", peer -> peer.setRecentlyActive(false).setLastContactMs(4000));
-        Finding finding = patient.finding(FindingCode.CUT_OFF);
+        Finding finding = fixture.finding(FindingCode.CUT_OFF);
         assertThat(finding.evidence()).containsEntry("lastContactMs", 4000L);
         assertThat(finding.command("x:1")).isEqualTo("raftctl -e 127.0.0.1:7002 health --local");
-        assertThat(patient.codes()).containsExactly(FindingCode.CUT_OFF);
+        assertThat(fixture.codes()).containsExactly(FindingCode.CUT_OFF);
     }
 
     @Test
     void whoLagsIsNamedWithHowMuch() {
-        FactsFixture patient = new FactsFixture()
+        FactsFixture fixture = new FactsFixture()
                 .maxLag(10)
                 .peer(0, "n3", peer -> peer.setMatchIndex(100))
                 .peer(1, "n3", peer -> peer.setMatchIndex(289));
-        assertThat(patient.finding(FindingCode.LAGGING).evidence())
+        assertThat(fixture.finding(FindingCode.LAGGING).evidence())
                 .containsEntry("lagEntries", 11L)
                 .containsEntry("matchIndex", 289L)
                 .containsEntry("maxLagEntries", 10L);
-        assertThat(patient.maxLag(11).codes()).isEmpty();
+        assertThat(fixture.maxLag(11).codes()).isEmpty();
     }
 
     @Test
     void anAlarmComesWithWhatIsLeftOfTheDisk() {
-        FactsFixture patient =
+        FactsFixture fixture =
                 new FactsFixture().node("n2", status -> status.addAlarms("NO_SPACE"));
-        Finding finding = patient.finding(FindingCode.ALARM);
+        Finding finding = fixture.finding(FindingCode.ALARM);
         assertThat(finding.code().severity()).isEqualTo(Severity.ERROR);
         assertThat(finding.evidence())
                 .containsEntry("alarms", List.of("NO_SPACE"))
@@ -95,19 +95,19 @@ class HealthCheckTest {
 
     @Test
     void whoRebuildsItsLogIsWaitedFor() {
-        FactsFixture patient =
+        FactsFixture fixture =
                 new FactsFixture().node("n2", status -> status.setState("rebuilding"));
-        assertThat(patient.codes()).containsExactly(FindingCode.REBUILDING);
+        assertThat(fixture.codes()).containsExactly(FindingCode.REBUILDING);
     }
 
     /** Its vote would be the second of three, and it gets the log only from a leader. */
     @Test
     void whenTooFewOthersAreLeftForARebuildTheWayOutIsNamed() {
-        FactsFixture patient = new FactsFixture()
+        FactsFixture fixture = new FactsFixture()
                 .all(status -> status.clearLeader().clearPeers().setRole("precandidate"))
                 .node("n2", status -> status.setState("rebuilding"))
                 .silent("n3");
-        Finding finding = patient.finding(FindingCode.NO_LEADER);
+        Finding finding = fixture.finding(FindingCode.NO_LEADER);
         assertThat(finding.message())
                 .startsWith("no leader can be elected: 1 of 3 voters can vote, 2 needed. n2 can't")
                 .contains("Start n3", "'recover survey', 'recover plan' and 'recover apply'");
@@ -116,33 +116,33 @@ class HealthCheckTest {
 
     @Test
     void whoLostItsDiskIsToBeReplacedAndNotWaitedFor() {
-        FactsFixture patient =
-                new FactsFixture().silent("n3").stranger("wiped", NonMemberCheckTest.wiped("n3"));
-        assertThat(patient.finding(FindingCode.UNREACHABLE).next())
+        FactsFixture fixture =
+                new FactsFixture().silent("n3").nonMember("wiped", NonMemberCheckTest.wiped("n3"));
+        assertThat(fixture.finding(FindingCode.UNREACHABLE).next())
                 .isEqualTo("member replace n3 n3");
     }
 
     @Test
     void aClusterThatIsNotFormedIsUnavailable() {
-        FactsFixture patient = new FactsFixture()
+        FactsFixture fixture = new FactsFixture()
                 .all(status -> status.clear()
                         .setNode("n1")
                         .setDisk(FactsFixture.disk("n1", 1))
                         .setAddress("127.0.0.1:7001")
                         .setState("forming")
                         .setHint("still to be heard: n2"));
-        assertThat(patient.codes()).containsExactly(FindingCode.NOT_FORMED, FindingCode.FORMING);
-        assertThat(DiagnosisVerdict.of(patient.findings())).isEqualTo(DiagnosisVerdict.UNAVAILABLE);
-        assertThat(patient.finding(FindingCode.FORMING).message())
+        assertThat(fixture.codes()).containsExactly(FindingCode.NOT_FORMED, FindingCode.FORMING);
+        assertThat(DiagnosisVerdict.of(fixture.findings())).isEqualTo(DiagnosisVerdict.UNAVAILABLE);
+        assertThat(fixture.finding(FindingCode.FORMING).message())
                 .contains("still to be heard: n2");
     }
 
     @Test
     void theAnswersAreThoseOfTheLastLook() {
-        FactsFixture patient = new FactsFixture().at(0, "n2", Status.Builder::clearLeader);
-        assertThat(patient.examination().members())
+        FactsFixture fixture = new FactsFixture().at(0, "n2", Status.Builder::clearLeader);
+        assertThat(fixture.facts().members())
                 .extracting(Answer::name)
                 .containsExactly("n1", "n2", "n3");
-        assertThat(patient.codes()).isEmpty();
+        assertThat(fixture.codes()).isEmpty();
     }
 }

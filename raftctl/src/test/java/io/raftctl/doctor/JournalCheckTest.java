@@ -11,28 +11,28 @@ class JournalCheckTest {
 
     /** The leader falls silent so many times, the last time a minute ago, a minute apart. */
     private static FactsFixture elections(int times) {
-        FactsFixture patient = new FactsFixture();
+        FactsFixture fixture = new FactsFixture();
         for (int i = 0; i < times; i++) {
             long agoMs = (times - i) * MINUTE_MS;
             String old = i % 2 == 0 ? "n2" : "n1";
             String next = i % 2 == 0 ? "n1" : "n2";
-            patient.event(
+            fixture.event(
                     next, agoMs, i, "election_timeout", Map.of("leader", old, "silentMs", 1400L));
-            patient.event(
+            fixture.event(
                     next,
                     agoMs,
                     i + 1L,
                     "leader_elected",
                     Map.of("leader", next, "votes", List.of("n1", "n2"), "electionMs", 90L));
         }
-        return patient;
+        return fixture;
     }
 
     @Test
     void leadersThatComeAndGoAreUnstable() {
-        FactsFixture patient = elections(4);
-        assertThat(patient.codes()).containsExactly(FindingCode.UNSTABLE_LEADERSHIP);
-        Finding finding = patient.finding(FindingCode.UNSTABLE_LEADERSHIP);
+        FactsFixture fixture = elections(4);
+        assertThat(fixture.codes()).containsExactly(FindingCode.UNSTABLE_LEADERSHIP);
+        Finding finding = fixture.finding(FindingCode.UNSTABLE_LEADERSHIP);
         assertThat(finding.next()).isEqualTo("elections history --since 10m");
         assertThat(finding.evidence())
                 .containsEntry("changes", 4L)
@@ -42,47 +42,47 @@ class JournalCheckTest {
 
     @Test
     void onlyTheLastTenMinutesCount() {
-        FactsFixture patient = elections(4);
-        ClusterFacts seen = patient.examination();
+        FactsFixture fixture = elections(4);
+        ClusterFacts facts = fixture.facts();
         ClusterFacts later = new ClusterFacts(
-                seen.timeMs() + 8 * MINUTE_MS,
-                seen.looks(),
-                seen.clocks(),
-                seen.journals(),
-                seen.maxLag());
-        assertThat(new JournalCheck().examine(seen)).hasSize(1);
+                facts.timeMs() + 8 * MINUTE_MS,
+                facts.polls(),
+                facts.clocks(),
+                facts.journals(),
+                facts.maxLag());
+        assertThat(new JournalCheck().examine(facts)).hasSize(1);
         assertThat(new JournalCheck().examine(later)).isEmpty();
     }
 
     @Test
     void aFaultOfADiskIsTold() {
-        FactsFixture patient = new FactsFixture()
+        FactsFixture fixture = new FactsFixture()
                 .event("n2", 61 * MINUTE_MS, 7, "storage_fault", Map.of("kind", "failed"));
-        assertThat(patient.codes()).isEmpty();
-        patient.event(
+        assertThat(fixture.codes()).isEmpty();
+        fixture.event(
                 "n2",
                 59 * MINUTE_MS,
                 7,
                 "storage_fault",
                 Map.of("kind", "no_space", "message", "the disk has no room"));
-        assertThat(patient.codes()).containsExactly(FindingCode.STORAGE_FAULT);
-        Finding finding = patient.finding(FindingCode.STORAGE_FAULT);
+        assertThat(fixture.codes()).containsExactly(FindingCode.STORAGE_FAULT);
+        Finding finding = fixture.finding(FindingCode.STORAGE_FAULT);
         assertThat(finding.message()).endsWith("ago: the disk has no room");
         assertThat(finding.evidence())
                 .containsEntry("kind", "no_space")
                 .containsEntry("ageMs", 59 * MINUTE_MS);
-        patient.event("n2", MINUTE_MS, 7, "storage_recovered", Map.of("kind", "no_space"));
-        assertThat(patient.codes()).containsExactly(FindingCode.STORAGE_RECOVERED);
+        fixture.event("n2", MINUTE_MS, 7, "storage_recovered", Map.of("kind", "no_space"));
+        assertThat(fixture.codes()).containsExactly(FindingCode.STORAGE_RECOVERED);
     }
 
     @Test
     void anEventIsAsOldAsItsNodesClockSays() {
-        FactsFixture patient = new FactsFixture()
+        FactsFixture fixture = new FactsFixture()
                 .clock("n1", -600_000, 1)
                 .clock("n2", -600_000, 1)
                 .clock("n3", -600_000, 1)
                 .event("n2", 69 * MINUTE_MS, 7, "storage_fault", Map.of("kind", "failed"));
-        assertThat(patient.finding(FindingCode.STORAGE_FAULT).evidence())
+        assertThat(fixture.finding(FindingCode.STORAGE_FAULT).evidence())
                 .containsEntry("ageMs", 59 * MINUTE_MS);
     }
 
@@ -103,8 +103,8 @@ class JournalCheckTest {
 
     @Test
     void aJournalWithAFlawIsNamed() {
-        FactsFixture patient = new FactsFixture().flaws("n3", "9 bytes of a file are damaged");
-        assertThat(patient.codes()).containsExactly(FindingCode.JOURNAL_FLAWED);
-        assertThat(patient.finding(FindingCode.JOURNAL_FLAWED).nodes()).containsExactly("n3");
+        FactsFixture fixture = new FactsFixture().flaws("n3", "9 bytes of a file are damaged");
+        assertThat(fixture.codes()).containsExactly(FindingCode.JOURNAL_FLAWED);
+        assertThat(fixture.finding(FindingCode.JOURNAL_FLAWED).nodes()).containsExactly("n3");
     }
 }

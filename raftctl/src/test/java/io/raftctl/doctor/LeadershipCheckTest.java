@@ -8,12 +8,12 @@ import org.junit.jupiter.api.Test;
 class LeadershipCheckTest {
     @Test
     void aTermWithTwoLeadersIsTheWorst() {
-        FactsFixture patient = new FactsFixture()
+        FactsFixture fixture = new FactsFixture()
                 .at(1, "n3", status -> status.setRole("leader").setLeader("n3"));
-        Finding finding = patient.finding(FindingCode.TWO_LEADERS);
+        Finding finding = fixture.finding(FindingCode.TWO_LEADERS);
         assertThat(finding.nodes()).containsExactly("n1", "n3");
         assertThat(finding.evidence()).containsEntry("term", 7L);
-        DiagnosisVerdict verdict = DiagnosisVerdict.of(patient.findings());
+        DiagnosisVerdict verdict = DiagnosisVerdict.of(fixture.findings());
         assertThat(verdict).isEqualTo(DiagnosisVerdict.DIVERGED);
         assertThat(verdict.exit()).isEqualTo(9);
     }
@@ -21,53 +21,53 @@ class LeadershipCheckTest {
     /** Even when nobody says so at one time. */
     @Test
     void aTermHasOneLeaderWheneverItIsAsked() {
-        FactsFixture patient = new FactsFixture().at(0, "n2", status -> status.setLeader("n3"));
-        assertThat(patient.finding(FindingCode.TWO_LEADERS).nodes()).containsExactly("n1", "n3");
+        FactsFixture fixture = new FactsFixture().at(0, "n2", status -> status.setLeader("n3"));
+        assertThat(fixture.finding(FindingCode.TWO_LEADERS).nodes()).containsExactly("n1", "n3");
     }
 
     @Test
     void leadersOfDifferentTermsAreTheOldOneAndTheNew() {
-        FactsFixture patient = new FactsFixture()
+        FactsFixture fixture = new FactsFixture()
                 .node("n1", status -> status.setTerm(6))
                 .node("n2", status -> status.setRole("leader").setLeader("n2"))
                 .node("n3", status -> status.setLeader("n2"));
-        Finding finding = patient.finding(FindingCode.OLD_LEADER);
+        Finding finding = fixture.finding(FindingCode.OLD_LEADER);
         assertThat(finding.nodes()).containsExactly("n1");
         assertThat(finding.message()).contains("n1 still leads term 6, and n2 leads term 7");
         assertThat(finding.evidence()).containsEntry("term", 6L).containsEntry("leaderTerm", 7L);
-        assertThat(patient.codes()).doesNotContain(FindingCode.TWO_LEADERS, FindingCode.OTHER_TERM);
+        assertThat(fixture.codes()).doesNotContain(FindingCode.TWO_LEADERS, FindingCode.OTHER_TERM);
     }
 
     @Test
     void whoFollowsAnotherLeaderIsInAnotherTerm() {
-        FactsFixture patient =
+        FactsFixture fixture =
                 new FactsFixture().node("n3", status -> status.setTerm(5).setLeader("n2"));
-        Finding finding = patient.finding(FindingCode.OTHER_TERM);
+        Finding finding = fixture.finding(FindingCode.OTHER_TERM);
         assertThat(finding.nodes()).containsExactly("n3");
         assertThat(finding.evidence())
                 .containsEntry("follows", "n2")
                 .containsEntry("term", 5L)
                 .containsEntry("leaderTerm", 7L);
-        assertThat(patient.codes()).containsExactly(FindingCode.OTHER_TERM);
+        assertThat(fixture.codes()).containsExactly(FindingCode.OTHER_TERM);
     }
 
     @Test
     void whoKnowsNoLeaderIsToBeAskedWhy() {
-        FactsFixture patient = new FactsFixture()
+        FactsFixture fixture = new FactsFixture()
                 .at(1, "n3", status -> status.clearLeader().setRole("precandidate"));
-        assertThat(patient.codes()).containsExactly(FindingCode.KNOWS_NO_LEADER);
-        assertThat(patient.finding(FindingCode.KNOWS_NO_LEADER).evidence())
+        assertThat(fixture.codes()).containsExactly(FindingCode.KNOWS_NO_LEADER);
+        assertThat(fixture.finding(FindingCode.KNOWS_NO_LEADER).evidence())
                 .containsEntry("role", "precandidate");
     }
 
     @Test
     void aTermThatRisesMeansElections() {
-        FactsFixture patient = new FactsFixture();
+        FactsFixture fixture = new FactsFixture();
         for (String id : List.of("n1", "n2", "n3")) {
-            patient.at(0, id, status -> status.setTerm(5));
+            fixture.at(0, id, status -> status.setTerm(5));
         }
-        assertThat(patient.codes()).containsExactly(FindingCode.TERM_RISES);
-        assertThat(patient.finding(FindingCode.TERM_RISES).message())
+        assertThat(fixture.codes()).containsExactly(FindingCode.TERM_RISES);
+        assertThat(fixture.finding(FindingCode.TERM_RISES).message())
                 .isEqualTo("the term rose from 5 to 7 within 1.0 s: elections are going on");
     }
 }

@@ -12,24 +12,24 @@ class MachineChecksTest {
 
     @Test
     void aDiskNeedsRoomForTheLogAgainAndASnapshot() {
-        FactsFixture patient = new FactsFixture()
+        FactsFixture fixture = new FactsFixture()
                 .node("n2", status -> status.setLogBytes(100 * MIB).setDiskFreeBytes(612 * MIB));
-        assertThat(patient.codes()).isEmpty();
-        patient.node("n2", status -> status.setDiskFreeBytes(612 * MIB - 1));
-        assertThat(patient.codes()).containsExactly(FindingCode.LOW_DISK);
-        assertThat(patient.finding(FindingCode.LOW_DISK).evidence())
+        assertThat(fixture.codes()).isEmpty();
+        fixture.node("n2", status -> status.setDiskFreeBytes(612 * MIB - 1));
+        assertThat(fixture.codes()).containsExactly(FindingCode.LOW_DISK);
+        assertThat(fixture.finding(FindingCode.LOW_DISK).evidence())
                 .containsEntry("diskFreeBytes", 612 * MIB - 1)
                 .containsEntry("wantedBytes", 612 * MIB);
     }
 
     @Test
     void aForceThatTakesLongerThanAHeartbeatIsSlow() {
-        FactsFixture patient =
+        FactsFixture fixture =
                 new FactsFixture().node("n3", status -> status.setForceP99Us(100_000));
-        assertThat(patient.codes()).isEmpty();
-        patient.node("n3", status -> status.setForceP99Us(152_000));
-        assertThat(patient.codes()).containsExactly(FindingCode.SLOW_DISK);
-        Finding finding = patient.finding(FindingCode.SLOW_DISK);
+        assertThat(fixture.codes()).isEmpty();
+        fixture.node("n3", status -> status.setForceP99Us(152_000));
+        assertThat(fixture.codes()).containsExactly(FindingCode.SLOW_DISK);
+        Finding finding = fixture.finding(FindingCode.SLOW_DISK);
         assertThat(finding.nodes()).containsExactly("n3");
         assertThat(finding.message()).contains("152 ms or longer: more than a heartbeat");
         assertThat(finding.evidence()).containsEntry("forceP99Us", 152_000L);
@@ -37,11 +37,11 @@ class MachineChecksTest {
 
     @Test
     void aClockThatIsAheadOfTheOthersIsFound() {
-        FactsFixture patient = new FactsFixture()
+        FactsFixture fixture = new FactsFixture()
                 .clock("n1", 5000, 10)
                 .clock("n2", 5003, 10)
                 .clock("n3", 6203, 10);
-        Finding finding = patient.finding(FindingCode.CLOCK_OFFSET);
+        Finding finding = fixture.finding(FindingCode.CLOCK_OFFSET);
         assertThat(finding.nodes()).containsExactly("n3");
         assertThat(finding.message()).startsWith("the clock of n3 is 1.2 s ahead of the others");
         assertThat(finding.evidence())
@@ -51,8 +51,8 @@ class MachineChecksTest {
 
     @Test
     void ofTwoClocksNobodyKnowsWhichIsRight() {
-        FactsFixture patient = new FactsFixture(2).clock("n1", 0, 1).clock("n2", -900, 1);
-        assertThat(patient.finding(FindingCode.CLOCK_OFFSET).message())
+        FactsFixture fixture = new FactsFixture(2).clock("n1", 0, 1).clock("n2", -900, 1);
+        assertThat(fixture.finding(FindingCode.CLOCK_OFFSET).message())
                 .startsWith("the clock of n1 is 900 ms ahead of that of n2");
     }
 
@@ -68,20 +68,20 @@ class MachineChecksTest {
 
     @Test
     void membersShouldRunOneVersion() {
-        FactsFixture patient = new FactsFixture().node("n2", status -> status.setVersion("0.2.0"));
-        assertThat(patient.codes()).containsExactly(FindingCode.VERSIONS_DIFFER);
-        assertThat(patient.finding(FindingCode.VERSIONS_DIFFER).evidence())
+        FactsFixture fixture = new FactsFixture().node("n2", status -> status.setVersion("0.2.0"));
+        assertThat(fixture.codes()).containsExactly(FindingCode.VERSIONS_DIFFER);
+        assertThat(fixture.finding(FindingCode.VERSIONS_DIFFER).evidence())
                 .containsEntry("versions", List.of("0.1.0 on n1,n3", "0.2.0 on n2"));
     }
 
     @Test
     void thatFaultsCanBePutIntoNodesIsNoted() {
-        FactsFixture patient =
+        FactsFixture fixture =
                 new FactsFixture().all(status -> status.setFaults(Faults.getDefaultInstance()));
-        assertThat(patient.codes()).containsExactly(FindingCode.FAULT_INJECTION);
-        assertThat(patient.finding(FindingCode.FAULT_INJECTION).nodes())
+        assertThat(fixture.codes()).containsExactly(FindingCode.FAULT_INJECTION);
+        assertThat(fixture.finding(FindingCode.FAULT_INJECTION).nodes())
                 .containsExactly("n1", "n2", "n3");
-        assertThat(DiagnosisVerdict.of(patient.findings())).isEqualTo(DiagnosisVerdict.HEALTHY);
+        assertThat(DiagnosisVerdict.of(fixture.findings())).isEqualTo(DiagnosisVerdict.HEALTHY);
     }
 
     @Test
@@ -89,10 +89,10 @@ class MachineChecksTest {
         Faults.Builder faults = Faults.newBuilder().setForceDelayMs(50);
         faults.addLinksBuilder().setNode("n1").setDropSent(true);
         faults.addLinksBuilder().setNode("n3").setDropReceived(true).setDelayMs(20);
-        FactsFixture patient = new FactsFixture().node("n2", status -> status.setFaults(faults));
-        assertThat(patient.codes())
+        FactsFixture fixture = new FactsFixture().node("n2", status -> status.setFaults(faults));
+        assertThat(fixture.codes())
                 .containsExactly(FindingCode.FAULTS_INJECTED, FindingCode.FAULT_INJECTION);
-        Finding finding = patient.finding(FindingCode.FAULTS_INJECTED);
+        Finding finding = fixture.finding(FindingCode.FAULTS_INJECTED);
         assertThat(finding.nodes()).containsExactly("n2");
         assertThat(finding.next()).isEqualTo("playground heal");
         assertThat(finding.evidence())

@@ -17,9 +17,9 @@ class ReplicationCheckTest {
 
     @Test
     void whoTakesNoEntriesIsStalled() {
-        FactsFixture patient = new FactsFixture().peer("n3", peer -> peer.setMatchIndex(250));
-        assertThat(patient.codes()).containsExactly(FindingCode.STALLED);
-        Finding finding = patient.finding(FindingCode.STALLED);
+        FactsFixture fixture = new FactsFixture().peer("n3", peer -> peer.setMatchIndex(250));
+        assertThat(fixture.codes()).containsExactly(FindingCode.STALLED);
+        Finding finding = fixture.finding(FindingCode.STALLED);
         assertThat(finding.message())
                 .isEqualTo("n3 is 50 entries behind, and took none within 1.0 s");
         assertThat(finding.next()).isEqualTo("snapshot install n3");
@@ -27,74 +27,74 @@ class ReplicationCheckTest {
 
     @Test
     void whoTakesSomeIsNot() {
-        FactsFixture patient = new FactsFixture()
+        FactsFixture fixture = new FactsFixture()
                 .peer(0, "n3", peer -> peer.setMatchIndex(250))
                 .peer(1, "n3", peer -> peer.setMatchIndex(251));
-        assertThat(patient.codes()).isEmpty();
+        assertThat(fixture.codes()).isEmpty();
     }
 
     @Test
     void entriesThatCameJustNowAreNotMissedYet() {
-        FactsFixture patient = new FactsFixture().at(1, "n1", leader -> leader.setLastIndex(400));
-        assertThat(patient.codes()).isEmpty();
+        FactsFixture fixture = new FactsFixture().at(1, "n1", leader -> leader.setLastIndex(400));
+        assertThat(fixture.codes()).isEmpty();
     }
 
     /** What another leader knew of it says nothing. */
     @Test
     void underANewLeaderAllBeginAnew() {
-        FactsFixture patient = new FactsFixture().peer("n3", peer -> peer.setMatchIndex(250));
+        FactsFixture fixture = new FactsFixture().peer("n3", peer -> peer.setMatchIndex(250));
         for (String id : List.of("n1", "n2", "n3")) {
-            patient.at(0, id, status -> status.setTerm(6));
+            fixture.at(0, id, status -> status.setTerm(6));
         }
-        assertThat(patient.codes()).containsExactly(FindingCode.TERM_RISES);
+        assertThat(fixture.codes()).containsExactly(FindingCode.TERM_RISES);
     }
 
     @Test
     void aTransferMustMove() {
-        FactsFixture patient = new FactsFixture()
+        FactsFixture fixture = new FactsFixture()
                 .peer("n3", peer -> peer.setMatchIndex(0).setTransfer(transfer(300)));
-        assertThat(patient.codes()).containsExactly(FindingCode.TRANSFER_STALLED);
-        assertThat(patient.finding(FindingCode.TRANSFER_STALLED).evidence())
+        assertThat(fixture.codes()).containsExactly(FindingCode.TRANSFER_STALLED);
+        assertThat(fixture.finding(FindingCode.TRANSFER_STALLED).evidence())
                 .containsEntry("doneBytes", 300L)
                 .containsEntry("totalBytes", 1000L);
-        assertThat(patient.peer(1, "n3", peer -> peer.setTransfer(transfer(400)))
+        assertThat(fixture.peer(1, "n3", peer -> peer.setTransfer(transfer(400)))
                         .codes())
                 .isEmpty();
     }
 
     @Test
     void aLearnerFarBehindIsNotedWhileItComesNearer() {
-        FactsFixture patient = new FactsFixture()
+        FactsFixture fixture = new FactsFixture()
                 .learner("n4")
                 .maxLag(100)
                 .peer(0, "n4", peer -> peer.setMatchIndex(100))
                 .peer(1, "n4", peer -> peer.setMatchIndex(150));
-        assertThat(patient.codes()).containsExactly(FindingCode.LEARNER_BEHIND);
-        assertThat(patient.finding(FindingCode.LEARNER_BEHIND).message())
+        assertThat(fixture.codes()).containsExactly(FindingCode.LEARNER_BEHIND);
+        assertThat(fixture.finding(FindingCode.LEARNER_BEHIND).message())
                 .isEqualTo("n4 is 150 entries behind, and took 50 within 1.0 s");
-        assertThat(patient.maxLag(150).codes()).isEmpty();
-        assertThat(patient.peer(0, "n4", peer -> peer.setMatchIndex(150)).codes())
+        assertThat(fixture.maxLag(150).codes()).isEmpty();
+        assertThat(fixture.peer(0, "n4", peer -> peer.setMatchIndex(150)).codes())
                 .containsExactly(FindingCode.STALLED);
     }
 
     @Test
     void contactThatIsLateTwiceIsLate() {
-        FactsFixture patient = new FactsFixture().peer("n2", peer -> peer.setLastContactMs(700));
-        assertThat(patient.codes()).containsExactly(FindingCode.LATE_CONTACT);
-        assertThat(patient.peer(0, "n2", peer -> peer.setLastContactMs(90)).codes())
+        FactsFixture fixture = new FactsFixture().peer("n2", peer -> peer.setLastContactMs(700));
+        assertThat(fixture.codes()).containsExactly(FindingCode.LATE_CONTACT);
+        assertThat(fixture.peer(0, "n2", peer -> peer.setLastContactMs(90)).codes())
                 .isEmpty();
     }
 
     @Test
     void whatWasCommittedASecondAgoShouldBeApplied() {
-        FactsFixture patient = new FactsFixture()
+        FactsFixture fixture = new FactsFixture()
                 .node("n2", status -> status.setAppliedIndex(200))
                 .at(1, "n3", status -> status.setCommitIndex(900));
-        assertThat(patient.codes()).containsExactly(FindingCode.SLOW_APPLY);
-        assertThat(patient.finding(FindingCode.SLOW_APPLY).evidence())
+        assertThat(fixture.codes()).containsExactly(FindingCode.SLOW_APPLY);
+        assertThat(fixture.finding(FindingCode.SLOW_APPLY).evidence())
                 .containsEntry("commitIndexBefore", 300L)
                 .containsEntry("appliedIndex", 200L);
-        assertThat(patient.at(1, "n2", status -> status.setAppliedIndex(300)).codes())
+        assertThat(fixture.at(1, "n2", status -> status.setAppliedIndex(300)).codes())
                 .isEmpty();
     }
 }

@@ -27,9 +27,9 @@ class SharedHostCheckTest {
 
     @Test
     void aHostThatHoldsTheQuorumIsFound() {
-        FactsFixture patient = at("10.0.0.1:7001", "10.0.0.2:7001", "10.0.0.1:7002");
-        assertThat(patient.codes()).containsExactly(FindingCode.HOST_HOLDS_QUORUM);
-        Finding finding = patient.finding(FindingCode.HOST_HOLDS_QUORUM);
+        FactsFixture fixture = at("10.0.0.1:7001", "10.0.0.2:7001", "10.0.0.1:7002");
+        assertThat(fixture.codes()).containsExactly(FindingCode.HOST_HOLDS_QUORUM);
+        Finding finding = fixture.finding(FindingCode.HOST_HOLDS_QUORUM);
         assertThat(finding.nodes()).containsExactly("n1", "n3");
         assertThat(finding.evidence())
                 .containsEntry("host", "10.0.0.1")
@@ -38,9 +38,9 @@ class SharedHostCheckTest {
 
     @Test
     void aSharedHostThatCanBeMissedIsNoted() {
-        FactsFixture patient = at("a:1", "b:1", "c:1", "d:1", "A:2");
-        assertThat(patient.codes()).containsExactly(FindingCode.SHARED_HOST);
-        assertThat(patient.finding(FindingCode.SHARED_HOST).nodes()).isEqualTo(List.of("n1", "n5"));
+        FactsFixture fixture = at("a:1", "b:1", "c:1", "d:1", "A:2");
+        assertThat(fixture.codes()).containsExactly(FindingCode.SHARED_HOST);
+        assertThat(fixture.finding(FindingCode.SHARED_HOST).nodes()).isEqualTo(List.of("n1", "n5"));
     }
 
     @Test

@@ -29,7 +29,7 @@ class DrillCommandTest {
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-    private DrillSession performance(OutputFormat format) {
+    private DrillSession session(OutputFormat format) {
         return new DrillSession(
                 SPLIT_BRAIN, new Output(out, format, new TextStyle(false, true, false)));
     }
@@ -37,7 +37,7 @@ class DrillCommandTest {
     /** Forgets what it acknowledged. */
     private static final class Forgetful extends ModelCluster {
         Forgetful() {
-            super(SPLIT_BRAIN.cast());
+            super(SPLIT_BRAIN.setup());
         }
 
         @Override
@@ -96,7 +96,7 @@ class DrillCommandTest {
     @Test
     void aFalseClaimIsNamedAndEndsTheDrill() {
         Failure failure = catchThrowableOfType(
-                Failure.class, () -> performance(OutputFormat.TABLE).play(new Forgetful()));
+                Failure.class, () -> session(OutputFormat.TABLE).run(new Forgetful()));
         assertThat(failure.code().exit()).isEqualTo(1);
         assertThat(failure)
                 .hasMessage("drill split-brain: claim nothing-acknowledged-is-lost is false: what"
@@ -115,7 +115,7 @@ class DrillCommandTest {
 
     @Test
     void scriptsGetAnObjectForEachStep() {
-        performance(OutputFormat.JSONL).play(new ModelCluster(SPLIT_BRAIN.cast()));
+        session(OutputFormat.JSONL).run(new ModelCluster(SPLIT_BRAIN.setup()));
         JsonObject second = JsonParser.parseString(
                         out.toString(UTF_8).lines().toList().get(1))
                 .getAsJsonObject();
@@ -138,7 +138,7 @@ class DrillCommandTest {
 
     @Test
     void aDocumentIsWholeEvenWhenTheDrillFails() {
-        assertThatThrownBy(() -> performance(OutputFormat.JSON).play(new Forgetful()))
+        assertThatThrownBy(() -> session(OutputFormat.JSON).run(new Forgetful()))
                 .isInstanceOf(Failure.class);
         JsonObject document = JsonParser.parseString(out.toString(UTF_8)).getAsJsonObject();
         assertThat(document.getAsJsonArray("steps")).hasSize(9);

@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DrillTest {
     private final List<StepResult> told = new ArrayList<>();
 
-    private void play(Drill drill, DrillCluster cluster) {
-        drill.play(cluster, new DrillRunner(told::add));
+    private void run(Drill drill, DrillCluster cluster) {
+        drill.run(cluster, new DrillRunner(told::add));
     }
 
     static Stream<Drill> drills() {
@@ -30,7 +30,7 @@ class DrillTest {
     @ParameterizedTest
     @MethodSource("drills")
     void aSoundClusterBearsEveryClaimOut(Drill drill) {
-        play(drill, new ModelCluster(drill.cast()));
+        run(drill, new ModelCluster(drill.setup()));
         assertThat(told).hasSizeGreaterThan(4).allMatch(StepResult::holds);
         assertThat(told).extracting(StepResult::claim).doesNotHaveDuplicates();
         assertThat(told)
@@ -42,13 +42,13 @@ class DrillTest {
     @ParameterizedTest
     @MethodSource("drills")
     void oneThatLosesAWriteIsFoundOut(Drill drill) {
-        DrillCluster forgetful = new ModelCluster(drill.cast()) {
+        DrillCluster forgetful = new ModelCluster(drill.setup()) {
             @Override
             public ClientReply get(String key) {
                 return key.equals("before") ? reply(ErrorCode.NOT_FOUND, "") : super.get(key);
             }
         };
-        FailedClaim failed = catchThrowableOfType(FailedClaim.class, () -> play(drill, forgetful));
+        FailedClaim failed = catchThrowableOfType(FailedClaim.class, () -> run(drill, forgetful));
         assertThat(failed).hasMessageStartingWith("claim nothing-acknowledged-is-lost is false: ");
     }
 
@@ -67,7 +67,7 @@ class DrillTest {
             })
     void eachClaimOfSplitBrainFailsByName(String claim) {
         FailedClaim failed = catchThrowableOfType(
-                FailedClaim.class, () -> play(new SplitBrainDrill(), new DoctoredCluster(claim)));
+                FailedClaim.class, () -> run(Drill.all().get(0), new FaultyCluster(claim)));
         assertThat(failed).hasMessageStartingWith("claim " + claim + " is false: ");
         assertThat(told).last().matches(step -> step.claim().equals(claim) && !step.holds());
         assertThat(told.subList(0, told.size() - 1)).allMatch(StepResult::holds);
@@ -75,20 +75,20 @@ class DrillTest {
 
     @Test
     void aClaimForWhichNothingWasSeenIsNone() {
-        DrillRunner rehearsal = new DrillRunner(told::add);
+        DrillRunner runner = new DrillRunner(told::add);
         IllegalArgumentException e = catchThrowableOfType(
                 IllegalArgumentException.class,
-                () -> rehearsal.step("empty", "does nothing", "all is well", evidence -> {}));
+                () -> runner.step("empty", "does nothing", "all is well", evidence -> {}));
         assertThat(e).hasMessage("nothing was seen for claim empty");
     }
 
     /** Sound, but for one thing, which makes one claim of the drill false. */
-    private static final class DoctoredCluster extends ModelCluster {
+    private static final class FaultyCluster extends ModelCluster {
         private final String claim;
         private @Nullable LogLine stranded;
 
-        DoctoredCluster(String claim) {
-            super(new SplitBrainDrill().cast());
+        FaultyCluster(String claim) {
+            super(SplitBrainDrill.SETUP);
             this.claim = claim;
         }
 
@@ -110,10 +110,10 @@ class DrillTest {
         }
 
         @Override
-        public ClientReply putAt(String node, String key, String value, Duration patience) {
-            ClientReply reply = super.putAt(node, key, value, patience);
+        public ClientReply putAt(String node, String key, String value, Duration timeout) {
+            ClientReply reply = super.putAt(node, key, value, timeout);
             if (key.equals("split/old")) {
-                stranded = entry(node, look().get(0).lastIndex());
+                stranded = entry(node, probe().get(0).lastIndex());
                 return breaks("no-false-answer") ? reply(ErrorCode.OK, "") : reply;
             }
             boolean lost = key.equals("split/new") && breaks("majority-goes-on");
@@ -121,11 +121,11 @@ class DrillTest {
         }
 
         @Override
-        public List<NodeReport> look() {
-            return super.look().stream().map(this::doctored).toList();
+        public List<NodeReport> probe() {
+            return super.probe().stream().map(this::falsified).toList();
         }
 
-        private NodeReport doctored(NodeReport r) {
+        private NodeReport falsified(NodeReport r) {
             boolean commits = stranded != null && breaks("old-leader-cannot-commit");
             boolean strayed = r.id().equals("n5") && breaks("elected-by-a-majority");
             return new NodeReport(

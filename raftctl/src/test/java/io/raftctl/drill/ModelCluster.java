@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * A cluster as it should be, in memory: what takes time happens while somebody waits for it. Logs
  * are copied as a whole, and whoever has a majority has committed all that it has.
  */
-public class ModelCluster implements DrillCluster {
-    private static final int LOOKS = 10;
-    private static final int LOOKS_UNTIL_LEADERS_GIVE_UP = 5;
+class ModelCluster implements DrillCluster {
+    private static final int MAX_POLLS = 10;
+    private static final int POLLS_UNTIL_STEP_DOWN = 5;
 
     private final Map<String, Node> nodes = new LinkedHashMap<>();
 
@@ -54,14 +54,14 @@ public class ModelCluster implements DrillCluster {
     }
 
     /** Whose founders are up, and hear each other. */
-    public ModelCluster(DrillSetup cast) {
-        for (int i = 1; i <= cast.nodes(); i++) {
+    ModelCluster(DrillSetup setup) {
+        for (int i = 1; i <= setup.nodes(); i++) {
             nodes.put("n" + i, new Node("n" + i));
         }
-        for (String guest : cast.guests()) {
-            node(guest).up = false;
-            node(guest).member = false;
-            node(guest).role = "waiting";
+        for (String joining : setup.joiningNodes()) {
+            node(joining).up = false;
+            node(joining).member = false;
+            node(joining).role = "waiting";
         }
         settle();
     }
@@ -139,7 +139,7 @@ public class ModelCluster implements DrillCluster {
         }
     }
 
-    private void giveUp() {
+    private void stepDownMinorities() {
         for (Node n : nodes.values()) {
             if (n.up && n.member && !isQuorum(group(n.group))) {
                 n.role = "precandidate";
@@ -154,7 +154,7 @@ public class ModelCluster implements DrillCluster {
     }
 
     @Override
-    public List<NodeReport> look() {
+    public List<NodeReport> probe() {
         return nodes.values().stream()
                 .filter(n -> n.up)
                 .map(n -> new NodeReport(
@@ -198,7 +198,7 @@ public class ModelCluster implements DrillCluster {
     }
 
     @Override
-    public ClientReply putAt(String id, String key, String value, Duration patience) {
+    public ClientReply putAt(String id, String key, String value, Duration timeout) {
         Node n = node(id);
         if (!n.role.equals("leader")) {
             return reply(ErrorCode.NO_LEADER, "");
@@ -218,7 +218,7 @@ public class ModelCluster implements DrillCluster {
     }
 
     @Override
-    public ClientReply getAt(String id, String key, Duration patience) {
+    public ClientReply getAt(String id, String key, Duration timeout) {
         Node n = node(id);
         if (!isQuorum(group(n.group))) {
             return reply(ErrorCode.NO_QUORUM, "");
@@ -230,7 +230,7 @@ public class ModelCluster implements DrillCluster {
     }
 
     @Override
-    public void handOver(String id) {
+    public void transferLeadership(String id) {
         elect(node(id), group(node(id).group));
     }
 
@@ -285,12 +285,12 @@ public class ModelCluster implements DrillCluster {
 
     @Override
     public boolean await(Duration bound, BooleanSupplier condition) {
-        for (int i = 0; i < LOOKS; i++) {
+        for (int i = 0; i < MAX_POLLS; i++) {
             if (condition.getAsBoolean()) {
                 return true;
             }
-            if (i == LOOKS_UNTIL_LEADERS_GIVE_UP) {
-                giveUp();
+            if (i == POLLS_UNTIL_STEP_DOWN) {
+                stepDownMinorities();
             }
             settle();
         }

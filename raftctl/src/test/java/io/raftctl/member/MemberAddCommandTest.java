@@ -364,8 +364,7 @@ class MemberAddCommandTest {
         cluster.cli().run("member", "remove", "n4", "--yes");
         Result result = add();
         assertThat(result.exit()).isEqualTo(6);
-        assertThat(result.err())
-                .contains("n4 at " + n4.address() + " was removed", "delete its directory");
+        assertThat(result.err()).contains("n4 was removed", "delete its directory");
         FakeNode fresh = cluster.wipe(n4);
         assertThat(cluster.cli().run(words(fresh.address())).exit()).isZero();
     }
@@ -399,6 +398,22 @@ class MemberAddCommandTest {
     }
 
     @Test
+    void refusesAddressOfStoppedMember() {
+        String address = cluster.node(3).address();
+        cluster.node(3).close();
+        refused(cluster.cli().run(words(address)), 6, "is the address of n3 already");
+    }
+
+    @Test
+    void refusesConflictEvenWithoutLeader() {
+        cluster.on(
+                OpCase.CHANGE_MEMBERS,
+                (node, request, body) -> Answer.failed(ErrorCode.NO_LEADER, "no leader"));
+        Result result = cluster.cli().run(words(cluster.node(2).address(), "--timeout", "1s"));
+        refused(result, 6, "conflicts with the current members");
+    }
+
+    @Test
     void anAddressThatIsTaken() {
         refused(
                 cluster.cli().run(words(cluster.node(2).address())),
@@ -421,7 +436,7 @@ class MemberAddCommandTest {
         FakeNode wiped = cluster.wipe(n4);
         Result result = cluster.cli().run(words(wiped.address()));
         assertThat(result.exit()).isEqualTo(6);
-        assertThat(result.err()).contains("has another disk", "raftctl member remove n4");
+        assertThat(result.err()).contains("on another disk", "raftctl member remove n4");
     }
 
     @Test
@@ -431,7 +446,8 @@ class MemberAddCommandTest {
         cluster.cli().run("member", "replace", "n3", "n3", "-y", "--stall-timeout", "200ms");
         Result result = cluster.cli().run("member", "add", "n3", wiped.address());
         assertThat(result.exit()).isEqualTo(6);
-        assertThat(result.err()).contains("n3 is being replaced", "raftctl member replace n3 n3");
+        assertThat(result.err())
+                .contains("n3 is to replace the voter", "raftctl member replace n3 n3");
     }
 
     @ParameterizedTest

@@ -160,9 +160,9 @@ class MemberReplaceCommandTest {
     @Test
     void aDryRunChecksTheNewOneAndChangesNothing() {
         FakeNode n4 = cluster.start("n4");
-        Result stranger =
+        Result newNode =
                 cluster.cli().run("member", "replace", "n3", "n4", n4.address(), "--dry-run");
-        assertThat(stranger.out())
+        assertThat(newNode.out())
                 .startsWith("would replace n3 by n4\n")
                 .contains("after:  3 of 3 voters reachable");
         assertThat(cluster.changes()).isEmpty();

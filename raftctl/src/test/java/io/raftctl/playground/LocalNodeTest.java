@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** With a shell script in the daemon's place. */
 class LocalNodeTest {
     /** Gets ready, and then waits for a signal. */
-    private static final String OBEDIENT = """
+    private static final String RUNS_UNTIL_SIGTERM = """
             trap 'echo bye; exit 0' TERM
             echo hello
             : >"$READY"
@@ -48,7 +48,7 @@ class LocalNodeTest {
     @Test
     void itIsFoundByItsDataDirectory() throws IOException {
         assertThat(node.state()).isEqualTo(State.STOPPED);
-        Process process = start(OBEDIENT);
+        Process process = start(RUNS_UNTIL_SIGTERM);
         await().until(node::isReady);
         assertThat(node.pid()).isEqualTo(process.pid());
         assertThat(node.state()).isEqualTo(State.RUNNING);
@@ -58,7 +58,7 @@ class LocalNodeTest {
 
     @Test
     void stoppingLetsItFinish() throws IOException {
-        start(OBEDIENT);
+        start(RUNS_UNTIL_SIGTERM);
         await().until(node::isReady);
         assertThat(node.stop()).isTrue();
         assertThat(node.state()).isEqualTo(State.STOPPED);
@@ -68,7 +68,7 @@ class LocalNodeTest {
 
     @Test
     void aPausedOneCanBeStopped() throws IOException {
-        Process process = start(OBEDIENT);
+        Process process = start(RUNS_UNTIL_SIGTERM);
         await().until(node::isReady);
         Processes.signal("STOP", process.pid());
         await().until(() -> node.state() == State.PAUSED);
@@ -78,7 +78,7 @@ class LocalNodeTest {
 
     @Test
     void killingDoesNotAsk() throws IOException {
-        start(OBEDIENT);
+        start(RUNS_UNTIL_SIGTERM);
         await().until(node::isReady);
         assertThat(node.kill()).isTrue();
         assertThat(node.state()).isEqualTo(State.STOPPED);

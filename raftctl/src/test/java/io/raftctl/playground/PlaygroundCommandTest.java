@@ -27,7 +27,7 @@ class PlaygroundCommandTest {
         return new Cli().run(line);
     }
 
-    private void mark(String ports) throws IOException {
+    private void writeMarker(String ports) throws IOException {
         Files.writeString(dir.resolve("playground.properties"), "format=1\nports=" + ports + "\n");
     }
 
@@ -99,7 +99,7 @@ class PlaygroundCommandTest {
 
     @Test
     void aDamagedMarkIsNamed() throws IOException {
-        mark("7001,x");
+        writeMarker("7001,x");
         Result result = run("status");
         assertThat(result.exit()).isEqualTo(9);
         assertThat(result.err()).contains("playground.properties");
@@ -107,7 +107,7 @@ class PlaygroundCommandTest {
 
     @Test
     void statusAndEnvComeFromTheMark() throws IOException {
-        mark("17001,17002,17003");
+        writeMarker("17001,17002,17003");
         assertThat(run("env").out())
                 .isEqualTo("export RAFTCTL_ENDPOINTS="
                         + "127.0.0.1:17001,127.0.0.1:17002,127.0.0.1:17003\n");
@@ -125,7 +125,7 @@ class PlaygroundCommandTest {
 
     @Test
     void aStoppedNodeCannotBePaused() throws IOException {
-        mark("17001");
+        writeMarker("17001");
         assertThat(run("pause", "n1").exit()).isEqualTo(6);
         assertThat(run("kill", "n1").out()).isEqualTo("unchanged\n");
         assertThat(run("kill", "n2").exit()).isEqualTo(7);
@@ -134,7 +134,7 @@ class PlaygroundCommandTest {
 
     @Test
     void destroyAsks() throws IOException {
-        mark("17001");
+        writeMarker("17001");
         assertThat(run("destroy").exit()).isEqualTo(2);
         Cli terminal = new Cli().with("RAFTCTL_STDIN_TTY", "1").stdin("no\n");
         Result no = terminal.run("playground", "destroy", "--dir", dir.toString());
@@ -149,7 +149,7 @@ class PlaygroundCommandTest {
 
     @Test
     void destroyKeepsWhatItDidNotMake() throws IOException {
-        mark("17001");
+        writeMarker("17001");
         Files.createDirectories(dir.resolve("n1/data"));
         Path file = Files.writeString(dir.resolve("notes"), "mine");
         Result result = run("destroy", "--yes");

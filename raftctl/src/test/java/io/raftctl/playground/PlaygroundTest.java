@@ -58,6 +58,30 @@ class PlaygroundTest {
         assertThat(playground.running()).exists();
     }
 
+    /** A directory blocks the lock file here, because permissions would not stop root. */
+    @Test
+    void reportsUnwritableDirectoryInOneLine() throws IOException {
+        Path home = playground.dir();
+        Path lock = Files.createDirectory(home.resolve("lock"));
+        NodeLauncher.Settings settings =
+                new NodeLauncher.Settings(daemon, Duration.ofMillis(10), progress -> {});
+        assertThatThrownBy(() -> Playground.up(home, new RequestedLayout(2, null), settings))
+                .isInstanceOf(PlaygroundException.class)
+                .hasMessage("can't write to " + home + ": " + lock + ": Is a directory");
+    }
+
+    @Test
+    void reportsFailedCleanupInOneLine() throws IOException {
+        n1.kill();
+        Files.delete(playground.running());
+        Files.createDirectories(playground.running().resolve("obstacle"));
+        NodeLauncher.Settings settings =
+                new NodeLauncher.Settings(daemon, Duration.ofMillis(10), progress -> {});
+        assertThatThrownBy(() -> NodeLauncher.start(playground, List.of(n1), settings))
+                .isInstanceOf(PlaygroundException.class)
+                .hasMessage("can't delete " + playground.running() + ": Directory not empty");
+    }
+
     @Test
     void itIsDownWithItsLastNode() {
         assertThat(playground.down(List.of(playground.node("n2")))).isFalse();

@@ -50,20 +50,20 @@ class RequestedLayoutTest {
 
     @Test
     void aShapeIsWhatWasAskedFor() {
-        PortLayout shape = new PortLayout(List.of(7001, 7002, 7003));
-        assertThat(new RequestedLayout(3, 7001).allows(shape)).isTrue();
-        assertThat(new RequestedLayout(3, null).allows(shape)).isTrue();
-        assertThat(new RequestedLayout(2, 7001).allows(shape)).isFalse();
-        assertThat(new RequestedLayout(3, 7002).allows(shape)).isFalse();
-        assertThat(shape).hasToString("3 nodes on ports 7001, 7002, 7003");
+        PortLayout layout = new PortLayout(List.of(7001, 7002, 7003));
+        assertThat(new RequestedLayout(3, 7001).allows(layout)).isTrue();
+        assertThat(new RequestedLayout(3, null).allows(layout)).isTrue();
+        assertThat(new RequestedLayout(2, 7001).allows(layout)).isFalse();
+        assertThat(new RequestedLayout(3, 7002).allows(layout)).isFalse();
+        assertThat(layout).hasToString("3 nodes on ports 7001, 7002, 7003");
     }
 
     @Test
     void theMarkKeepsTheShape() throws IOException {
-        PortLayout shape = new PortLayout(List.of(7001, 9000));
-        shape.write(dir);
+        PortLayout layout = new PortLayout(List.of(7001, 9000));
+        layout.write(dir);
         assertThat(PortLayout.isIn(dir)).isTrue();
-        assertThat(PortLayout.read(dir)).isEqualTo(shape);
+        assertThat(PortLayout.read(dir)).isEqualTo(layout);
     }
 
     @ParameterizedTest

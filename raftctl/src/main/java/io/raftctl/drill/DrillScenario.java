@@ -5,30 +5,76 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster under rehearsal, and what it has acknowledged. */
-final class DrillContext {
+abstract class DrillScenario {
     /** For whatever a sound cluster brings about by itself. */
-    static final Duration BOUND = Duration.ofSeconds(60);
+    static final Duration WAIT_TIMEOUT = Duration.ofSeconds(60);
 
     /** So many keys are noted one by one. */
-    private static final int FEW = 5;
+    private static final int MAX_LISTED_KEYS = 5;
 
     final DrillCluster cluster;
+    final DrillRunner runner;
     private final Map<String, String> acknowledged = new LinkedHashMap<>();
 
-    DrillContext(DrillCluster cluster) {
+    DrillScenario(DrillCluster cluster, DrillRunner runner) {
         this.cluster = cluster;
+        this.runner = runner;
+    }
+
+    /** Runs the steps in order, and throws {@link FailedClaim} at the first false claim. */
+    abstract void run();
+
+    /** Runs the usual first step, which writes one key. Returns the leader. */
+    NodeReport firstWriteStep() {
+        AtomicReference<@Nullable NodeReport> leader = new AtomicReference<>();
+        runner.step(
+                "one-leader",
+                "writes before=1",
+                "one node leads, and the write is acknowledged",
+                evidence -> {
+                    write(evidence, "before", "1");
+                    leader.set(expectOneLeader(evidence, cluster.nodes()));
+                });
+        return Objects.requireNonNull(leader.get());
+    }
+
+    /** Runs the usual last step, which reads back every acknowledged write. */
+    void readBackStep() {
+        runner.step(
+                "nothing-acknowledged-is-lost",
+                "reads all keys, linearizably",
+                "what was acknowledged is there",
+                this::readAll);
+    }
+
+    /** Starts a stopped node, and expects all nodes to agree on the leader and the log. */
+    void restart(Evidence evidence, String node) {
+        cluster.start(node);
+        expectOneLeader(evidence, cluster.nodes());
+        compareLogs(evidence, cluster.nodes());
+    }
+
+    List<String> nodesExcept(String id) {
+        return cluster.nodes().stream().filter(node -> !node.equals(id)).toList();
+    }
+
+    List<NodeReport> reportsOf(List<String> nodes) {
+        return cluster.probe().stream()
+                .filter(report -> nodes.contains(report.id()))
+                .toList();
     }
 
     /** Asks until there is one, and returns it; null when there is none within the bound. */
     <T> @Nullable T find(Supplier<@Nullable T> question) {
         AtomicReference<@Nullable T> found = new AtomicReference<>();
-        cluster.await(BOUND, () -> {
+        cluster.await(WAIT_TIMEOUT, () -> {
             found.set(question.get());
             return found.get() != null;
         });
@@ -37,15 +83,15 @@ final class DrillContext {
 
     /** The node now, or null when it does not answer. */
     @Nullable
-    NodeReport look(String node) {
-        return look(node, report -> true);
+    NodeReport probe(String node) {
+        return probe(node, report -> true);
     }
 
     /** The node now, or null when it does not answer, or is not so. */
     @Nullable
-    NodeReport look(String node, Predicate<NodeReport> so) {
-        return cluster.look().stream()
-                .filter(report -> report.id().equals(node) && so.test(report))
+    NodeReport probe(String node, Predicate<NodeReport> condition) {
+        return cluster.probe().stream()
+                .filter(report -> report.id().equals(node) && condition.test(report))
                 .findFirst()
                 .orElse(null);
     }
@@ -55,9 +101,9 @@ final class DrillContext {
      * all; the leader, or null when they do not.
      */
     @Nullable
-    NodeReport unite(Evidence evidence, List<String> nodes) {
+    NodeReport expectOneLeader(Evidence evidence, List<String> nodes) {
         List<NodeReport> agreed = find(() -> agreed(nodes));
-        List<NodeReport> seen = agreed == null ? cluster.look() : agreed;
+        List<NodeReport> seen = agreed == null ? cluster.probe() : agreed;
         seen.forEach(report -> evidence.expect(agreed != null, report.line()));
         if (seen.isEmpty()) {
             evidence.expect(false, "no node answers");
@@ -74,7 +120,7 @@ final class DrillContext {
     @Nullable
     Elected elected(List<String> nodes, int needed) {
         return find(() -> {
-            List<NodeReport> reports = cluster.look();
+            List<NodeReport> reports = cluster.probe();
             return reports.stream()
                     .filter(r -> r.leads() && nodes.contains(r.id()))
                     .map(leader -> new Elected(leader, reports))
@@ -99,9 +145,7 @@ final class DrillContext {
     /** They themselves, one leading all, or null when they do not agree. */
     @Nullable
     List<NodeReport> agreed(List<String> nodes) {
-        List<NodeReport> reports = cluster.look().stream()
-                .filter(report -> nodes.contains(report.id()))
-                .toList();
+        List<NodeReport> reports = reportsOf(nodes);
         List<NodeReport> leaders = reports.stream().filter(NodeReport::leads).toList();
         if (reports.size() < nodes.size() || leaders.size() != 1) {
             return null;
@@ -113,8 +157,8 @@ final class DrillContext {
     }
 
     /** Notes what a node says of itself. */
-    void note(Evidence evidence, String node, Predicate<NodeReport> fits) {
-        NodeReport report = look(node);
+    void expectStatus(Evidence evidence, String node, Predicate<NodeReport> fits) {
+        NodeReport report = probe(node);
         evidence.expect(
                 report != null && fits.test(report),
                 report == null ? node + ": no answer" : report.line());
@@ -127,7 +171,7 @@ final class DrillContext {
 
     /** A write at this node that is to be acknowledged. */
     void writeAt(Evidence evidence, String node, String key, String value) {
-        ClientReply reply = cluster.putAt(node, key, value, BOUND);
+        ClientReply reply = cluster.putAt(node, key, value, WAIT_TIMEOUT);
         acknowledge(evidence, "put " + key + " " + value + " at " + node, key, value, reply);
     }
 
@@ -165,7 +209,7 @@ final class DrillContext {
             ClientReply reply = cluster.get(each.getKey());
             boolean fits = reply.ok() && reply.value().equals(each.getValue());
             right += fits ? 1 : 0;
-            if (!fits || acknowledged.size() <= FEW) {
+            if (!fits || acknowledged.size() <= MAX_LISTED_KEYS) {
                 evidence.expect(fits, "get " + each.getKey() + ": " + reply);
             }
         }
@@ -175,7 +219,7 @@ final class DrillContext {
     }
 
     /** Reads what was never acknowledged, and is to have had no effect. */
-    void readNothing(Evidence evidence, String key) {
+    void expectAbsent(Evidence evidence, String key) {
         ClientReply reply = cluster.get(key);
         evidence.expect(reply.code() == ErrorCode.NOT_FOUND, "get " + key + ": " + reply);
     }
@@ -191,7 +235,7 @@ final class DrillContext {
             return;
         }
         for (String node : nodes) {
-            NodeReport report = look(node);
+            NodeReport report = probe(node);
             LogLine last = report == null ? null : cluster.entry(node, report.lastIndex());
             evidence.expect(false, node + ": ends with " + last);
         }
@@ -199,9 +243,7 @@ final class DrillContext {
 
     /** The last entry, which is the same on all of them, and committed; null when it is not. */
     private @Nullable LogLine lastOfAll(List<String> nodes) {
-        List<NodeReport> reports = cluster.look().stream()
-                .filter(report -> nodes.contains(report.id()))
-                .toList();
+        List<NodeReport> reports = reportsOf(nodes);
         long last = reports.stream().mapToLong(NodeReport::lastIndex).max().orElse(0);
         boolean applied = reports.size() == nodes.size()
                 && reports.stream().allMatch(report -> report.appliedIndex() == last);
