@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Whether each member is at the address in the configuration, which the others dial. */
+/** Finds members whose actual address differs from their address in the configuration. */
 final class AddressCheck implements DoctorCheck {
     @Override
     public List<Finding> examine(ClusterFacts facts) {
         List<Finding> findings = new ArrayList<>();
         for (NodeView member : facts.now().members()) {
-            String address = elsewhere(facts, member);
+            String address = newAddress(facts, member);
             if (address != null) {
                 findings.add(Finding.of(
                                 FindingCode.MOVED,
@@ -30,7 +30,9 @@ final class AddressCheck implements DoctorCheck {
         return findings;
     }
 
-    /** What to type for the first member that has moved, and otherwise when none has. */
+    /**
+     * Returns the update command for the first moved member, or {@code otherwise} if none moved.
+     */
     static String next(ClusterFacts facts, String otherwise) {
         return facts.now().members().stream()
                 .map(member -> next(facts, member, ""))
@@ -39,9 +41,9 @@ final class AddressCheck implements DoctorCheck {
                 .orElse(otherwise);
     }
 
-    /** What to type for a member if it has moved, and otherwise when it has not. */
+    /** Returns the update command if the member has moved, or else {@code otherwise}. */
     static String next(ClusterFacts facts, NodeView member, String otherwise) {
-        String address = elsewhere(facts, member);
+        String address = newAddress(facts, member);
         return address == null ? otherwise : update(member, address);
     }
 
@@ -49,8 +51,11 @@ final class AddressCheck implements DoctorCheck {
         return "member update " + member.name() + " " + address;
     }
 
-    /** As the member says itself, or from where it calls others; null when it has not moved. */
-    private static @Nullable String elsewhere(ClusterFacts facts, NodeView member) {
+    /**
+     * Returns the member's new address, or null if it has not moved. If the member is unreachable,
+     * uses the address that it announced to its peers.
+     */
+    private static @Nullable String newAddress(ClusterFacts facts, NodeView member) {
         if (member.status() != null) {
             String own = member.status().getAddress();
             return Endpoint.areApart(member.address(), own) ? own : null;

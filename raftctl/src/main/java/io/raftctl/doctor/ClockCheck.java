@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Whether the nodes' clocks agree. Nothing but the times in journals, logs and snapshots depends on
- * them: sessions and timeouts go by monotonic clocks.
+ * Finds nodes whose wall clock is far from the cluster's median. An offset affects only the
+ * timestamps in journals, logs and snapshots, because sessions and timeouts use monotonic clocks.
  */
 final class ClockCheck implements DoctorCheck {
     private static final long LIMIT_MS = 500;

@@ -1,8 +1,9 @@
 package io.raftctl.doctor;
 
 /**
- * A node's clock minus ours, as one request by itself shows it.
+ * The offset of a node's wall clock, measured with one request.
  *
- * @param errorMs by how much it may be wrong in either direction: half the round trip
+ * @param offsetMs the node's time minus the local time
+ * @param errorMs the maximum error in either direction, which is half the round trip
  */
 record ClockOffset(String node, long offsetMs, long errorMs) {}

@@ -15,11 +15,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was gathered of a cluster.
+ * The data that {@code raftctl doctor} collected from a cluster. It is the input of every check.
  *
- * @param timeMs of the last look, since 1970, by our clock
- * @param looks the first, the last at least a second later, and any between; one or more
- * @param maxLag the most entries that a voter may be behind
+ * @param timeMs the local time of the last poll, in milliseconds since the epoch
+ * @param polls the views of the cluster, oldest first, spanning at least one second
+ * @param maxLag the largest acceptable lag of a voter, in entries
  */
 record ClusterFacts(
         long timeMs,
@@ -27,7 +27,7 @@ record ClusterFacts(
         List<ClockOffset> clocks,
         CollectedEvents journals,
         long maxLag) {
-    /** A member that answered, with its answer. */
+    /** A node that answered, and its status. */
     record Answer(NodeView node, Status status) {
         String name() {
             return node.name();
@@ -47,12 +47,12 @@ record ClusterFacts(
         return polls.get(polls.size() - 1).view();
     }
 
-    /** From the first look to the last. */
+    /** Returns the time between the first and the last poll. */
     long elapsedMs() {
         return polls.get(polls.size() - 1).atMs() - polls.get(0).atMs();
     }
 
-    /** The members that answered the last time. */
+    /** Returns the members that answered the last poll. */
     List<Answer> members() {
         return members(now());
     }
@@ -63,7 +63,7 @@ record ClusterFacts(
                 .toList();
     }
 
-    /** All that answered and are of the cluster, members or not. */
+    /** Returns the nodes that answered with this cluster's id, including non-members. */
     static List<Answer> own(ClusterView view) {
         String cluster = String.valueOf(view.clusterId());
         return answers(view).stream()
@@ -71,7 +71,7 @@ record ClusterFacts(
                 .toList();
     }
 
-    /** Whoever answered the last time. */
+    /** Returns all nodes that answered the last poll. */
     List<Answer> answers() {
         return answers(now());
     }
@@ -86,7 +86,7 @@ record ClusterFacts(
         return answers;
     }
 
-    /** The leader's answer, or null. */
+    /** Returns the leader's answer to the last poll, or null. */
     @Nullable
     Answer leader() {
         NodeView leader = now().leaderNode();
@@ -95,7 +95,7 @@ record ClusterFacts(
                 : new Answer(leader, leader.status());
     }
 
-    /** The replica as the first look shows it, or null. */
+    /** Returns the same replica in the first poll, or null if it was absent. */
     @Nullable
     NodeView before(NodeView replica) {
         return first().nodes().stream()
@@ -105,7 +105,7 @@ record ClusterFacts(
                 .orElse(null);
     }
 
-    /** The same for the answer alone. */
+    /** Returns the replica's status in the first poll, or null if it did not answer. */
     @Nullable
     Status statusBefore(NodeView replica) {
         NodeView before = before(replica);
@@ -113,8 +113,8 @@ record ClusterFacts(
     }
 
     /**
-     * The node that answers under the id of a member that does not, from an empty directory; null
-     * when there is none.
+     * Returns the node that runs with an empty directory under the id of an unreachable member, or
+     * null if there is none.
      */
     @Nullable
     Answer onAnotherDisk(NodeView member) {
@@ -129,13 +129,13 @@ record ClusterFacts(
                 .orElse(null);
     }
 
-    /** The id as text, or what else it is. */
+    /** Formats a UUID, or returns "none" if the bytes are not a UUID. */
     static String id(ByteString id) {
         UUID uuid = id.size() == Uuids.BYTES ? Uuids.uuid(id) : null;
         return uuid == null ? "none" : uuid.toString();
     }
 
-    /** A duration such as {@code 1.2 s} or {@code 250 ms}. */
+    /** Formats a duration, such as {@code 1.2 s} or {@code 250 ms}. */
     static String duration(long ms) {
         return ms < 1000 ? ms + " ms" : String.format(Locale.ROOT, "%.1f s", ms / 1000.0);
     }

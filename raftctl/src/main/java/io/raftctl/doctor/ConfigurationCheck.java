@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Whether all go by one configuration, and how much it can bear. */
+/**
+ * Checks that all members use the leader's configuration, that no joint configuration is stuck, and
+ * that the cluster can survive the loss of a voter.
+ */
 final class ConfigurationCheck implements DoctorCheck {
     @Override
     public List<Finding> examine(ClusterFacts facts) {
@@ -36,31 +39,33 @@ final class ConfigurationCheck implements DoctorCheck {
         }
         Quorum quorum = facts.now().quorum();
         if (quorum != null) {
-            arithmetic(quorum, findings);
+            checkFaultTolerance(quorum, findings);
         }
         return findings;
     }
 
     /**
-     * In what the member goes by another configuration than the leader, and has for as long as was
-     * looked: one that travels is no difference. Null: in nothing.
+     * Describes how the member's configuration differs from the leader's, or returns null. Ignores
+     * a configuration that appeared after the first poll, because it may still be replicating.
      */
     private static @Nullable String difference(ClusterFacts facts, Answer member) {
         Long first = facts.first().configIndex();
         Long now = facts.now().configIndex();
         Status before = facts.statusBefore(member.node());
-        long its = member.status().getConfigIndex();
+        long memberIndex = member.status().getConfigIndex();
         if (first == null || now == null || before == null) {
             return null;
         }
-        if (its < first || its > now && before.getConfigIndex() > first) {
-            return "that of index " + its + ", and the leader by that of " + now;
+        if (memberIndex < first || memberIndex > now && before.getConfigIndex() > first) {
+            return "that of index " + memberIndex + ", and the leader by that of " + now;
         }
         Answer leader = facts.leader();
         boolean same = leader == null
-                || its != now
+                || memberIndex != now
                 || voters(member.status()).equals(voters(leader.status()));
-        return same ? null : "one of index " + its + " that lists other voters than the leader's";
+        return same
+                ? null
+                : "one of index " + memberIndex + " that lists other voters than the leader's";
     }
 
     private static Set<Object> voters(Status status) {
@@ -92,8 +97,8 @@ final class ConfigurationCheck implements DoctorCheck {
                 && Objects.equals(before.configIndex(), now.configIndex());
     }
 
-    /** A missing voter is health's to name; what is left without it is named here. */
-    private static void arithmetic(Quorum quorum, List<Finding> findings) {
+    /** Reports weak fault tolerance. {@link HealthCheck} reports the missing voters themselves. */
+    private static void checkFaultTolerance(Quorum quorum, List<Finding> findings) {
         int voters = quorum.voters();
         if (voters == 1) {
             findings.add(with(

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether every member has a connection to every other that answers us. One that is dialled anew is
- * none for a moment: what is told was so at the first look and at the last.
+ * Finds missing connections between reachable members. A connection must be missing in both the
+ * first and the last poll, so that a brief reconnect is not reported.
  */
 final class ConnectionCheck implements DoctorCheck {
     private static final String SEPARATOR = ": ";
@@ -33,7 +33,7 @@ final class ConnectionCheck implements DoctorCheck {
         return findings;
     }
 
-    /** Causes by the ids of the peers to which a member had no connection at either look. */
+    /** Returns the member's connection errors by peer id, for peers that failed in both polls. */
     private static Map<String, String> lasting(ClusterFacts facts, Answer from) {
         Status before = facts.statusBefore(from.node());
         Map<String, String> lasting = problems(from.status());
@@ -41,7 +41,7 @@ final class ConnectionCheck implements DoctorCheck {
         return lasting;
     }
 
-    /** The members without a connection to a node, by their ids. */
+    /** Returns the ids of the members that have no connection to the node. */
     static List<String> unconnectedTo(ClusterFacts facts, String node) {
         return facts.members().stream()
                 .filter(member -> problems(member.status()).containsKey(node))
@@ -72,7 +72,7 @@ final class ConnectionCheck implements DoctorCheck {
                 .with("oneWay", oneWay);
     }
 
-    /** Causes by the ids of the peers. */
+    /** Returns the connection errors in a status, by peer id. */
     private static Map<String, String> problems(Status status) {
         Map<String, String> problems = new TreeMap<>();
         for (String problem : status.getProblemsList()) {

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the checks found.
+ * The combined result of all checks of {@code raftctl doctor}.
  *
- * @param findings the worst first
- * @param checked what was looked into
+ * @param findings the findings, most severe first
+ * @param checked the names of the checks that ran
  */
 record Diagnosis(
         long timeMs,

@@ -12,10 +12,10 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A diagnosis as it is shown.
+ * Prints the verdict and findings of {@code raftctl doctor} as text or JSON.
  *
- * @param endpoints the option's value that the command line had, or null
- * @param wide lines as long as they are, and what was looked into
+ * @param endpoints the user's {@code --endpoints} value to repeat in suggested commands, or null
+ * @param wide whether to leave lines unwrapped and list the checks that ran
  */
 record DiagnosisDocument(Diagnosis diagnosis, @Nullable String endpoints, boolean wide)
         implements Document {
@@ -66,7 +66,7 @@ record DiagnosisDocument(Diagnosis diagnosis, @Nullable String endpoints, boolea
         head.add(finding.code().name());
         String line = String.join(INDENT, head) + INDENT;
         List<String> lines = wrapped(line, printable(finding.message()));
-        // The tone comes behind the wrapping, which counts characters.
+        // Add color after wrapping, so that escape codes do not count toward the width.
         page.line(page.toned(tone(severity), severity.name())
                 + lines.get(0).substring(severity.name().length()));
         lines.stream().skip(1).forEach(page::line);
@@ -89,12 +89,12 @@ record DiagnosisDocument(Diagnosis diagnosis, @Nullable String endpoints, boolea
         return text.isEmpty() ? "-" : text;
     }
 
-    /** Some of it comes from other machines. */
+    /** Escapes control characters, because the text may come from other machines. */
     private static String printable(String text) {
         return Text.printable(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** As many words a line as there is room for, all but the first line indented. */
+    /** Wraps the words at spaces and indents the continuation lines. */
     private List<String> wrapped(String head, String words) {
         List<String> lines = new ArrayList<>();
         StringBuilder line = new StringBuilder(head);

@@ -4,14 +4,17 @@ import io.raftctl.output.Tone;
 import io.raftd.protocol.ErrorCode;
 import java.util.List;
 
-/** What the findings amount to. */
+/**
+ * The overall result of {@code raftctl doctor}, which sets its exit code. The constants are ordered
+ * from best to worst.
+ */
 enum DiagnosisVerdict {
-    /** Nothing was found, or nothing but notes. */
+    /** There are no warnings or errors. */
     HEALTHY(ErrorCode.OK, Tone.GOOD),
     DEGRADED(ErrorCode.DEGRADED, Tone.WARNING),
-    /** The cluster does not serve. */
+    /** The cluster cannot serve requests. */
     UNAVAILABLE(ErrorCode.DEGRADED, Tone.BAD),
-    /** Replicas differ where they must not. */
+    /** Replicas have conflicting data, or a term has two leaders. */
     DIVERGED(ErrorCode.DIVERGED, Tone.BAD);
 
     private final ErrorCode code;

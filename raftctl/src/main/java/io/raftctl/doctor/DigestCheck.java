@@ -12,11 +12,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Whether replicas at one index have one state. Nodes tell the digest of the newest of certain
- * indexes only, so those of all looks are compared: what the state was at an index stays true.
+ * Checks that replicas have the same state digest at the same log index.
+ *
+ * <p>Each node reports only its latest digest, so one poll may show different indexes. The check
+ * therefore combines all polls. This is valid because the state at an index never changes.
  */
 final class DigestCheck implements DoctorCheck {
-    /** By index, then by replica. */
+    /** The reported digests, by log index and then by replica. */
     private static final class DigestTable {
         final TreeMap<Long, Map<String, Long>> digests = new TreeMap<>();
         final Map<String, String> names = new LinkedHashMap<>();
@@ -31,7 +33,7 @@ final class DigestCheck implements DoctorCheck {
             }
         }
 
-        /** Those whose state was seen at no index at which another's was. */
+        /** Returns the replicas that share no digest index with any other replica. */
         Set<String> uncompared() {
             Set<String> uncompared = new TreeSet<>(names.keySet());
             for (Map<String, Long> at : digests.values()) {
@@ -43,7 +45,7 @@ final class DigestCheck implements DoctorCheck {
         }
     }
 
-    /** Whether more looks can show no more. */
+    /** Returns whether every reported replica can be compared, so no more polls are needed. */
     static boolean isComplete(List<TimedView> polls) {
         return table(polls).uncompared().isEmpty();
     }

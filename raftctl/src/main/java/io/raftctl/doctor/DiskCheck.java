@@ -6,15 +6,15 @@ import io.raftd.protocol.wire.Status;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Whether the disks have room, and are quick enough. */
+/** Finds members with little free disk space or slow fsyncs. */
 final class DiskCheck implements DoctorCheck {
     /**
-     * By default a log grows by 256 MiB before a snapshot lets it shrink, and a snapshot is written
-     * aside first.
+     * The space needed for new entries and a snapshot's temporary file. By default, the log grows
+     * by 256 MiB between snapshots.
      */
     private static final long SPARE_BYTES = 512L << 20;
 
-    /** A heartbeat, by default: the disk is slower than the interval in which nodes talk. */
+    /** An fsync counts as slow if it takes longer than the default heartbeat interval. */
     private static final long SLOW_FSYNC_US = 100_000;
 
     @Override

@@ -4,8 +4,8 @@ import io.raftd.client.view.ClusterView.Alarm;
 import java.util.List;
 
 /**
- * Whether a node holds entries that contradict those of a leader. That happens after the directory
- * of some node was put back from an older copy.
+ * Finds nodes whose log entries contradict the leader's. This happens after a node's directory is
+ * restored from an older copy.
  */
 final class DivergenceCheck implements DoctorCheck {
     @Override

@@ -3,9 +3,9 @@ package io.raftctl.doctor;
 import java.util.List;
 import java.util.Map;
 
-/** One thing to look into: a function of what was gathered. */
+/** One check of {@code raftctl doctor}. A check is a pure function of the collected facts. */
 interface DoctorCheck {
-    /** All of them, in the order in which findings of one severity are told. */
+    /** All checks with their printed names. Findings of equal severity appear in this order. */
     List<Map.Entry<String, DoctorCheck>> ALL = List.of(
             Map.entry("health", new HealthCheck()),
             Map.entry("addresses", new AddressCheck()),
@@ -23,6 +23,6 @@ interface DoctorCheck {
             Map.entry("versions", new VersionCheck()),
             Map.entry("faults", new InjectedFaultCheck()));
 
-    /** What is amiss; nothing when all is well. */
+    /** Returns the findings, or an empty list if there is nothing to report. */
     List<Finding> examine(ClusterFacts facts);
 }

@@ -8,7 +8,7 @@ import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.output.OutputFormat;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl doctor}. */
+/** {@code raftctl doctor} diagnoses a cluster and suggests a command for each problem found. */
 public final class DoctorCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 

@@ -17,12 +17,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Gathers what there is to know of a cluster; fails when no node answers. */
+/**
+ * Collects the input of {@code raftctl doctor}: several status polls, the event journals and the
+ * clock offsets of all nodes. Fails if no node answers.
+ */
 final class FactCollector implements Closeable {
-    /** What does not move between two looks so far apart stands. */
+    /** The time between the first two polls. No progress in this time counts as a stall. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    /** Between looks that are only to see more states at equal indexes. */
+    /** The pause before an extra poll, which fills in missing answers or comparable digests. */
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(300);
 
     private static final int MAX_POLLS = 5;
@@ -33,7 +36,7 @@ final class FactCollector implements Closeable {
     private final Globals globals;
     private final ClusterProbe probe;
     private final Duration timeout;
-    /** How long nodes are waited for that did not answer the first look either. */
+    /** The timeout after the first poll. It limits further waits for unreachable nodes. */
     private final Duration shortTimeout;
 
     private final long maxLag;
@@ -67,7 +70,7 @@ final class FactCollector implements Closeable {
         polls.add(new TimedView(nowMs(), probe.look(maxLag, wait)));
     }
 
-    /** Whether every node that answered at first did so again. */
+    /** Returns whether every node that answered the first poll also answered the latest. */
     private boolean isAnswered() {
         ClusterView latest = polls.get(polls.size() - 1).view();
         return polls.get(0).view().nodes().stream()
@@ -76,7 +79,7 @@ final class FactCollector implements Closeable {
                         .anyMatch(now -> now.isReachable() && now.name().equals(node.name())));
     }
 
-    /** One node after the other: the answer to a request by itself tells its time best. */
+    /** Measures the clock offsets one node at a time, so that each round trip is timed exactly. */
     private List<ClockOffset> clocks() {
         List<ClockOffset> clocks = new ArrayList<>();
         for (Answer member : ClusterFacts.members(polls.get(polls.size() - 1).view())) {

@@ -7,13 +7,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that is amiss, or worth knowing.
+ * A problem or note reported by {@code raftctl doctor}.
  *
- * @param nodes whom it is about; none when it is about all
- * @param message a sentence that stands by itself
- * @param next what to type behind {@code raftctl} next
- * @param evidence what the message rests on, by name as in JSON: text, Long, Boolean or lists of
- *     text
+ * @param nodes the affected nodes, or empty if the finding concerns the whole cluster
+ * @param message a self-contained description
+ * @param next the arguments of the suggested raftctl command
+ * @param evidence the supporting values by JSON key. Each is a String, Long, Boolean or list of
+ *     strings.
  */
 record Finding(
         FindingCode code,
@@ -30,7 +30,7 @@ record Finding(
         return new Finding(code, nodes, message, next, Map.of());
     }
 
-    /** About one node. */
+    /** Creates a finding about one node. */
     static Finding of(FindingCode code, String node, String message, String next) {
         return of(code, List.of(node), message, next);
     }
@@ -58,9 +58,9 @@ record Finding(
     }
 
     /**
-     * The command line to type next.
+     * Returns the full command line to suggest.
      *
-     * @param endpoints the option's value that this command line had, or null
+     * @param endpoints the user's {@code --endpoints} value, or null if none was given
      */
     String command(@Nullable String endpoints) {
         boolean addressed = endpoints == null || next.startsWith("-e ");

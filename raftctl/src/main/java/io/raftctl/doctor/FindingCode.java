@@ -4,71 +4,74 @@ import static io.raftctl.doctor.Severity.ERROR;
 import static io.raftctl.doctor.Severity.NOTE;
 import static io.raftctl.doctor.Severity.WARNING;
 
-/** What a finding is about. Scripts go by these names: they are for ever. */
+/**
+ * The kinds of finding that {@code raftctl doctor} reports. Scripts depend on these names, so they
+ * must never change.
+ */
 enum FindingCode {
-    /** Replicas differ at one index. */
+    /** Replicas differ at the same log index. */
     DIVERGED(ERROR),
     /** One term has two leaders, which Raft rules out. */
     TWO_LEADERS(ERROR),
     NOT_FORMED(ERROR),
     NO_QUORUM(ERROR),
     NO_LEADER(ERROR),
-    /** Too many disks are full, or the leader's is. */
+    /** The leader's disk is full, or too many other disks are. */
     WRITES_REFUSED(ERROR),
-    /** A leader is there, and serves no linearizable read. */
+    /** A leader exists but does not serve linearizable reads. */
     NOT_SERVING(ERROR),
     /** A node raises an alarm, such as NO_SPACE. */
     ALARM(ERROR),
 
     UNREACHABLE(WARNING),
-    /** A member is at another address than the configuration has. */
+    /** A member's actual address differs from its configured address. */
     MOVED(WARNING),
     /** The leader does not hear from a member. */
     CUT_OFF(WARNING),
     LAGGING(WARNING),
     REBUILDING(WARNING),
-    /** A node leads an older term than the leader's. */
+    /** A node still acts as the leader of an older term. */
     OLD_LEADER(WARNING),
-    /** A member is in another term than the leader. */
+    /** A member's term differs from the leader's. */
     OTHER_TERM(WARNING),
-    /** A member knows no leader while there is one. */
+    /** A leader exists, but a member does not know it. */
     KNOWS_NO_LEADER(WARNING),
-    /** The term grows: elections are going on. */
+    /** The term rose between polls, so elections are in progress. */
     TERM_RISES(WARNING),
-    /** The leadership changed often lately. */
+    /** The leader changed often in the last ten minutes. */
     UNSTABLE_LEADERSHIP(WARNING),
-    /** A member goes by another configuration than the leader. */
+    /** A member's configuration differs from the leader's. */
     OTHER_CONFIGURATION(WARNING),
-    /** A change of the voters does not come to its end. */
+    /** A membership change is stuck in its joint configuration. */
     STAYS_JOINT(WARNING),
-    /** The next voter that fails takes the quorum along. */
+    /** The cluster loses its quorum if one more voter fails. */
     NO_SPARE(WARNING),
-    /** The quorum ends with one host. */
+    /** The cluster loses its quorum if one particular host fails. */
     HOST_HOLDS_QUORUM(WARNING),
-    /** A member's id is there with another disk. */
+    /** A node has a member's id but a different disk id. */
     LOST_DISK(WARNING),
     OTHER_CLUSTER(WARNING),
     /** A replica that was removed still runs. */
     REMOVED_ANSWERS(WARNING),
-    /** A node of this cluster that the configuration does not list. */
+    /** A node has this cluster's id but is not in the configuration. */
     NO_MEMBER(WARNING),
     CLOCK_OFFSET(WARNING),
     LOW_DISK(WARNING),
-    /** The state comes near its limit, or the heap holds it only once. */
+    /** The state is near its size limit, or the heap cannot hold a second copy. */
     STATE_SIZE(WARNING),
     SLOW_DISK(WARNING),
     STORAGE_FAULT(WARNING),
-    /** A member gets no further. */
+    /** A lagging member makes no progress. */
     STALLED(WARNING),
     TRANSFER_STALLED(WARNING),
-    /** The leader hears a member late. */
+    /** A member is slow to answer the leader. */
     LATE_CONTACT(WARNING),
-    /** A node is behind with what is committed. */
+    /** A node is slow to apply committed entries. */
     SLOW_APPLY(WARNING),
     /** A node has no connection to another. */
     NO_CONNECTION(WARNING),
     VERSIONS_DIFFER(WARNING),
-    /** Faults are in force that somebody put into a node. */
+    /** A node has active injected faults. */
     FAULTS_INJECTED(WARNING),
     /** A part of a journal can't be read. */
     JOURNAL_FLAWED(WARNING),
@@ -76,18 +79,18 @@ enum FindingCode {
     EVEN_VOTERS(NOTE),
     SINGLE_VOTER(NOTE),
     SHARED_HOST(NOTE),
-    /** A learner is far behind, and comes nearer. */
+    /** A learner is far behind but catching up. */
     LEARNER_BEHIND(NOTE),
     /** A node waits to be admitted. */
     WAITING(NOTE),
-    /** A node waits for the others of its list. */
+    /** A node waits for the other nodes in its bootstrap list. */
     FORMING(NOTE),
-    /** The state of a node was seen at no index at which another's was. */
+    /** No other node reported a digest at the same index as this node. */
     NOT_COMPARED(NOTE),
-    /** A fault of a disk that went by. */
+    /** A node has recovered from a recent disk fault. */
     STORAGE_RECOVERED(NOTE),
     JOURNAL_UNREAD(NOTE),
-    /** Nodes take faults from whoever asks. */
+    /** Fault injection is enabled, so any client can inject faults. */
     FAULT_INJECTION(NOTE);
 
     private final Severity severity;
@@ -100,12 +103,12 @@ enum FindingCode {
         return severity;
     }
 
-    /** Whether replicas hold, or may come to hold, different histories. */
+    /** Returns whether replicas have, or may develop, conflicting histories. */
     boolean isDivergence() {
         return this == DIVERGED || this == TWO_LEADERS;
     }
 
-    /** Whether the cluster can't serve. */
+    /** Returns whether the cluster cannot serve requests. */
     boolean isOutage() {
         return switch (this) {
             case NOT_FORMED, NO_QUORUM, NO_LEADER, WRITES_REFUSED, NOT_SERVING -> true;

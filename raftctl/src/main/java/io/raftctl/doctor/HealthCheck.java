@@ -13,17 +13,20 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that {@code raftctl health} complains of. Diverged replicas are left to {@link DigestCheck}
- * and {@link DivergenceCheck}, and nodes of other clusters to {@link NonMemberCheck}.
+ * Turns the problems that {@code raftctl health} reports into findings of {@code raftctl doctor},
+ * with evidence and a suggested command.
+ *
+ * <p>{@link DigestCheck} and {@link DivergenceCheck} handle diverged replicas.
+ * {@link NonMemberCheck} handles nodes of other clusters.
  */
 final class HealthCheck implements DoctorCheck {
-    private static final Set<Reason.Code> OTHERS =
+    private static final Set<Reason.Code> HANDLED_ELSEWHERE =
             Set.of(Reason.Code.DIVERGED, Reason.Code.OTHER_CLUSTER);
 
     @Override
     public List<Finding> examine(ClusterFacts facts) {
         return facts.now().reasons().stream()
-                .filter(reason -> !OTHERS.contains(reason.code()))
+                .filter(reason -> !HANDLED_ELSEWHERE.contains(reason.code()))
                 .map(reason -> finding(facts, reason))
                 .toList();
     }
@@ -53,7 +56,10 @@ final class HealthCheck implements DoctorCheck {
         return Finding.of(code, nodes, reason.message(), next);
     }
 
-    /** Who rebuilds its log elects nobody, and gets the log from a leader. */
+    /**
+     * Explains a missing leader. A node that is rebuilding its log cannot vote until a leader has
+     * sent it the log, so an election may be impossible.
+     */
     private static Finding noLeader(ClusterFacts facts, Reason reason) {
         List<NodeView> rebuilding = facts.now().nodes().stream()
                 .filter(node -> node.isVoter() && node.isRebuilding())

@@ -7,25 +7,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Whether anybody has put faults into nodes on purpose, or may. */
+/** Reports members that have fault injection enabled, and any faults that are active. */
 final class InjectedFaultCheck implements DoctorCheck {
     @Override
     public List<Finding> examine(ClusterFacts facts) {
         List<Finding> findings = new ArrayList<>();
-        List<String> open = new ArrayList<>();
+        List<String> enabled = new ArrayList<>();
         for (Answer member : facts.members()) {
             if (member.status().hasFaults()) {
-                open.add(member.name());
+                enabled.add(member.name());
                 Faults faults = member.status().getFaults();
                 if (!faults.equals(Faults.getDefaultInstance())) {
                     findings.add(activeFaults(member.name(), faults));
                 }
             }
         }
-        if (!open.isEmpty()) {
+        if (!enabled.isEmpty()) {
             findings.add(Finding.of(
                     FindingCode.FAULT_INJECTION,
-                    open,
+                    enabled,
                     "fault injection is on: whoever reaches these nodes may cut them off",
                     "playground status"));
         }

@@ -13,16 +13,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What the nodes' journals tell of lately: faults of disks, and leaders that came and went. */
+/**
+ * Searches the nodes' event journals for recent disk faults and frequent leader changes. Also
+ * reports journals that are damaged or could not be read.
+ */
 final class JournalCheck implements DoctorCheck {
     private static final long HOUR_MS = Duration.ofHours(1).toMillis();
     private static final long RECENT_MS = Duration.ofMinutes(10).toMillis();
 
-    /** More than failing nodes now and then make in ten minutes. */
-    private static final int CHANGES = 3;
+    /** Occasional node failures explain up to this many leader changes in ten minutes. */
+    private static final int MAX_CHANGES = 3;
 
-    /** Changes that somebody wanted. */
-    private static final Set<Cause> WANTED = Set.of(
+    /** The causes of leader changes that do not indicate a failure. */
+    private static final Set<Cause> PLANNED = Set.of(
             Cause.FIRST_ELECTION, Cause.TRANSFER, Cause.LEADER_REMOVED, Cause.LEADER_STOPPED);
 
     private static final String FAULT = "storage_fault";
@@ -41,9 +44,9 @@ final class JournalCheck implements DoctorCheck {
     private static void leadership(ClusterFacts facts, List<Finding> findings) {
         List<LeaderChange> changes = ElectionHistory.of(facts.journals().events()).stream()
                 .filter(change -> facts.timeMs() - change.timeMs() <= RECENT_MS)
-                .filter(change -> !WANTED.contains(change.cause()))
+                .filter(change -> !PLANNED.contains(change.cause()))
                 .toList();
-        if (changes.size() > CHANGES) {
+        if (changes.size() > MAX_CHANGES) {
             findings.add(Finding.of(
                             FindingCode.UNSTABLE_LEADERSHIP,
                             List.of(),
@@ -51,7 +54,7 @@ final class JournalCheck implements DoctorCheck {
                                     + " times in ten minutes, and nobody asked for it",
                             "elections history --since 10m")
                     .with("changes", changes.size())
-                    .with("limit", CHANGES)
+                    .with("limit", MAX_CHANGES)
                     .with("leaders", changes.stream().map(LeaderChange::leader).toList()));
         }
     }
@@ -81,7 +84,7 @@ final class JournalCheck implements DoctorCheck {
         });
     }
 
-    /** By the clock of the event's node, which may be off. */
+    /** Returns the event's age, corrected for the clock offset of its node. */
     private static long ageMs(ClusterFacts facts, NodeEvent event) {
         long offset = facts.clocks().stream()
                 .filter(clock -> clock.node().equals(event.node()))

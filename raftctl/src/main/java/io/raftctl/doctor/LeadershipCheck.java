@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Who leads, and whether all agree on it. */
+/** Checks that all members agree on the leader and the term, and that the term is stable. */
 final class LeadershipCheck implements DoctorCheck {
     private static final String HISTORY = "elections history --since 10m";
 
@@ -31,7 +31,10 @@ final class LeadershipCheck implements DoctorCheck {
         return findings;
     }
 
-    /** Election Safety (3.6.3): a term has at most one leader, whoever is asked, and whenever. */
+    /**
+     * Checks Election Safety (Raft dissertation, 3.6.3): each term has at most one leader. The
+     * check covers the answers of all members in all polls.
+     */
     private static void twoInOneTerm(ClusterFacts facts, List<Finding> findings) {
         Map<Long, TreeSet<String>> leaders = new TreeMap<>();
         for (TimedView poll : facts.polls()) {

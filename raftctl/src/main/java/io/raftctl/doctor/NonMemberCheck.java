@@ -6,7 +6,10 @@ import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Membership;
 import java.util.List;
 
-/** Nodes that answer and are no members: what they are instead. */
+/**
+ * Reports nodes that answer but are not members. Such a node may be waiting to join, have been
+ * removed, have lost its disk, or belong to another cluster.
+ */
 final class NonMemberCheck implements DoctorCheck {
     @Override
     public List<Finding> examine(ClusterFacts facts) {
@@ -19,7 +22,7 @@ final class NonMemberCheck implements DoctorCheck {
                 .toList();
     }
 
-    /** How a node that lost its disk takes its place again. */
+    /** Returns the command that lets a node rejoin after losing its disk. */
     static String replacing(Answer wiped) {
         return "member replace " + wiped.name() + " " + wiped.name();
     }

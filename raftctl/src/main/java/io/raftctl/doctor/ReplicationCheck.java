@@ -9,9 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Whether every member gets on: two looks at the same leader tell. */
+/**
+ * Finds members that are slow to answer the leader, replicate the log or apply entries. It compares
+ * their progress in the first and the last poll.
+ */
 final class ReplicationCheck implements DoctorCheck {
-    /** Five heartbeats, and half an election timeout, by default. */
+    /** This equals five heartbeats, or half an election timeout, with default settings. */
     private static final long LATE_MS = 500;
 
     @Override
@@ -29,7 +32,7 @@ final class ReplicationCheck implements DoctorCheck {
         return findings;
     }
 
-    /** The leader at the first look, if it leads the same term still; else null. */
+    /** Returns the leader's status in the first poll, or null if the leader or term changed. */
     private static @Nullable Status leaderBefore(ClusterFacts facts) {
         Answer leader = facts.leader();
         Status before = leader == null ? null : facts.statusBefore(leader.node());
@@ -67,13 +70,19 @@ final class ReplicationCheck implements DoctorCheck {
                 .with("limitMs", LATE_MS);
     }
 
-    /** Null where the leader does not hear it at all, which is health's to say. */
+    /**
+     * Returns the time since the member last answered the leader. Returns null if the leader cannot
+     * reach it, which {@link HealthCheck} reports.
+     */
     private static @Nullable Long contactMs(NodeView member) {
         Progress progress = member.progress();
         return progress == null || !progress.reachable() ? null : progress.lastContactMs();
     }
 
-    /** One that lacks an entry which the leader had at the first look has had time to take it. */
+    /**
+     * Reports a stalled member or a lagging learner. A stall counts only entries that the leader
+     * had at the first poll, because newer ones may still be in flight.
+     */
     private static @Nullable Finding checkProgress(
             ClusterFacts facts, Status leaderBefore, NodeView before, NodeView member) {
         Progress then = before.progress();
@@ -101,7 +110,7 @@ final class ReplicationCheck implements DoctorCheck {
         return null;
     }
 
-    /** Entries wait for a snapshot that is under way; so that must move. */
+    /** Reports a member whose match index is stuck, unless a snapshot transfer is advancing. */
     private static @Nullable Finding stalled(
             ClusterFacts facts, @Nullable Transfer before, NodeView member, Progress now) {
         Transfer transfer = member.transfer();

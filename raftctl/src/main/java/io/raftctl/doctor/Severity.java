@@ -1,11 +1,11 @@
 package io.raftctl.doctor;
 
-/** How much a finding matters; the worst first. */
+/** The severity of a finding of {@code raftctl doctor}, from most to least severe. */
 enum Severity {
-    /** The cluster does not serve, or data is at stake. */
+    /** The cluster cannot serve requests, or data is at risk. */
     ERROR,
-    /** It serves, but not as it should, or not for long. */
+    /** The cluster serves requests, but is degraded or may fail soon. */
     WARNING,
-    /** Worth knowing; nothing is wrong. */
+    /** The finding is for information only. */
     NOTE
 }

@@ -9,7 +9,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Whether voters share a host, and would fail together; on loopback addresses they all do. */
+/**
+ * Finds voters that share a host and would therefore fail together. Loopback addresses are ignored,
+ * because a local cluster shares its host on purpose.
+ */
 final class SharedHostCheck implements DoctorCheck {
     @Override
     public List<Finding> examine(ClusterFacts facts) {

@@ -2,5 +2,5 @@ package io.raftctl.doctor;
 
 import io.raftd.client.view.ClusterView;
 
-/** The cluster at one moment, by a monotonic clock. */
+/** The result of one status poll of the cluster, with its time on a monotonic clock. */
 record TimedView(long atMs, ClusterView view) {}

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Whether all members run one version, as they do before and after an upgrade. */
+/** Reports members that run different versions, which indicates an unfinished upgrade. */
 final class VersionCheck implements DoctorCheck {
     @Override
     public List<Finding> examine(ClusterFacts facts) {

@@ -1,8 +1,11 @@
 /**
- * {@code raftctl doctor}: {@link io.raftctl.doctor.FactCollector} asks every node, again after a
- * while, and reads their journals; what it gathered is an {@link io.raftctl.doctor.ClusterFacts},
- * over which each {@link io.raftctl.doctor.DoctorCheck} is a pure function; what they find makes a
- * {@link io.raftctl.doctor.Diagnosis}. A new check is a new class in its list.
+ * {@code raftctl doctor}: diagnoses a running cluster without changing it.
+ *
+ * <p>{@link io.raftctl.doctor.FactCollector} polls every node at least twice and reads the event
+ * journals. Each {@link io.raftctl.doctor.DoctorCheck} is a pure function from these facts to
+ * findings. {@link io.raftctl.doctor.Diagnosis} combines the findings into a verdict.
+ *
+ * <p>To add a check, implement {@code DoctorCheck} and list the class in {@code DoctorCheck.ALL}.
  */
 @NullMarked
 package io.raftctl.doctor;

@@ -3,24 +3,24 @@ package io.raftctl.drill;
 import io.raftd.protocol.ErrorCode;
 
 /**
- * What a client is told.
+ * The reply that a drill's client received for one request.
  *
- * @param message why, where it is not OK
- * @param value that was read; empty where none was
+ * @param message the reason for a failure
+ * @param value the value returned, or empty if there is none
  */
 record ClientReply(ErrorCode code, String message, String value) {
     boolean ok() {
         return code == ErrorCode.OK;
     }
 
-    /** Whatever the reason, it is neither told that it is done nor shown anything. */
+    /** Returns whether the cluster was unable to confirm the write or serve the read. */
     boolean isUnavailable() {
         return code.exit() == ErrorCode.NO_QUORUM.exit()
                 || code == ErrorCode.UNREACHABLE
                 || code == ErrorCode.UNKNOWN_OUTCOME;
     }
 
-    /** As a shell sees it. */
+    /** Formats the reply with the exit code that raftctl would give. */
     @Override
     public String toString() {
         if (ok()) {

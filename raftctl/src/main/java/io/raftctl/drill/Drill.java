@@ -5,7 +5,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 
-/** A rehearsal of something that can go wrong. */
+/**
+ * A scripted exercise that disrupts a local cluster and checks how the cluster responds.
+ *
+ * @param name the name on the command line
+ * @param about a one-line summary for the help
+ * @param setup the cluster that the drill needs
+ * @param scenario creates the steps for one run
+ */
 record Drill(
         String name,
         String about,

@@ -6,57 +6,60 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster to rehearse with: what can be done to it, and seen of it. */
+/**
+ * The operations that a drill uses to disrupt and observe a cluster. Real drills run against local
+ * processes, and tests use an in-memory model.
+ */
 interface DrillCluster {
-    /** The ids of its nodes, n1 and so on, in order. */
+    /** Returns the node ids in order: n1, n2 and so on. */
     List<String> nodes();
 
-    /** What each node says of itself, in the order of ids; who does not answer is left out. */
+    /** Returns the status of every node that answers, sorted by id. */
     List<NodeReport> probe();
 
-    /** The entry of that index in the node's log, or null when it has none. */
+    /** Returns the node's log entry at the index, or null if it has none. */
     @Nullable
     LogLine entry(String node, long index);
 
-    /** A write by a client that asks on until it knows. */
+    /** Writes a key through the leader, with the client's usual retries. */
     ClientReply put(String key, String value);
 
-    /** A linearizable read by a client that asks on until it knows. */
+    /** Reads a key linearizably, with the client's usual retries. */
     ClientReply get(String key);
 
-    /** A write by a client that reaches this node only, and gives up after a while. */
+    /** Sends a write to the given node only. */
     ClientReply putAt(String node, String key, String value, Duration timeout);
 
-    /** A linearizable read by a client that reaches this node only. */
+    /** Sends a linearizable read to the given node only. */
     ClientReply getAt(String node, String key, Duration timeout);
 
-    /** Asks the leader to hand over to the node; whether it did is to be looked at. */
+    /** Asks the leader to transfer leadership to the node. The caller must check the outcome. */
     void transferLeadership(String node);
 
-    /** Those that vote, as the leader has it; none without a leader that answers. */
+    /** Returns the voters according to the leader, or an empty list if no leader answers. */
     List<String> voters();
 
-    /** Lets a node that waits follow, and vote when it has caught up. */
+    /** Adds a joining node as a learner, and promotes it after it has caught up. */
     ClientReply admit(String node);
 
-    /** Takes a member out for good. */
+    /** Removes a member permanently. */
     ClientReply remove(String node);
 
-    /** Nodes of different groups hear nothing of each other; clients reach them all. */
+    /** Drops all messages between different groups. Clients still reach every node. */
     void partition(List<Set<String>> groups);
 
-    /** Takes all faults away. */
+    /** Removes all injected faults. */
     void heal();
 
-    /** Ends the node as a crash would. */
+    /** Kills the node to simulate a crash. */
     void kill(String node);
 
-    /** Tells the node to stop, and returns when it has. */
+    /** Stops the node gracefully and waits until it has exited. */
     void stop(String node);
 
-    /** Starts the node again, and returns when it is ready. */
+    /** Starts the node and waits until it is ready. */
     void start(String node);
 
-    /** Asks until the condition holds; false when it did not within the bound. */
-    boolean await(Duration bound, BooleanSupplier condition);
+    /** Polls until the condition holds. Returns false on timeout. */
+    boolean await(Duration timeout, BooleanSupplier condition);
 }

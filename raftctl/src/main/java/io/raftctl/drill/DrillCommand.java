@@ -7,7 +7,10 @@ import io.raftctl.cli.VerbGroup;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code raftctl drill}. */
+/**
+ * {@code raftctl drill} groups {@code list} and one command for each drill. A drill disrupts a
+ * temporary local cluster and checks how the cluster responds.
+ */
 public final class DrillCommand implements Verb, VerbGroup {
     private static final String LIST = "list";
 

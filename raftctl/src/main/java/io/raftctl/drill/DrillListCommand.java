@@ -8,7 +8,7 @@ import io.raftctl.output.Listing;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl drill list}. */
+/** {@code raftctl drill list} prints the name, cluster size and summary of each failure drill. */
 final class DrillListCommand implements Verb, Callable<Integer> {
     private static final Listing.Shape<Drill> SHAPE = new Listing.Shape<>(
             "drills",

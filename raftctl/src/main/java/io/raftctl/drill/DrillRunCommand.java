@@ -18,7 +18,10 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl drill NAME}: plays one drill. */
+/**
+ * {@code raftctl drill NAME} starts a local cluster and runs one failure drill on it. The cluster
+ * is destroyed afterwards unless {@code --keep} is given.
+ */
 final class DrillRunCommand implements Verb, Callable<Integer> {
     private static final Duration UP_TIMEOUT = Duration.ofMinutes(2);
 
@@ -59,7 +62,7 @@ final class DrillRunCommand implements Verb, Callable<Integer> {
 
     @Override
     public Integer call() {
-        Path given = dir == null ? null : vacant(dir);
+        Path given = dir == null ? null : requireUnused(dir);
         DrillSetup setup = drill.setup();
         RequestedLayout plan = PlaygroundCommand.plan(setup.nodes(), basePort);
         NodeLauncher.Settings settings = new NodeLauncher.Settings(
@@ -68,17 +71,17 @@ final class DrillRunCommand implements Verb, Callable<Integer> {
                 globals::say,
                 setup.options(),
                 setup.joiningNodes());
-        Path place = given == null ? temporary() : given;
+        Path clusterDir = given == null ? temporary() : given;
         try {
-            NodeLauncher launcher = Playground.up(place, plan, settings).orElseThrow();
-            run(Playground.in(place), launcher, settings);
+            NodeLauncher launcher = Playground.up(clusterDir, plan, settings).orElseThrow();
+            run(Playground.in(clusterDir), launcher, settings);
         } finally {
-            end(place);
+            cleanUp(clusterDir);
         }
         return 0;
     }
 
-    /** A signal ends the drill, and not the process, so that the cluster is removed. */
+    /** Runs the drill. A signal only interrupts this thread, so the cleanup still runs. */
     private void run(Playground playground, NodeLauncher launcher, NodeLauncher.Settings settings) {
         Interrupts interrupts = Interrupts.ofThisThread();
         try (PlaygroundCluster cluster = new PlaygroundCluster(playground, settings)) {
@@ -90,27 +93,26 @@ final class DrillRunCommand implements Verb, Callable<Integer> {
         }
     }
 
-    private void end(Path place) {
+    private void cleanUp(Path clusterDir) {
         if (keep) {
-            globals.say("kept: raftctl playground status --dir " + place);
-        } else if (Playground.exists(place)) {
-            Playground.in(place).destroy();
+            globals.say("kept: raftctl playground status --dir " + clusterDir);
+        } else if (Playground.exists(clusterDir)) {
+            Playground.in(clusterDir).destroy();
         } else {
-            delete(place);
+            delete(clusterDir);
         }
     }
 
-    /** Where nothing was begun. */
-    private static void delete(Path place) {
+    /** Deletes the empty directory left when the cluster was never created. */
+    private static void delete(Path clusterDir) {
         try {
-            Files.deleteIfExists(place);
+            Files.deleteIfExists(clusterDir);
         } catch (IOException e) {
             throw new Failure(
-                    ErrorCode.FAILED, "can't delete " + place + ": " + FileProblem.reason(e));
+                    ErrorCode.FAILED, "can't delete " + clusterDir + ": " + FileProblem.reason(e));
         }
     }
 
-    /** Refused when it is somebody's already. */
     private static Path temporary() {
         try {
             return Files.createTempDirectory("raftctl-drill");
@@ -121,14 +123,14 @@ final class DrillRunCommand implements Verb, Callable<Integer> {
         }
     }
 
-    private static Path vacant(Path directory) {
-        Path place = directory.toAbsolutePath().normalize();
-        if (Playground.exists(place)) {
+    private static Path requireUnused(Path directory) {
+        Path clusterDir = directory.toAbsolutePath().normalize();
+        if (Playground.exists(clusterDir)) {
             throw new Failure(
                     ErrorCode.REFUSED,
-                    place + " holds a playground; `raftctl playground destroy --dir " + place
-                            + "`, or choose another --dir");
+                    clusterDir + " holds a playground; `raftctl playground destroy --dir "
+                            + clusterDir + "`, or choose another --dir");
         }
-        return place;
+        return clusterDir;
     }
 }

@@ -3,12 +3,12 @@ package io.raftctl.drill;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Plays steps one by one, and tells each when it has been played. */
+/** Runs, numbers and times the steps of a drill, and passes each result to a listener. */
 final class DrillRunner {
     private final Consumer<StepResult> listener;
     private int number;
 
-    /** Does what a step says, and collects what is seen of it. */
+    /** Performs a step's action and records the observations. */
     interface StepBody {
         void run(Evidence evidence);
     }
@@ -18,12 +18,12 @@ final class DrillRunner {
     }
 
     /**
-     * Plays the next step.
+     * Runs the next step.
      *
-     * @param claim its name, for scripts
-     * @param action what is done
-     * @param statement what is claimed to come of it
-     * @throws FailedClaim when anything that is seen is otherwise; the step has been told then
+     * @param claim the claim's stable name, for scripts
+     * @param action describes what the step does
+     * @param statement describes the expected result
+     * @throws FailedClaim if an observation contradicts the claim. The listener is called first.
      */
     void step(String claim, String action, String statement, StepBody body) {
         long start = System.nanoTime();

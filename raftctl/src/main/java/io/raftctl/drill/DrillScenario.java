@@ -11,12 +11,16 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster under rehearsal, and what it has acknowledged. */
+/**
+ * The base class of all drill scripts. It provides the shared steps and checks, and remembers every
+ * acknowledged write so that the last step can read it back. An instance runs once.
+ *
+ * <p>A check does not throw when it fails. It records its result in the step's {@link Evidence}.
+ */
 abstract class DrillScenario {
-    /** For whatever a sound cluster brings about by itself. */
+    /** The longest wait for anything that a healthy cluster does by itself, such as an election. */
     static final Duration WAIT_TIMEOUT = Duration.ofSeconds(60);
 
-    /** So many keys are noted one by one. */
     private static final int MAX_LISTED_KEYS = 5;
 
     final DrillCluster cluster;
@@ -71,23 +75,23 @@ abstract class DrillScenario {
                 .toList();
     }
 
-    /** Asks until there is one, and returns it; null when there is none within the bound. */
-    <T> @Nullable T find(Supplier<@Nullable T> question) {
+    /** Polls until the query returns a value. Returns null on timeout. */
+    <T> @Nullable T find(Supplier<@Nullable T> query) {
         AtomicReference<@Nullable T> found = new AtomicReference<>();
         cluster.await(WAIT_TIMEOUT, () -> {
-            found.set(question.get());
+            found.set(query.get());
             return found.get() != null;
         });
         return found.get();
     }
 
-    /** The node now, or null when it does not answer. */
+    /** Returns the node's status, or null if it does not answer. */
     @Nullable
     NodeReport probe(String node) {
         return probe(node, report -> true);
     }
 
-    /** The node now, or null when it does not answer, or is not so. */
+    /** Returns the node's status if it answers and meets the condition, otherwise null. */
     @Nullable
     NodeReport probe(String node, Predicate<NodeReport> condition) {
         return cluster.probe().stream()
@@ -97,8 +101,8 @@ abstract class DrillScenario {
     }
 
     /**
-     * Waits until these nodes follow one leader, itself among them, in one term, and notes them
-     * all; the leader, or null when they do not.
+     * Waits until the nodes agree on a term and on a leader among them, and records their statuses.
+     * Returns the leader, or null on timeout.
      */
     @Nullable
     NodeReport expectOneLeader(Evidence evidence, List<String> nodes) {
@@ -114,8 +118,8 @@ abstract class DrillScenario {
     }
 
     /**
-     * What all say at a time when one of these nodes leads, with so many votes in its term; null
-     * when none does within the bound.
+     * Waits until one of the nodes leads with at least {@code needed} votes in its term. Returns
+     * null on timeout.
      */
     @Nullable
     Elected elected(List<String> nodes, int needed) {
@@ -130,19 +134,19 @@ abstract class DrillScenario {
         });
     }
 
-    /** A leader, and what all said when it was one. */
+    /** A leader, and the statuses of all nodes from the same poll. */
     record Elected(NodeReport leader, List<NodeReport> reports) {
         long votes() {
             return reports.stream().filter(this::hasVote).count();
         }
 
-        /** Whether the node has voted for the leader in its term. */
+        /** Returns whether the node voted for the leader in the leader's term. */
         boolean hasVote(NodeReport of) {
             return of.term() == leader.term() && of.votedFor().equals(leader.id());
         }
     }
 
-    /** They themselves, one leading all, or null when they do not agree. */
+    /** Returns the nodes' statuses if they agree on a term and a leader, otherwise null. */
     @Nullable
     List<NodeReport> agreed(List<String> nodes) {
         List<NodeReport> reports = reportsOf(nodes);
@@ -156,7 +160,7 @@ abstract class DrillScenario {
         return agreed ? reports : null;
     }
 
-    /** Notes what a node says of itself. */
+    /** Records the node's status and whether it is as expected. */
     void expectStatus(Evidence evidence, String node, Predicate<NodeReport> fits) {
         NodeReport report = probe(node);
         evidence.expect(
@@ -164,18 +168,18 @@ abstract class DrillScenario {
                 report == null ? node + ": no answer" : report.line());
     }
 
-    /** A write that is to be acknowledged. */
+    /** Writes a key and expects an acknowledgement. */
     void write(Evidence evidence, String key, String value) {
         acknowledge(evidence, "put " + key + " " + value, key, value, cluster.put(key, value));
     }
 
-    /** A write at this node that is to be acknowledged. */
+    /** Writes a key through the given node and expects an acknowledgement. */
     void writeAt(Evidence evidence, String node, String key, String value) {
         ClientReply reply = cluster.putAt(node, key, value, WAIT_TIMEOUT);
         acknowledge(evidence, "put " + key + " " + value + " at " + node, key, value, reply);
     }
 
-    /** So many writes, noted together. */
+    /** Writes {@code count} keys and records one line of evidence for all of them. */
     void writeMany(Evidence evidence, String prefix, int count) {
         ClientReply failed = null;
         int done = 0;
@@ -202,7 +206,7 @@ abstract class DrillScenario {
         }
     }
 
-    /** Reads everything that was acknowledged; of many keys only those that are wrong are noted. */
+    /** Reads back every acknowledged write. If there are many, lists only the wrong ones. */
     void readAll(Evidence evidence) {
         int right = 0;
         for (Map.Entry<String, String> each : acknowledged.entrySet()) {
@@ -218,15 +222,15 @@ abstract class DrillScenario {
                 right + " of " + acknowledged.size() + " acknowledged writes are there");
     }
 
-    /** Reads what was never acknowledged, and is to have had no effect. */
+    /** Expects that the key of an unacknowledged write does not exist. */
     void expectAbsent(Evidence evidence, String key) {
         ClientReply reply = cluster.get(key);
         evidence.expect(reply.code() == ErrorCode.NOT_FOUND, "get " + key + ": " + reply);
     }
 
     /**
-     * Waits until these nodes have one log, committed to its end, and notes up to where. What a
-     * node has applied may not be on its own disk yet, where its log is read.
+     * Waits until the nodes have identical, fully committed logs, and records the last entry. The
+     * logs are polled too, because a node may apply an entry before writing it to its own disk.
      */
     void compareLogs(Evidence evidence, List<String> nodes) {
         LogLine equal = find(() -> lastOfAll(nodes));
@@ -241,7 +245,7 @@ abstract class DrillScenario {
         }
     }
 
-    /** The last entry, which is the same on all of them, and committed; null when it is not. */
+    /** Returns the last entry if all nodes have stored and applied it, otherwise null. */
     private @Nullable LogLine lastOfAll(List<String> nodes) {
         List<NodeReport> reports = reportsOf(nodes);
         long last = reports.stream().mapToLong(NodeReport::lastIndex).max().orElse(0);

@@ -4,9 +4,9 @@ import io.raftctl.cli.Failure;
 import io.raftctl.output.Output;
 import io.raftd.protocol.ErrorCode;
 
-/** A drill before an audience. */
+/** One run of a drill that prints its steps to the command's output. */
 record DrillSession(Drill drill, Output output) {
-    /** Tells each step as it is played; fails at the first claim that is false, naming it. */
+    /** Prints each step as it finishes. Fails with the name of the first false claim. */
     void run(DrillCluster cluster) {
         StepPrinter printer = new StepPrinter(drill.name(), output);
         try {

@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The cluster that a drill wants.
+ * Describes the cluster that a drill needs.
  *
- * @param nodes how many
- * @param options of raftd, by the ids of the nodes that are to have them
- * @param guests those that the drill starts itself, and that are no members until admitted
+ * @param nodes the number of nodes, including joining nodes
+ * @param options extra raftd options by node id
+ * @param joiningNodes the ids of nodes that the drill itself starts and adds to the cluster
  */
 record DrillSetup(int nodes, Map<String, List<String>> options, Set<String> joiningNodes) {}

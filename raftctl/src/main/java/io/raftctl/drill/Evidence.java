@@ -3,18 +3,18 @@ package io.raftctl.drill;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What was seen for a claim, or against it; on the way. */
+/** Collects the observations that support or contradict the claim of one drill step. */
 final class Evidence {
     private final List<Fact> all = new ArrayList<>();
 
     /**
-     * One thing that was seen.
+     * One observation.
      *
-     * @param fits whether it is as claimed
+     * @param fits whether the observation supports the claim
      */
     record Fact(String what, boolean fits) {}
 
-    /** Notes what was seen, and whether it is as claimed. */
+    /** Records an observation and whether it supports the claim. */
     void expect(boolean fits, String what) {
         all.add(new Fact(what, fits));
     }

@@ -1,6 +1,6 @@
 package io.raftctl.drill;
 
-/** A drill claims what was seen not to be so. */
+/** Thrown when the cluster does not behave as a drill step claims. */
 final class FailedClaim extends RuntimeException {
     FailedClaim(StepResult step) {
         super("claim " + step.claim() + " is false: " + step.statement() + "; seen: "

@@ -3,7 +3,10 @@ package io.raftctl.drill;
 import java.util.List;
 import java.util.Set;
 
-/** A follower misses a stretch of the log, and disturbs nobody when it comes back. */
+/**
+ * A drill that isolates a follower while the other nodes accept writes. It checks that the follower
+ * later catches up without causing an election.
+ */
 final class LaggingFollowerDrill extends DrillScenario {
     private static final int WRITES = 100;
 
@@ -15,43 +18,44 @@ final class LaggingFollowerDrill extends DrillScenario {
     void run() {
         NodeReport leader = firstWriteStep();
         List<String> followers = nodesExcept(leader.id());
-        String cut = followers.get(0);
+        String isolated = followers.get(0);
         runner.step(
                 "service-goes-on",
-                "cuts " + cut + " off, and writes " + WRITES + " keys",
-                "the other two acknowledge them all, and " + cut + " falls behind",
-                evidence -> fallBehind(evidence, cut, leader));
+                "cuts " + isolated + " off, and writes " + WRITES + " keys",
+                "the other two acknowledge them all, and " + isolated + " falls behind",
+                evidence -> fallBehind(evidence, isolated, leader));
         runner.step(
                 "no-term-is-raised",
-                "waits until " + cut + " misses its leader",
+                "waits until " + isolated + " misses its leader",
                 "it asks whether it could win, before it raises its term, and so does not",
-                evidence -> ask(evidence, cut, leader));
+                evidence -> expectPreVote(evidence, isolated, leader));
         runner.step(
                 "caught-up-in-peace",
                 "heals the partition",
-                cut + " catches up, and the leader stays, in its term",
+                isolated + " catches up, and the leader stays, in its term",
                 evidence -> catchUp(evidence, leader));
         readBackStep();
     }
 
-    private void fallBehind(Evidence evidence, String cut, NodeReport leader) {
-        cluster.partition(List.of(Set.of(cut), Set.copyOf(nodesExcept(cut))));
+    private void fallBehind(Evidence evidence, String isolated, NodeReport leader) {
+        cluster.partition(List.of(Set.of(isolated), Set.copyOf(nodesExcept(isolated))));
         writeMany(evidence, "lag/", WRITES);
         NodeReport leading = probe(leader.id());
-        NodeReport behind = probe(cut);
+        NodeReport behind = probe(isolated);
         evidence.expect(leading != null, leading == null ? "no leader" : leading.line());
         evidence.expect(
                 leading != null
                         && behind != null
                         && behind.lastIndex() + WRITES <= leading.commitIndex(),
-                behind == null ? cut + ": no answer" : behind.line());
+                behind == null ? isolated + ": no answer" : behind.line());
     }
 
-    private void ask(Evidence evidence, String cut, NodeReport leader) {
-        NodeReport asking = find(() -> probe(cut, report -> report.role().equals("precandidate")));
+    private void expectPreVote(Evidence evidence, String isolated, NodeReport leader) {
+        NodeReport asking =
+                find(() -> probe(isolated, report -> report.role().equals("precandidate")));
         evidence.expect(
                 asking != null && asking.term() == leader.term(),
-                asking == null ? cut + ": does not ask" : asking.line());
+                asking == null ? isolated + ": does not ask" : asking.line());
     }
 
     private void catchUp(Evidence evidence, NodeReport leader) {

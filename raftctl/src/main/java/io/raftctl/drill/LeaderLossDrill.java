@@ -2,7 +2,10 @@ package io.raftctl.drill;
 
 import java.util.List;
 
-/** The leader dies; another takes over, and has all that was acknowledged. */
+/**
+ * A drill that kills the leader. It checks that another node takes over and has every acknowledged
+ * write.
+ */
 final class LeaderLossDrill extends DrillScenario {
     private static final int NEEDED = 2;
 
@@ -18,7 +21,7 @@ final class LeaderLossDrill extends DrillScenario {
                 "successor-elected",
                 "kills " + id + ", the leader",
                 "another one leads, in a newer term, with the votes of both that are left",
-                evidence -> successor(evidence, id, leader.term()));
+                evidence -> killLeader(evidence, id, leader.term()));
         runner.step(
                 "service-goes-on",
                 "writes after=2",
@@ -32,7 +35,7 @@ final class LeaderLossDrill extends DrillScenario {
         readBackStep();
     }
 
-    private void successor(Evidence evidence, String id, long term) {
+    private void killLeader(Evidence evidence, String id, long term) {
         cluster.kill(id);
         List<String> left = nodesExcept(id);
         NodeReport leader = expectOneLeader(evidence, left);

@@ -1,9 +1,9 @@
 package io.raftctl.drill;
 
 /**
- * One entry of a node's log.
+ * A summary of one log entry, which drills use to compare the logs of different nodes.
  *
- * @param crc of its record and, with that, of all before it
+ * @param crc a chained checksum that covers this entry and all earlier ones
  */
 record LogLine(long index, long term, String summary, int crc) {
     @Override

@@ -5,7 +5,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A node is admitted, and the leader is removed. */
+/**
+ * A drill that adds a fourth node and then removes the leader. It checks that the cluster keeps
+ * serving and loses no acknowledged write.
+ */
 final class MembershipDrill extends DrillScenario {
     private static final List<String> INITIAL_VOTERS = List.of("n1", "n2", "n3");
     private static final String JOINING = "n4";

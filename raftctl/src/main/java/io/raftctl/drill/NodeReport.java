@@ -1,11 +1,11 @@
 package io.raftctl.drill;
 
 /**
- * What a node says of itself.
+ * The part of a node's status that drills check.
  *
- * @param role leader, follower, candidate, precandidate or learner; waiting to be admitted
- * @param votedFor in its term; empty: nobody
- * @param leader whom it follows, or itself; empty: nobody
+ * @param role leader, follower, candidate, precandidate, learner, or "waiting" for a joining node
+ * @param votedFor the node it voted for in this term, or empty
+ * @param leader the leader it knows, or empty
  */
 record NodeReport(
         String id,
@@ -20,7 +20,7 @@ record NodeReport(
         return role.equals("leader");
     }
 
-    /** As evidence. */
+    /** Formats the status as one line of evidence. */
     String line() {
         String whom = leads() || leader.isEmpty() ? "" : " of " + leader;
         return id + ": " + role + whom + ", term " + term + ", log to " + lastIndex + ", committed "

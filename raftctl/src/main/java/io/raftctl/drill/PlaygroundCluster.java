@@ -36,7 +36,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The processes of a playground, for a drill. */
+/**
+ * Lets a drill control and observe a playground, a cluster of real raftd processes on this machine.
+ */
 final class PlaygroundCluster implements DrillCluster, Closeable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
@@ -62,7 +64,7 @@ final class PlaygroundCluster implements DrillCluster, Closeable {
         return new ClusterClient(new ClientOptions(all, timeout, PROBE_TIMEOUT));
     }
 
-    /** Whoever is admitted later, clients learn of from these. */
+    /** Returns the initial voters' addresses. Clients discover later members through them. */
     private String initialVoters() {
         return playground.nodes().stream()
                 .filter(node -> !settings.joiningNodes().contains(node.id()))
@@ -96,7 +98,7 @@ final class PlaygroundCluster implements DrillCluster, Closeable {
         return reports;
     }
 
-    /** Of a node that may belong to no cluster. */
+    /** Fetches a status with a separate client, because the node may not be a member yet. */
     private Outcome askAlone(String node) {
         LocalNode local = playground.node(node);
         try (ClusterClient alone = newClient(local.address(), PROBE_TIMEOUT)) {
@@ -137,7 +139,7 @@ final class PlaygroundCluster implements DrillCluster, Closeable {
         return reply(client.get(bytes(key), false));
     }
 
-    /** With a session of its own, for it may end in doubt. */
+    /** Uses a separate client session, because the write's outcome may remain unknown. */
     @Override
     public ClientReply putAt(String node, String key, String value, Duration timeout) {
         Put put = Put.newBuilder().setKey(bytes(key)).build();
@@ -223,7 +225,7 @@ final class PlaygroundCluster implements DrillCluster, Closeable {
         return ChangeMembers.Name.newBuilder().setNode(node);
     }
 
-    /** With the arithmetic behind the change. */
+    /** Builds a reply that describes the quorum after the change. */
     private static ClientReply changed(Outcome outcome) {
         MembersChanged.Quorum after = outcome.response().getMembersChanged().getAfter();
         return new ClientReply(
@@ -271,7 +273,7 @@ final class PlaygroundCluster implements DrillCluster, Closeable {
         return true;
     }
 
-    /** What is asked under an interrupt has no answer, and says nothing of the cluster. */
+    /** Aborts on an interrupt, so that an interrupted request is not blamed on the cluster. */
     private static void checkInterrupt() {
         if (Thread.interrupted()) {
             throw new Failure(ErrorCode.INTERRUPTED, "interrupted");

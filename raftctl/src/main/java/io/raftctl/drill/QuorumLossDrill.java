@@ -4,7 +4,10 @@ import io.raftd.protocol.ErrorCode;
 import java.time.Duration;
 import java.util.List;
 
-/** Two of three nodes die: nobody is told "done" any more, until one of them is back. */
+/**
+ * A drill that kills two of three nodes. It checks that no write is acknowledged until one of them
+ * restarts.
+ */
 final class QuorumLossDrill extends DrillScenario {
     private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(1);
 

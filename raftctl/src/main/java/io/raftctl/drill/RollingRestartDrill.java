@@ -1,6 +1,6 @@
 package io.raftctl.drill;
 
-/** One node after the other is restarted, and the service goes on all the while. */
+/** A drill that restarts the nodes one at a time and checks that writes keep succeeding. */
 final class RollingRestartDrill extends DrillScenario {
     RollingRestartDrill(DrillCluster cluster, DrillRunner runner) {
         super(cluster, runner);

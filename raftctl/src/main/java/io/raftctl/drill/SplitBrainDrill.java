@@ -8,9 +8,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leader in a minority, and the one that the majority elects meanwhile. The old leader has a
- * longer election timeout than it would usually have, so that it takes some seconds until it steps
- * down by itself: that is the time in which there are two.
+ * A drill that isolates the leader in a minority while the majority elects a new one. It checks
+ * that the old leader can neither commit writes nor serve reads.
+ *
+ * <p>The old leader runs with a long election timeout. This delays its stepping down, so the drill
+ * has time to observe two leaders.
  */
 final class SplitBrainDrill extends DrillScenario {
     private static final String OLD = "n1";
@@ -18,16 +20,16 @@ final class SplitBrainDrill extends DrillScenario {
     private static final List<String> MAJORITY = List.of("n3", "n4", "n5");
     private static final int NEEDED = 3;
 
-    /** Of a client that the old leader keeps waiting. */
+    /** The timeout for requests to the old leader, which cannot complete them. */
     private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(1);
 
     static final DrillSetup SETUP =
             new DrillSetup(5, Map.of(OLD, List.of("--election-timeout", "20s")), Set.of());
 
-    private long common;
+    private long lastCommonIndex;
     private long oldTerm;
-    private @Nullable LogLine stranded;
-    private @Nullable ClientReply told;
+    private @Nullable LogLine uncommitted;
+    private @Nullable ClientReply oldLeaderReply;
 
     SplitBrainDrill(DrillCluster cluster, DrillRunner runner) {
         super(cluster, runner);
@@ -100,10 +102,10 @@ final class SplitBrainDrill extends DrillScenario {
                 old != null && old.id().equals(OLD),
                 old == null ? "they do not agree on one leader" : "all follow " + old.id());
         oldTerm = old == null ? 0 : old.term();
-        common = old == null ? 0 : old.lastIndex();
+        lastCommonIndex = old == null ? 0 : old.lastIndex();
     }
 
-    /** Asks the old one once more behind the new one, so that they lead at the same time. */
+    /** Probes the old leader after finding the new one, to prove that both led at once. */
     private void twoLeaders(Evidence evidence) {
         cluster.partition(List.of(Set.copyOf(MINORITY), Set.copyOf(MAJORITY)));
         NodeReport winner = find(() -> leader(MAJORITY));
@@ -121,13 +123,13 @@ final class SplitBrainDrill extends DrillScenario {
     }
 
     private void oldLeaderCannotCommit(Evidence evidence) {
-        told = cluster.putAt(OLD, "split/old", "1", CLIENT_TIMEOUT);
-        stranded = find(() -> findEntry("split/old"));
-        if (stranded == null) {
+        oldLeaderReply = cluster.putAt(OLD, "split/old", "1", CLIENT_TIMEOUT);
+        uncommitted = find(() -> findEntry("split/old"));
+        if (uncommitted == null) {
             evidence.expect(false, "n1: its log has no such entry");
             return;
         }
-        LogLine entry = stranded;
+        LogLine entry = uncommitted;
         cluster.await(WAIT_TIMEOUT, () -> hasEntry("n2", entry));
         List<String> holders =
                 cluster.nodes().stream().filter(node -> hasEntry(node, entry)).toList();
@@ -143,10 +145,10 @@ final class SplitBrainDrill extends DrillScenario {
         return entry.equals(cluster.entry(node, entry.index()));
     }
 
-    /** Behind what all had in common. */
+    /** Searches for the key in the entries that the old leader appended after the partition. */
     private @Nullable LogLine findEntry(String key) {
         NodeReport old = probe(OLD);
-        for (long i = common + 1; old != null && i <= old.lastIndex(); i++) {
+        for (long i = lastCommonIndex + 1; old != null && i <= old.lastIndex(); i++) {
             LogLine line = cluster.entry(OLD, i);
             if (line != null && line.summary().contains(key)) {
                 return line;
@@ -157,8 +159,8 @@ final class SplitBrainDrill extends DrillScenario {
 
     private void noFalseAnswer(Evidence evidence) {
         evidence.expect(
-                told != null && told.code() == ErrorCode.UNKNOWN_OUTCOME,
-                "put split/old 1 at n1: " + told);
+                oldLeaderReply != null && oldLeaderReply.code() == ErrorCode.UNKNOWN_OUTCOME,
+                "put split/old 1 at n1: " + oldLeaderReply);
         ClientReply read = cluster.getAt(OLD, "before", CLIENT_TIMEOUT);
         evidence.expect(read.isUnavailable(), "get before at n1: " + read);
     }
@@ -171,8 +173,8 @@ final class SplitBrainDrill extends DrillScenario {
         }
         NodeReport winner = elected.leader();
         for (NodeReport report : elected.reports()) {
-            boolean far = MINORITY.contains(report.id());
-            evidence.expect(elected.hasVote(report) != far, vote(report));
+            boolean inMinority = MINORITY.contains(report.id());
+            evidence.expect(elected.hasVote(report) != inMinority, vote(report));
         }
         evidence.expect(
                 elected.votes() >= NEEDED,
@@ -189,7 +191,7 @@ final class SplitBrainDrill extends DrillScenario {
         NodeReport leading = find(() -> leader(MAJORITY));
         String id = leading == null ? "" : leading.id();
         writeAt(evidence, id, "split/new", "2");
-        expectStatus(evidence, id, r -> r.commitIndex() > common);
+        expectStatus(evidence, id, r -> r.commitIndex() > lastCommonIndex);
     }
 
     private void oneLeaderAgain(Evidence evidence) {
@@ -204,8 +206,8 @@ final class SplitBrainDrill extends DrillScenario {
 
     private void onlyTheUncommittedIsCut(Evidence evidence) {
         compareLogs(evidence, cluster.nodes());
-        long index = stranded == null ? 0 : stranded.index();
-        evidence.expect(index > common, "before: n1, n2: " + stranded);
+        long index = uncommitted == null ? 0 : uncommitted.index();
+        evidence.expect(index > lastCommonIndex, "before: n1, n2: " + uncommitted);
         for (String node : MINORITY) {
             LogLine now = cluster.entry(node, index);
             evidence.expect(

@@ -7,7 +7,7 @@ import io.raftctl.output.Output;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Tells the steps of a drill as they are played: prose for people, an object each for scripts. */
+/** Prints each step of a drill as it finishes, either as text or as a JSON object. */
 final class StepPrinter implements Consumer<StepResult> {
     private static final int COLUMNS = 80;
 
@@ -44,7 +44,7 @@ final class StepPrinter implements Consumer<StepResult> {
         }
     }
 
-    /** There are no more steps. */
+    /** Completes the output after the last step. */
     void end() {
         if (output.format().isJson()) {
             listing.end();
@@ -62,7 +62,7 @@ final class StepPrinter implements Consumer<StepResult> {
         return text.append(", after ").append(step.elapsedMs()).append("ms\n\n").toString();
     }
 
-    /** Breaks at spaces; what follows is indented a little more than the first word. */
+    /** Appends the words, wrapping at spaces and indenting the continuation lines. */
     private static void wrap(StringBuilder text, String prefix, String words) {
         String indent = " ".repeat(prefix.indexOf(prefix.strip()) + 4);
         int column = prefix.length();

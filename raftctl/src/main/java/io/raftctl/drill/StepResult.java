@@ -3,12 +3,12 @@ package io.raftctl.drill;
 import java.util.List;
 
 /**
- * A step of a rehearsal that has been played.
+ * The result of one drill step.
  *
- * @param number from 1
- * @param claim its name
- * @param action what was done
- * @param statement what is claimed
+ * @param number the step's position, starting at 1
+ * @param claim the claim's stable name, for scripts
+ * @param action describes what the step did
+ * @param statement describes the expected result
  */
 record StepResult(
         int number,
@@ -24,7 +24,7 @@ record StepResult(
         }
     }
 
-    /** The claim is true. */
+    /** Returns whether all evidence supports the claim. */
     boolean holds() {
         return evidence.stream().allMatch(Evidence.Fact::fits);
     }

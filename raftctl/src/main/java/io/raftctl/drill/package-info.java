@@ -1,15 +1,13 @@
 /**
- * Rehearsals of what can go wrong, each on a cluster of its own.
+ * {@code raftctl drill}: scripted exercises that disrupt a temporary local cluster and check how it
+ * responds.
  *
- * <pre>
- *   Drill: play ---- steps ----> Rehearsal ---- Step ----> whoever is told
- *            |                     claim false: FailedClaim
- *            +---> Scene ---> Cluster, a port: real processes, or a test's model
- * </pre>
+ * <p>{@link io.raftctl.drill.Drill} lists the drills. Each has a
+ * {@link io.raftctl.drill.DrillScenario} made of steps. A step performs an action, states a claim,
+ * and collects evidence from the replies of nodes. The first false claim stops the drill.
  *
- * A drill is a script to be read: each step says what is done and what is claimed to come of it,
- * and collects {@link io.raftctl.drill.Evidence} that is only what nodes and clients said. Nothing
- * waits for a time to pass; what takes time is waited for, within a bound.
+ * <p>Scenarios act on a {@link io.raftctl.drill.DrillCluster}, which is either real processes or a
+ * test's model. They wait for conditions with a timeout and never sleep for a fixed time.
  */
 @NullMarked
 package io.raftctl.drill;

@@ -19,9 +19,12 @@ import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Waits until a learner has nearly all of the leader's log, and shows how far it is. */
+/** Waits until a learner has nearly all of the leader's log, and shows its progress. */
 final class CatchUp {
-    /** So many entries behind, a learner is near: well within what the leader asks of a voter. */
+    /**
+     * The largest lag, in entries, that counts as caught up. It is well below the leader's limit
+     * for promoting a learner.
+     */
     private static final long CAUGHT_UP_LAG = 500;
 
     private static final Request LOG_STATS =
@@ -35,20 +38,20 @@ final class CatchUp {
     private final Duration stallTimeout;
     private final long deadline;
     private final ArrayDeque<Sample> samples = new ArrayDeque<>();
-    /** Of an entry; null until it is known. */
+    /** The average size of a log entry. It is null until the leader has been asked. */
     private @Nullable Long bytesPerEntry;
 
-    /** How much was left to do at a time, of whatever is counted at that time. */
+    /** The work left at one moment: bytes during a snapshot transfer, otherwise entries. */
     private record Sample(long at, boolean snapshot, long left) {}
 
-    /** How far the replica has come. */
+    /** The learner's match index and the number of snapshot bytes it has received. */
     private record Reached(long match, long bytes) {
         boolean isBeyond(Reached earlier) {
             return match > earlier.match || bytes > earlier.bytes;
         }
     }
 
-    /** {@code deadline} by System.nanoTime. */
+    /** Creates a waiter that gives up at {@code deadline}, a {@link System#nanoTime} value. */
     CatchUp(Globals globals, ClusterProbe probe, Duration stallTimeout, long deadline) {
         this.globals = globals;
         this.probe = probe;
@@ -56,7 +59,7 @@ final class CatchUp {
         this.deadline = deadline;
     }
 
-    /** Returns when the replica of that id and disk is near; fails when nothing moves any more. */
+    /** Returns once the learner has caught up. Fails if it stalls or the deadline passes. */
     void await(Name learner) {
         samples.clear();
         bytesPerEntry = null;
@@ -82,7 +85,7 @@ final class CatchUp {
         }
     }
 
-    /** Whether it is near at this moment. */
+    /** Polls the cluster once and returns whether the learner has caught up. */
     boolean isCaughtUp(Name learner) {
         return isCaughtUp(find(probe.tryLook(ClusterProbe.MAX_LAG, PROBE_TIMEOUT), learner));
     }
@@ -94,7 +97,6 @@ final class CatchUp {
                 .orElse(null);
     }
 
-    /** It has acknowledged something, answers, and lacks little. */
     private static boolean isCaughtUp(@Nullable NodeView node) {
         NodeView.Progress progress = node == null ? null : node.progress();
         return progress != null
@@ -126,7 +128,6 @@ final class CatchUp {
         }
     }
 
-    /** Where it stands. */
     private static String describeProgress(@Nullable NodeView node) {
         if (node == null) {
             return "it is not a member any more";
@@ -163,7 +164,7 @@ final class CatchUp {
                         + " left" + pace(new Sample(now, false, left)));
     }
 
-    /** How much so many entries may be, if the leader can tell. */
+    /** Formats the estimated size of the entries, or returns "" if there is no estimate. */
     private String bytes(String leader, long entries) {
         if (bytesPerEntry == null) {
             Outcome outcome = probe.client().ask(leader, LOG_STATS);
@@ -174,7 +175,10 @@ final class CatchUp {
         return bytesPerEntry == 0 ? "" : ", about " + Text.size(bytesPerEntry * entries);
     }
 
-    /** By the files that are full; 0 when none is. Space is set aside in the last one. */
+    /**
+     * Returns the average entry size in the sealed segments, or 0 if there are none. The open
+     * segment is ignored because its size includes preallocated space.
+     */
     private static long bytesPerEntry(LogStatsResult stats) {
         long bytes = 0;
         long entries = 0;
@@ -187,7 +191,7 @@ final class CatchUp {
         return entries == 0 ? 0 : bytes / entries;
     }
 
-    /** How fast it went over the last seconds, and how long it takes at that rate. */
+    /** Formats the rate over the last ten seconds and the time remaining at that rate. */
     private String pace(Sample latest) {
         samples.removeIf(s -> s.snapshot != latest.snapshot || latest.at - s.at > WINDOW);
         samples.add(latest);

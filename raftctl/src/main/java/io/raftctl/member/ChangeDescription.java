@@ -1,4 +1,9 @@
 package io.raftctl.member;
 
-/** A change in words: {@code remove n3}, and {@code removed n3}. */
+/**
+ * The wording of a membership change in prompts and output.
+ *
+ * @param toDo the form used before the change, such as "remove n3"
+ * @param done the form used afterwards, such as "removed n3"
+ */
 record ChangeDescription(String toDo, String done) {}

@@ -7,7 +7,7 @@ import io.raftd.client.view.Quorum;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.MembersChanged;
 
-/** A change of members that was made, is not needed, or would be made. */
+/** Prints the result of a membership change or its dry run, with the quorum before and after. */
 record ChangeDocument(ChangeDescription description, boolean dryRun, MembersChanged changed)
         implements Document {
     @Override
@@ -21,7 +21,7 @@ record ChangeDocument(ChangeDescription description, boolean dryRun, MembersChan
         page.line("after:  " + words(changed.getAfter()));
     }
 
-    /** The arithmetic of a quorum. */
+    /** Formats how many voters are reachable, how many are needed, and how many may fail. */
     static String words(MembersChanged.Quorum wire) {
         Quorum quorum = new Quorum(wire.getVoters(), wire.getReachable());
         return quorum + ", can lose " + quorum.canLose();

@@ -4,13 +4,13 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import org.jspecify.annotations.Nullable;
 
-/** The options of every change of the configuration. */
+/** The options shared by all commands that change the cluster's configuration. */
 final class ChangeOptions {
     private @Nullable Long ifConfig;
     private boolean dryRun;
     private boolean force;
 
-    /** Describes them, behind what the verb has of its own. */
+    /** Declares the options. A command calls this after declaring its own. */
     void describe(Syntax syntax) {
         syntax.option("--if-config")
                 .label("N")

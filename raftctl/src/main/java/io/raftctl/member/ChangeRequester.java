@@ -19,7 +19,10 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the leader of a cluster for changes of its configuration, and prints what came of them. */
+/**
+ * Sends configuration changes to the leader and prints the results. The leader decides whether a
+ * change is allowed.
+ */
 final class ChangeRequester implements Closeable {
     private final Globals globals;
     private final ChangeOptions options;
@@ -27,7 +30,7 @@ final class ChangeRequester implements Closeable {
     private final ClusterView view;
     private @Nullable Long ifConfig;
 
-    /** Looks at the cluster; fails unless there is one. */
+    /** Probes the cluster. Fails if no node answers or no cluster has formed. */
     ChangeRequester(Globals globals, ChangeOptions options) {
         this.globals = globals;
         this.options = options;
@@ -54,7 +57,7 @@ final class ChangeRequester implements Closeable {
         return probe;
     }
 
-    /** The cluster as it was in the beginning. */
+    /** Returns the cluster as it was when this requester was created. */
     ClusterView view() {
         return view;
     }
@@ -63,18 +66,18 @@ final class ChangeRequester implements Closeable {
         return options.isDryRun();
     }
 
-    /** Makes the change, or tells what it would do; returns the exit code. */
+    /** Makes the change or its dry run, prints the result, and returns the exit code. */
     int execute(ChangeMembers.Builder change, ChangeDescription description) {
         print(description, attempt(change));
         return 0;
     }
 
-    /** What the leader did, or in a dry run would do; fails where it refuses. */
+    /** Sends the change, honoring {@code --dry-run}. Fails if the leader refuses it. */
     MembersChanged attempt(ChangeMembers.Builder change) {
         return options.isDryRun() ? plan(change) : request(change);
     }
 
-    /** As {@link #carryOut}, once the operator has seen the plan and agreed to it. */
+    /** Shows the leader's plan, asks for confirmation, and then calls {@link #execute}. */
     int confirmAndExecute(ChangeMembers.Builder change, ChangeDescription description) {
         if (options.isDryRun() || globals.isConfirmed()) {
             return execute(change, description);
@@ -92,7 +95,7 @@ final class ChangeRequester implements Closeable {
         return execute(change, description);
     }
 
-    /** What the leader would do; fails where it would refuse. */
+    /** Asks the leader for a dry run. Fails if the leader would refuse the change. */
     MembersChanged plan(ChangeMembers.Builder change) {
         return send(conditional(change).setDryRun(true));
     }
@@ -137,7 +140,10 @@ final class ChangeRequester implements Closeable {
         return change;
     }
 
-    /** What the leader did. Only the first change is for the configuration that was asked for. */
+    /**
+     * Makes the change. {@code --if-config} applies only to a command's first change, because that
+     * change creates a new configuration.
+     */
     MembersChanged request(ChangeMembers.Builder change) {
         MembersChanged done = send(conditional(change));
         ifConfig = null;
@@ -149,7 +155,7 @@ final class ChangeRequester implements Closeable {
         return ifConfig == null ? full : full.setIfConfig(ifConfig);
     }
 
-    /** By another client than that of the look. */
+    /** Makes the change through the given client instead of the probe's client. */
     MembersChanged send(ClusterClient client, ChangeMembers.Builder change) {
         return call(client, conditional(change));
     }
@@ -169,7 +175,7 @@ final class ChangeRequester implements Closeable {
         }
     }
 
-    /** Once no member is at the endpoints, they do not lead to the cluster any more. */
+    /** Suggests new endpoints if the change left no member at any of the user's endpoints. */
     private void adviseOnEndpoints(MembersChanged changed) {
         List<String> given =
                 globals.endpoints().stream().map(Endpoint::toString).toList();
@@ -177,19 +183,19 @@ final class ChangeRequester implements Closeable {
         List<String> after = new ArrayList<>();
         changed.getVotersList().forEach(member -> after.add(member.getAddress()));
         changed.getLearnersList().forEach(member -> after.add(member.getAddress()));
-        boolean led = !Collections.disjoint(given, before);
-        if (led && !after.isEmpty() && Collections.disjoint(given, after)) {
+        boolean hadMember = !Collections.disjoint(given, before);
+        if (hadMember && !after.isEmpty() && Collections.disjoint(given, after)) {
             globals.say("none of your endpoints is a member any more: use RAFTCTL_ENDPOINTS="
                     + String.join(",", after));
         }
     }
 
-    /** Nothing is to be done, as far as is seen here. */
+    /** Builds an "unchanged" result without asking the leader. */
     MembersChanged unchanged() {
         return currentMembers().setUnchanged(true).build();
     }
 
-    /** The members as they are seen here. */
+    /** Builds a result that lists the members and the quorum of {@link #view()}. */
     MembersChanged.Builder currentMembers() {
         Quorum quorum = view.quorum();
         MembersChanged.Quorum count = quorum(quorum == null ? new Quorum(0, 0) : quorum);

@@ -13,10 +13,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way of new replicas into a cluster: first each follows as a learner, and when all have caught
- * up a last change makes of them what they are to be. What fails behind the first step leaves
- * learners that stand, exit code 11; the same verb again goes on from there. An interrupt, too,
- * ends it so.
+ * Brings new nodes into a cluster. Each node is first added as a learner. After all have caught up,
+ * a final change gives them their intended roles.
+ *
+ * <p>A failure or interrupt after the first step leaves the learners in place and gives exit code
+ * 11 (partly done). Running the same command again continues from there.
  */
 final class JoinProcedure implements Closeable {
     private final ChangeRequester changes;
@@ -30,7 +31,11 @@ final class JoinProcedure implements Closeable {
         this.catchUp = catchUp;
     }
 
-    /** Lets it follow. {@code inPlace}: of the voter of its id. */
+    /**
+     * Adds the node as a learner.
+     *
+     * @param inPlace whether the node will replace the voter that has the same id
+     */
     MembersChanged admit(JoiningNode joining, boolean inPlace) {
         MembersChanged admitted = orPartlyDone(() -> changes.request(joining.asLearner(inPlace)));
         if (first == null) {
@@ -40,12 +45,12 @@ final class JoinProcedure implements Closeable {
         return admitted;
     }
 
-    /** It follows already, as an earlier run may have left it. */
+    /** Registers a learner to wait for, such as one that an earlier run added. */
     void track(Name learner) {
         learners.add(learner);
     }
 
-    /** Waits until all have caught up. */
+    /** Waits until all learners have caught up. */
     void await() {
         orPartlyDone(() -> {
             learners.forEach(catchUp::await);
@@ -54,8 +59,10 @@ final class JoinProcedure implements Closeable {
     }
 
     /**
-     * Waits until all have caught up, then makes the last change. Should one have fallen behind by
-     * then, it is waited for anew. The arithmetic of the result is that of the whole way.
+     * Waits until all learners have caught up, then makes the final change. Waits again if the
+     * leader refuses and a learner has fallen behind.
+     *
+     * @return the result, whose "before" quorum dates from before the first learner was added
      */
     MembersChanged complete(ChangeMembers.Builder last) {
         MembersChanged done = orPartlyDone(() -> {
@@ -79,7 +86,7 @@ final class JoinProcedure implements Closeable {
                         .build();
     }
 
-    /** What goes wrong while learners stand is not a failure of the whole. */
+    /** Runs a step. Once a learner has been added, any failure becomes {@code PARTLY_DONE}. */
     private MembersChanged orPartlyDone(Supplier<MembersChanged> step) {
         try {
             return step.get();

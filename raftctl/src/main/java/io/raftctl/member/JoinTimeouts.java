@@ -4,9 +4,8 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import java.time.Duration;
 
-/** How long a new member is waited for. */
+/** The options that limit how long a command waits for a joining node to catch up. */
 final class JoinTimeouts {
-    /** More than any system stays up. */
     private static final Duration NO_LIMIT = Duration.ofDays(10_000);
 
     private Duration stallTimeout = Duration.ofSeconds(30);
@@ -18,7 +17,10 @@ final class JoinTimeouts {
                 .takes(Duration.class, value -> stallTimeout = value);
     }
 
-    /** For as long as it gets further; with {@code --timeout}, for no longer than that. */
+    /**
+     * Starts a join that waits while the learners make progress. {@code --timeout}, if given,
+     * limits the total time.
+     */
     JoinProcedure startJoin(Globals globals, ChangeRequester changes) {
         long deadline = System.nanoTime() + globals.timeout(NO_LIMIT).toNanos();
         return new JoinProcedure(

@@ -16,15 +16,21 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The node that answers at an address where a member is to be. */
+/**
+ * A node that is about to join the cluster or move to a new address, with the status that it
+ * reported. Commands use it to verify the node before they change the membership.
+ */
 record JoiningNode(Endpoint address, Status status) {
     private static final Request QUERY =
             Request.newBuilder().setStatus(StatusQuery.getDefaultInstance()).build();
 
-    /** Of a node of the first release, which does not say so. */
+    /** The feature level assumed for nodes of the first release, which report none. */
     private static final int FIRST_LEVEL = 1;
 
-    /** Asks until it answers or the time of a request is up, for it may just be starting. */
+    /**
+     * Fetches the status of the node at the address. Retries until the request timeout, because the
+     * node may still be starting.
+     */
     static JoiningNode at(Endpoint address, Globals globals) {
         Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
         ClientOptions reach = new ClientOptions(List.of(address), timeout, globals.dialTimeout());
@@ -56,7 +62,7 @@ record JoiningNode(Endpoint address, Status status) {
         return String.valueOf(MemberArguments.diskId(status.getDisk()));
     }
 
-    /** Fails unless it is the node of that id. */
+    /** Fails unless the node has the given id. */
     JoiningNode checkId(String id) {
         if (!id().equals(id)) {
             throw new Failure(
@@ -65,35 +71,40 @@ record JoiningNode(Endpoint address, Status status) {
         return this;
     }
 
-    /** Fails if it can never belong to the cluster, or is about to form another. */
+    /** Fails if the node belongs to another cluster, was removed, or is forming a new cluster. */
     JoiningNode checkCanJoin(ChangeRequester changes, boolean inPlace) {
-        String anew = "; stop it, delete its directory, and start it with an empty one and --join";
-        String other = MemberArguments.diskId(status.getCluster());
-        if (other != null && !other.equals(String.valueOf(changes.view().clusterId()))) {
+        String advice =
+                "; stop it, delete its directory, and start it with an empty one and --join";
+        String clusterId = MemberArguments.diskId(status.getCluster());
+        if (clusterId != null && !clusterId.equals(String.valueOf(changes.view().clusterId()))) {
             throw new Failure(
                     ErrorCode.MISMATCH,
-                    id() + " at " + address + " belongs to another cluster, " + other + anew);
+                    id() + " at " + address + " belongs to another cluster, " + clusterId + advice);
         }
         if (status.getState().equals("removed")) {
             throw new Failure(
                     ErrorCode.REFUSED,
                     id() + " at " + address + " was removed from the cluster, and a removed "
-                            + "replica is never admitted again" + anew);
+                            + "replica is never admitted again" + advice);
         }
         if (status.getState().equals("forming")) {
             throw new Failure(
                     ErrorCode.REFUSED,
                     id() + " at " + address + " is about to form a cluster of its own: "
-                            + status.getHint() + anew);
+                            + status.getHint() + advice);
         }
-        if (other != null) {
+        if (clusterId != null) {
             // The node has data of this cluster but is not a member, so it may have been removed.
             changes.checkConflict(asLearner(inPlace));
         }
         return this;
     }
 
-    /** The wish to let it follow. */
+    /**
+     * Builds the request that adds this node as a learner.
+     *
+     * @param inPlace whether the node will replace the voter that has the same id
+     */
     ChangeMembers.Builder asLearner(boolean inPlace) {
         ChangeMembers.Builder change = ChangeRequester.addLearner(name(), address);
         change.getAddLearnerBuilder()

@@ -9,7 +9,7 @@ import io.raftd.client.view.ClusterView;
 import io.raftd.protocol.ErrorCode;
 import java.util.List;
 
-/** {@code raftctl leader}. */
+/** {@code raftctl leader} groups the commands that show the leader or transfer leadership. */
 public final class LeaderCommand implements Verb, VerbGroup {
     private final Globals globals;
 
@@ -39,7 +39,7 @@ public final class LeaderCommand implements Verb, VerbGroup {
         };
     }
 
-    /** The leader's id; fails without one. */
+    /** Returns the leader's id, or fails if there is no leader. */
     static String required(ClusterView view) {
         if (view.leader() == null) {
             throw new Failure(

@@ -9,7 +9,7 @@ import io.raftd.client.view.NodeView;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl leader show}. */
+/** {@code raftctl leader show} prints the leader that a quorum confirms. */
 final class LeaderShowCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 

@@ -5,7 +5,7 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl leader step-down}. */
+/** {@code raftctl leader step-down} transfers leadership to the most up-to-date follower. */
 final class LeaderStepDownCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 

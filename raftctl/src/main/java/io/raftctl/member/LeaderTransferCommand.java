@@ -6,7 +6,10 @@ import io.raftctl.cli.Verb;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl leader transfer}. */
+/**
+ * {@code raftctl leader transfer} transfers leadership to a given voter, or by default to the most
+ * up-to-date follower.
+ */
 final class LeaderTransferCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 

@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A cluster without a leader, because its members have moved and call each other where nobody is
- * any more. Each member that answers is told where the others are now, so that they can elect a
- * leader, which then writes the new addresses down.
+ * Reconnects a cluster that has no leader because its members moved and still dial each other's old
+ * addresses.
+ *
+ * <p>This class sends the new addresses to every reachable member. The members can then elect a
+ * leader, which can commit the addresses to the configuration.
  */
 final class LeaderlessAddressUpdate implements Closeable {
-    /** A member, and where it is now. */
+    /** A member and its actual address. */
     private record Place(NodeView member, Endpoint address) {
         boolean isMoved() {
             return !address.toString().equals(member.address());
@@ -33,7 +35,7 @@ final class LeaderlessAddressUpdate implements Closeable {
     private final List<Place> places = new ArrayList<>();
     private final ClusterClient client;
 
-    /** Of all that answer, and of one more that has been found at an address. */
+    /** Covers all reachable members, plus the member that was {@code found} at {@code address}. */
     LeaderlessAddressUpdate(Globals globals, ClusterView view, NodeView found, Endpoint address) {
         this.globals = globals;
         for (NodeView member : view.members()) {
@@ -50,7 +52,7 @@ final class LeaderlessAddressUpdate implements Closeable {
                 globals.dialTimeout()));
     }
 
-    /** Reaches all of them. */
+    /** Returns a client that uses the members' actual addresses. */
     ClusterClient client() {
         return client;
     }
@@ -63,14 +65,17 @@ final class LeaderlessAddressUpdate implements Closeable {
         for (Place to : places) {
             for (Place other : moved) {
                 if (!other.equals(to)) {
-                    tell(to, other);
+                    announce(to, other);
                 }
             }
         }
     }
 
-    /** One that refuses reaches the other, or knows a leader: then the leader decides. */
-    private void tell(Place to, Place other) {
+    /**
+     * Sends one member the address of another. A refusal is not fatal: it means that the recipient
+     * already reaches the other member or knows a leader.
+     */
+    private void announce(Place to, Place other) {
         MemberInfo member = MemberInfo.newBuilder()
                 .setNode(other.member.name())
                 .setDisk(MemberArguments.disk(other.member.diskId()))
@@ -86,7 +91,7 @@ final class LeaderlessAddressUpdate implements Closeable {
         }
     }
 
-    /** What is left to be written down once there is a leader. */
+    /** Prints the {@code member update} commands still needed for the other moved members. */
     void printRemainingUpdates(NodeView done) {
         for (Place place : places) {
             if (place.isMoved() && !place.member.equals(done)) {

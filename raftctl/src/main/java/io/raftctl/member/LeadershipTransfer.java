@@ -10,7 +10,7 @@ import io.raftd.protocol.wire.Transferred;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Hands leadership to another voter. */
+/** Asks the leader to transfer leadership to another voter, and prints the result. */
 final class LeadershipTransfer {
     private final Globals globals;
     private final boolean dryRun;
@@ -20,7 +20,11 @@ final class LeadershipTransfer {
         this.dryRun = dryRun;
     }
 
-    /** To the node of that id or address, or, when null, to the best follower. */
+    /**
+     * Transfers leadership and returns the exit code.
+     *
+     * @param name the target's id or address, or null for the most up-to-date follower
+     */
     int to(@Nullable String name) {
         Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
         try (ClusterProbe probe = new ClusterProbe(globals, timeout)) {

@@ -16,7 +16,13 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl member add}. */
+/**
+ * {@code raftctl member add} adds a node as a learner, waits until it has caught up, and promotes
+ * it to voter. Running the command again continues an unfinished join.
+ *
+ * <p>The leader enforces the membership rules. If the arguments do not match an existing member,
+ * this command asks the leader for a dry run and reports its refusal.
+ */
 final class MemberAddCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 

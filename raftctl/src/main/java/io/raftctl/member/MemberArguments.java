@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Members, ids and addresses as the command line has them. */
+/** Parses and formats the node ids, addresses and disk ids used by the member commands. */
 final class MemberArguments {
     private static final int SHOWN_DISK = 8;
 
     private MemberArguments() {}
 
-    /** The text itself, if it is a node id. */
+    /** Returns the text if it is a valid node id, or fails with a usage error. */
     static String id(String text) {
         try {
             return NodeId.parse(text);
@@ -37,8 +37,9 @@ final class MemberArguments {
     }
 
     /**
-     * The member of that id, address or disk, as the leader is asked about it. What is no member
-     * here may still be one that the leader knows, or knew.
+     * Converts an id, an address or {@code ID/DISK} to the name sent to the leader. An id that is
+     * missing from the view is passed on, because the leader may know it as a new or removed
+     * member.
      */
     static Name of(ClusterView view, String text) {
         List<NodeView> found = view.allCalled(text);
@@ -61,7 +62,7 @@ final class MemberArguments {
         return Name.newBuilder().setNode(String.valueOf(node.id())).build();
     }
 
-    /** A member by id and disk. */
+    /** Returns a name that identifies the member by both node id and disk id. */
     static Name exactly(NodeView node) {
         return exactly(String.valueOf(node.id()), disk(node.diskId()));
     }
@@ -70,22 +71,24 @@ final class MemberArguments {
         return Name.newBuilder().setNode(id).setDisk(disk).build();
     }
 
-    /** The bytes of a disk id as it is shown; empty for null. */
+    /** Converts a disk id from text to bytes. Null becomes an empty byte string. */
     static ByteString disk(@Nullable String diskId) {
         return diskId == null ? ByteString.EMPTY : Uuids.bytes(UUID.fromString(diskId));
     }
 
-    /** The other way round; null for what is no disk id. */
+    /** Converts a disk id from bytes to text, or returns null if the length is wrong. */
     static @Nullable String diskId(ByteString disk) {
         return disk.size() == Uuids.BYTES ? Uuids.uuid(disk).toString() : null;
     }
 
-    /** An id with the beginning of the disk's, as {@link NodeView#isCalled} takes it. */
+    /**
+     * Formats {@code ID/DISK} with a shortened disk id, which {@link NodeView#isCalled} accepts.
+     */
     static String withDisk(@Nullable String id, @Nullable String diskId) {
         return id + (diskId == null ? "" : "/" + diskId.substring(0, SHOWN_DISK));
     }
 
-    /** Such as {@code n3 (voter, 127.0.0.1:7003)}. */
+    /** Formats a member, for example {@code n3 (voter, 127.0.0.1:7003)}. */
     static String described(ClusterView view, NodeView node) {
         boolean alone = view.allCalled(node.name()).size() == 1;
         return (alone ? node.name() : withDisk(node.id(), node.diskId())) + " ("

@@ -12,7 +12,7 @@ import io.raftd.protocol.ErrorCode;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl member can-stop}. */
+/** {@code raftctl member can-stop} reports whether the cluster keeps its quorum without a node. */
 final class MemberCanStopCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 

@@ -6,7 +6,7 @@ import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
 import java.util.List;
 
-/** {@code raftctl member}. */
+/** {@code raftctl member} groups the commands that list and change the cluster's members. */
 public final class MemberCommand implements Verb, VerbGroup {
     private final Globals globals;
 

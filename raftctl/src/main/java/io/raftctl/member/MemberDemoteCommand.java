@@ -6,7 +6,7 @@ import io.raftctl.cli.Verb;
 import io.raftd.protocol.wire.ChangeMembers;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl member demote}. */
+/** {@code raftctl member demote} turns a voter into a learner, after confirmation. */
 final class MemberDemoteCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl member list}. */
+/** {@code raftctl member list} prints each member with its role and replication progress. */
 final class MemberListCommand implements Verb, Callable<Integer> {
     private static final List<Column<NodeView>> COLUMNS = List.of(
             Column.of("ID", NodeView::id),

@@ -6,7 +6,7 @@ import io.raftctl.cli.Verb;
 import io.raftd.protocol.wire.ChangeMembers;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl member promote}. */
+/** {@code raftctl member promote} turns a learner that has caught up into a voter. */
 final class MemberPromoteCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 

@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 
-/** {@code raftctl member reconfigure}. */
+/**
+ * {@code raftctl member reconfigure} makes the listed nodes the voters and removes all other
+ * members in one change. New nodes first join as learners and catch up.
+ */
 final class MemberReconfigureCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 
@@ -98,7 +101,7 @@ final class MemberReconfigureCommand implements Verb, Callable<Integer> {
         return wanted;
     }
 
-    /** Those of the list that are no members yet, and answer. */
+    /** Contacts and verifies each listed node that is not yet a member. */
     private List<JoiningNode> joiningNodes(ChangeRequester changes, Map<String, Endpoint> wanted) {
         List<JoiningNode> joiningNodes = new ArrayList<>();
         wanted.forEach((id, address) -> {
@@ -131,7 +134,10 @@ final class MemberReconfigureCommand implements Verb, Callable<Integer> {
                         "made " + voters + ", and removed " + leaving);
     }
 
-    /** The leader plans the first steps; the last is as good as the listed ones answer. */
+    /**
+     * Builds the result of a dry run. The leader can only plan adding the learners, so the final
+     * quorum is estimated from the listed nodes that are reachable now.
+     */
     private static MembersChanged plan(
             ChangeRequester changes, Map<String, Endpoint> wanted, List<JoiningNode> joiningNodes) {
         MembersChanged.Builder plan = changes.currentMembers();

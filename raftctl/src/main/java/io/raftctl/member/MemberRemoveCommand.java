@@ -6,7 +6,7 @@ import io.raftctl.cli.Verb;
 import io.raftd.protocol.wire.ChangeMembers;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl member remove}. */
+/** {@code raftctl member remove} removes a member permanently, after confirmation. */
 final class MemberRemoveCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 

@@ -15,7 +15,10 @@ import io.raftd.protocol.wire.MembersChanged;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl member replace}. */
+/**
+ * {@code raftctl member replace} swaps a voter for another node in one change. The successor first
+ * joins as a learner and catches up. A node that lost its disk can replace itself.
+ */
 final class MemberReplaceCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 
@@ -96,7 +99,7 @@ final class MemberReplaceCommand implements Verb, Callable<Integer> {
         }
     }
 
-    /** The voter of that name, even where the learner that is to replace it has the same one. */
+    /** Returns the named member, or null. Prefers the voter if a learner shares its id. */
     private static @Nullable NodeView voter(ClusterView view, String name) {
         return view.allCalled(name).stream().findFirst().orElse(null);
     }
@@ -106,7 +109,7 @@ final class MemberReplaceCommand implements Verb, Callable<Integer> {
         return member == null ? MemberArguments.id(newName) : member.name();
     }
 
-    /** It may have been replaced already; the leader knows. */
+    /** Handles an old node that is not a member. The leader knows if it was already replaced. */
     private int withoutOld(ChangeRequester changes, String id) {
         ChangeMembers.Replace.Builder request = ChangeMembers.Replace.newBuilder()
                 .setOld(MemberArguments.of(changes.view(), oldName))
@@ -176,7 +179,10 @@ final class MemberReplaceCommand implements Verb, Callable<Integer> {
         }
     }
 
-    /** The leader plans the first step; the second is as good as the new one answers. */
+    /**
+     * Builds the result of a dry run. The leader can only plan adding the learner, so the final
+     * quorum assumes that the successor stays reachable.
+     */
     private static MembersChanged plan(
             ChangeRequester changes, NodeView old, JoiningNode joining, boolean sameId) {
         MembersChanged first = changes.plan(joining.asLearner(sameId));

@@ -10,7 +10,10 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangeMembers;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl member update}. */
+/**
+ * {@code raftctl member update} changes a member's address. It also works when the cluster has lost
+ * its leader because the members moved.
+ */
 final class MemberUpdateCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 
@@ -82,7 +85,10 @@ final class MemberUpdateCommand implements Verb, Callable<Integer> {
         }
     }
 
-    /** Whether the member is there; what is unchanged needs no dialling. */
+    /**
+     * Returns whether the member answers at the new address, and fails if another replica does.
+     * Returns false without connecting if the address is unchanged.
+     */
     private boolean answers(NodeView node, Endpoint address) {
         if (node.address().equals(address.toString())) {
             return false;

@@ -8,7 +8,7 @@ import io.raftd.client.view.Lease;
 import io.raftd.protocol.wire.MembersChanged;
 import org.jspecify.annotations.Nullable;
 
-/** A change of the lease that was made, is not needed, or would be made. */
+/** Prints the result of turning the read lease on or off, or of a dry run of that change. */
 record ReadLeaseChangeDocument(boolean dryRun, MembersChanged changed) implements Document {
     @Override
     public void text(TextPage page) {

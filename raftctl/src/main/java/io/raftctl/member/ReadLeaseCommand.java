@@ -6,7 +6,10 @@ import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
 import java.util.List;
 
-/** {@code raftctl read-lease}. */
+/**
+ * {@code raftctl read-lease} groups the commands that show and set the read lease. The lease lets a
+ * leader serve linearizable reads without contacting a quorum for each one.
+ */
 public final class ReadLeaseCommand implements Verb, VerbGroup {
     private final Globals globals;
 

@@ -6,7 +6,7 @@ import io.raftctl.cli.Verb;
 import io.raftd.protocol.wire.ChangeMembers;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl read-lease off}. */
+/** {@code raftctl read-lease off} makes the leader contact a quorum for every linearizable read. */
 final class ReadLeaseOffCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 

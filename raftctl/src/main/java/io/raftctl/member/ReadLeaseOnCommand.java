@@ -9,9 +9,12 @@ import io.raftd.protocol.wire.ChangeMembers;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl read-lease on}. */
+/**
+ * {@code raftctl read-lease on} enables the read lease. While a leader holds the lease, it serves
+ * linearizable reads without contacting a quorum.
+ */
 final class ReadLeaseOnCommand implements Verb, Callable<Integer> {
-    /** By default, in raftd. */
+    /** The default heartbeat interval of raftd. */
     private static final Duration HEARTBEAT = Duration.ofMillis(100);
 
     private static final int FEW_HEARTBEATS = 3;

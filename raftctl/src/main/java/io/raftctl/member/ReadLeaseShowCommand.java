@@ -17,7 +17,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl read-lease show}. */
+/** {@code raftctl read-lease show} prints the cluster's current read lease settings. */
 final class ReadLeaseShowCommand implements Verb, Callable<Integer> {
     private static final List<Column<ClusterView>> COLUMNS = List.of(
             Column.of("LEASE", view -> view.lease() == null ? "off" : "on"),

@@ -9,23 +9,23 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The terms of a lease, as the command line has them and as they are told. */
+/** Parses and formats the settings of a read lease: its duration and maximum clock drift. */
 final class ReadLeaseTerms {
-    /** A percentage has so many decimals in millionths. */
+    /** One part per million is 0.0001%, so a percentage has at most four decimals. */
     private static final int DECIMALS = 4;
 
     private static final Pattern PERCENTAGE =
             Pattern.compile("[0-9]{1,3}(\\.[0-9]{1," + DECIMALS + "})?%");
     private static final long MAX_DRIFT_PPM = 1_000_000;
 
-    /** As raftd has them. */
+    /** The limits on the duration match those that raftd enforces. */
     private static final Duration SHORTEST = Duration.ofMillis(10);
 
     private static final Duration LONGEST = Duration.ofMinutes(10);
 
     private ReadLeaseTerms() {}
 
-    /** What the options say; fails where that can't be. */
+    /** Builds a lease from the option values, or fails with a usage error. */
     static Lease of(Duration duration, String maxDrift) {
         if (duration.compareTo(SHORTEST) < 0 || duration.compareTo(LONGEST) > 0) {
             throw Failure.usage("--duration " + Text.exactly(duration.toMillis())
@@ -47,12 +47,12 @@ final class ReadLeaseTerms {
         return new Lease(duration.toMillis(), ppm);
     }
 
-    /** Millionths as in {@code 0.05%}. */
+    /** Formats parts per million as a percentage, such as {@code 0.05%}. */
     static String percentage(long ppm) {
         return BigDecimal.valueOf(ppm, DECIMALS).stripTrailingZeros().toPlainString() + "%";
     }
 
-    /** The member {@code lease}. */
+    /** Writes the JSON field {@code lease}. */
     static void json(Json json, @Nullable Lease lease) {
         if (lease == null) {
             json.nothing("lease");

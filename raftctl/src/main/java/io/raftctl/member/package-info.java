@@ -1,4 +1,11 @@
-/** Who belongs to the cluster. */
+/**
+ * The commands that manage a cluster's configuration and leadership: {@code raftctl member},
+ * {@code leader} and {@code read-lease}.
+ *
+ * <p>{@link io.raftctl.member.ChangeRequester} sends each configuration change to the leader, which
+ * enforces the membership rules. Adding a voter takes several changes, and
+ * {@link io.raftctl.member.JoinProcedure} runs them in order.
+ */
 @NullMarked
 package io.raftctl.member;
 

@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** The directory of a playground, and what it takes to start nodes in it. */
+/**
+ * The {@code --dir} option, which selects a playground (a local cluster). The playground commands
+ * also use this class to open the playground and print their results.
+ */
 public final class DirectoryOption {
     private static final Duration UP_TIMEOUT = Duration.ofSeconds(60);
 
@@ -19,7 +22,7 @@ public final class DirectoryOption {
         this.globals = globals;
     }
 
-    /** The options that set it. */
+    /** Declares the option. */
     public void describe(Syntax syntax) {
         syntax.option("--dir")
                 .label("DIR")
@@ -39,12 +42,12 @@ public final class DirectoryOption {
         return state.resolve("playground");
     }
 
-    /** The playground in it; fails when there is none. */
+    /** Opens the playground, or fails if the directory has none. */
     public Playground open() {
         return Playground.in(path());
     }
 
-    /** Says what was done, or that nothing had to be. */
+    /** Prints {@code what} if something changed, otherwise "unchanged". */
     void print(boolean changed, String what) {
         globals.output().print(changed ? what : "unchanged", json -> json.put("changed", changed));
     }

@@ -21,7 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Puts faults into the nodes of a playground that run, and sees which there are. */
+/** Sets and reads injected network and disk faults on the running nodes of a local cluster. */
 public final class FaultInjector implements Closeable {
     private static final Request QUERY =
             Request.newBuilder().setStatus(StatusQuery.getDefaultInstance()).build();
@@ -29,7 +29,7 @@ public final class FaultInjector implements Closeable {
     private final Playground playground;
     private final ClusterClient client;
 
-    /** What a node's faults are to be, seen from those that it has. */
+    /** Computes a node's new faults from its current ones. */
     public interface FaultUpdate {
         Faults apply(String node, Faults now);
     }
@@ -40,7 +40,7 @@ public final class FaultInjector implements Closeable {
                 new ClientOptions(Endpoint.parseList(playground.endpoints()), timeout, timeout));
     }
 
-    /** By the ids of the nodes that answer within the time, and take faults. */
+    /** Returns the faults by node id, for nodes that answer and have fault injection enabled. */
     public Map<String, Faults> activeFaults(Duration timeout) {
         Map<String, Faults> found = new HashMap<>();
         for (NodeReply reply : client.askAll(QUERY, timeout)) {
@@ -53,8 +53,9 @@ public final class FaultInjector implements Closeable {
     }
 
     /**
-     * Changes the faults of all nodes that run. False when nothing had to be. Refused when none
-     * runs, one is paused, or one takes no faults; then nothing has changed.
+     * Updates the faults of all running nodes, and returns whether anything changed. Fails without
+     * changing anything if no node is running, a node is paused, or a node has fault injection
+     * disabled.
      */
     public boolean put(FaultUpdate change) {
         List<LocalNode> running = running();
@@ -74,12 +75,12 @@ public final class FaultInjector implements Closeable {
                 wanted.put(node, next);
             }
         }
-        List<String> told = new ArrayList<>();
-        wanted.forEach((node, faults) -> tell(node, faults, told));
+        List<String> updated = new ArrayList<>();
+        wanted.forEach((node, faults) -> inject(node, faults, updated));
         return !wanted.isEmpty();
     }
 
-    /** The ids of those that do not run, and will have no faults when they do. */
+    /** Returns the ids of the stopped nodes. They will restart without faults. */
     public List<String> stopped() {
         return playground.nodes().stream()
                 .filter(node -> node.state() == State.STOPPED)
@@ -107,19 +108,19 @@ public final class FaultInjector implements Closeable {
         return running;
     }
 
-    private void tell(LocalNode node, Faults faults, List<String> told) {
+    private void inject(LocalNode node, Faults faults, List<String> updated) {
         Request request = Request.newBuilder()
                 .setInjectFaults(InjectFaults.newBuilder().setFaults(faults))
                 .build();
         Outcome outcome = client.ask(node.address(), request);
-        if (!outcome.ok() && !told.isEmpty()) {
+        if (!outcome.ok() && !updated.isEmpty()) {
             throw new Failure(
                     ErrorCode.PARTLY_DONE,
-                    String.join(", ", told) + " told, and not " + node.id() + ": "
+                    String.join(", ", updated) + " told, and not " + node.id() + ": "
                             + outcome.message() + "; running it again continues");
         }
         Failure.check(outcome);
-        told.add(node.id());
+        updated.add(node.id());
     }
 
     @Override

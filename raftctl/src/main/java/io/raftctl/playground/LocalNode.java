@@ -12,9 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One node of a playground: where it lives, and the process that is it, if any. */
+/** One node of a local cluster. Knows the node's files, and starts, finds and stops its process. */
 public final class LocalNode {
-    /** What its process does. */
+    /** The state of the node's process. */
     public enum State {
         RUNNING,
         PAUSED,
@@ -26,7 +26,7 @@ public final class LocalNode {
     private static final int TAIL_LINES = 5;
     private static final String LOGGER_NAME = "raftd.log";
 
-    /** Copies lines to file $1 and moves it aside, to $1.1, at 4 MiB. */
+    /** A shell script that appends its input to file $1 and rotates that file to $1.1 at 4 MiB. */
     private static final String CAPPED_LOG = """
             size=$(wc -c 2>/dev/null <"$1") || size=0
             while IFS= read -r line || [ -n "$line" ]; do
@@ -74,7 +74,7 @@ public final class LocalNode {
         return dir;
     }
 
-    /** Its process, or null while there is none. */
+    /** Returns the process id, or null if the node is stopped. */
     public @Nullable Long pid() {
         List<Long> pids = Processes.with("--data", dataDir().toString());
         return pids.isEmpty() ? null : pids.get(0);
@@ -88,7 +88,7 @@ public final class LocalNode {
         return Processes.isPaused(pid) ? State.PAUSED : State.RUNNING;
     }
 
-    /** Starts its process, which outlives this one, with these of raftd's options, and more. */
+    /** Starts raftd with the given extra options. The new process can outlive this one. */
     Process start(Path daemon, List<String> options) {
         List<String> command = new ArrayList<>(List.of(
                 daemon.toString(),
@@ -123,7 +123,7 @@ public final class LocalNode {
         }
     }
 
-    /** The command in a session of its own, so that no terminal's signals reach it. */
+    /** Prefixes the command with setsid, if available, so that terminal signals do not reach it. */
     static List<String> inSession(String... command) {
         List<String> words = new ArrayList<>();
         for (String directory : System.getenv().getOrDefault("PATH", "").split(":", -1)) {
@@ -140,7 +140,7 @@ public final class LocalNode {
         return Files.exists(readyFile());
     }
 
-    /** What to say of a process that ended instead of getting ready. */
+    /** Builds the error for a process that exited during startup, with the end of its log. */
     PlaygroundException failed(Process process) {
         Polling.until(STOP_TIME, this::isGone);
         return new PlaygroundException(
@@ -159,7 +159,7 @@ public final class LocalNode {
         }
     }
 
-    /** Ends it in order; by force when it does not end in time. False when it did not run. */
+    /** Sends SIGTERM, and SIGKILL after a timeout. Returns false if the node was not running. */
     boolean stop() {
         Long pid = pid();
         if (pid == null) {
@@ -173,7 +173,7 @@ public final class LocalNode {
         return true;
     }
 
-    /** Ends it as a crash would. False when it did not run. */
+    /** Sends SIGKILL and waits for the exit. Returns false if the node was not running. */
     boolean kill() {
         Long pid = pid();
         if (pid == null) {
@@ -187,7 +187,7 @@ public final class LocalNode {
         return true;
     }
 
-    /** Whether the process and the one that writes its log have ended. */
+    /** Returns whether both raftd and its log writer have exited. */
     private boolean isGone() {
         return pid() == null
                 && Processes.with(LOGGER_NAME, logFile().toString()).isEmpty();

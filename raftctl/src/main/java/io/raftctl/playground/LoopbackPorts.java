@@ -12,7 +12,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** TCP ports of the loopback address. */
+/** Finds free TCP ports on the loopback address, and identifies the process that holds a port. */
 public final class LoopbackPorts {
     private static final Path EPHEMERAL = Path.of("/proc/sys/net/ipv4/ip_local_port_range");
     private static final int DEFAULT_EPHEMERAL = 32768;
@@ -21,7 +21,7 @@ public final class LoopbackPorts {
 
     private LoopbackPorts() {}
 
-    /** Whether one may listen there now. */
+    /** Returns whether the port can be bound right now. */
     static boolean isFree(int port) {
         try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             return socket.isBound();
@@ -30,7 +30,7 @@ public final class LoopbackPorts {
         }
     }
 
-    /** So many free ports in a row, below those that outgoing connections take. */
+    /** Returns {@code count} consecutive free ports below the ephemeral range. */
     public static List<Integer> free(int count) {
         int end = firstEphemeral() - count;
         for (int i = 0; i < ATTEMPTS; i++) {
@@ -53,7 +53,7 @@ public final class LoopbackPorts {
         }
     }
 
-    /** The process that listens there, or null when it is not ours to see. */
+    /** Returns the pid that listens on the port, or null if none is visible to this user. */
     static @Nullable Long owner(int port) {
         String inode = listeningInode(port);
         if (inode == null) {
@@ -72,7 +72,7 @@ public final class LoopbackPorts {
         for (String table : List.of("/proc/net/tcp", "/proc/net/tcp6")) {
             for (String line : lines(Path.of(table))) {
                 String[] fields = line.strip().split("\\s+", -1);
-                // local address, remote address, state (0A: listening), ..., inode
+                // Field 1 is the local address, 3 the state (0A is LISTEN), and 9 the inode.
                 if (fields.length > 9 && fields[1].endsWith(local) && fields[3].equals("0A")) {
                     return fields[9];
                 }

@@ -21,19 +21,20 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Nodes on their way up, and then up. Until {@link #detach}, they end with this process: in order
- * by its shutdown hook, or by their keeper when it is killed.
+ * Starts the nodes of a local cluster and waits for a leader.
+ *
+ * <p>The nodes stop when this process exits, unless {@link #detach} was called. A shutdown hook
+ * stops them on a normal exit. A {@link NodeReaper} stops them if this process is killed.
  */
 public final class NodeLauncher {
     /**
-     * What it takes to start nodes.
+     * The settings for starting nodes.
      *
-     * @param daemon the launcher of raftd
-     * @param timeout until a leader serves
-     * @param progress told what is under way
-     * @param options more of raftd's, by the ids of the nodes that are started with them
-     * @param guests ids of nodes that are no founders: they are started later, and wait to be
-     *     admitted
+     * @param daemon the path of raftd's launcher script
+     * @param timeout how long to wait for a leader that serves requests
+     * @param progress receives progress messages
+     * @param options extra raftd options by node id
+     * @param joiningNodes the ids of nodes that skip the bootstrap and join the cluster later
      */
     public record Settings(
             Path daemon,
@@ -92,7 +93,7 @@ public final class NodeLauncher {
         }
     }
 
-    /** Instead of at the end of this process, and to the end even by a thread interrupted. */
+    /** Stops the nodes now instead of at exit, even if this thread has been interrupted. */
     private void stopNow() {
         Runtime.getRuntime().removeShutdownHook(hook);
         boolean interrupted = Thread.interrupted();
@@ -147,8 +148,8 @@ public final class NodeLauncher {
     }
 
     /**
-     * Returns when somebody has taken the playground down; signals end the process before. An
-     * interrupt stops the nodes.
+     * Blocks until another command takes the playground down. If this thread is interrupted, stops
+     * the nodes and fails. A signal exits the process without returning from here.
      */
     public void awaitDown() {
         Path dir = playground.dir();

@@ -10,9 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Ends nodes together with this process, however it dies: a shell that waits at the end of a pipe
- * from here. When the pipe breaks before the shell was dismissed, it becomes {@code raftctl
- * playground down} for the nodes.
+ * Stops the nodes of a local cluster when this process dies, even by SIGKILL.
+ *
+ * <p>The reaper is a shell that reads a pipe from this process. If the pipe closes before
+ * {@link #dismiss} is called, the shell runs {@code raftctl playground down} for the nodes.
  */
 final class NodeReaper {
     private static final String SCRIPT = "read -r word; [ \"$word\" = dismissed ] || exec \"$@\"";
@@ -39,7 +40,7 @@ final class NodeReaper {
         }
     }
 
-    /** The nodes stay as they are when this process ends. */
+    /** Makes the reaper exit without stopping the nodes. */
     void dismiss() {
         try (OutputStream pipe = shell.getOutputStream()) {
             pipe.write("dismissed\n".getBytes(StandardCharsets.US_ASCII));

@@ -7,11 +7,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Nodes that hear each other, and no node of another group. */
+/** A network partition, given as groups of node ids. A node reaches only its own group. */
 public record PartitionGroups(List<Set<String>> all) {
     /**
-     * As the words name them, {@code A,B C}; nodes that no word names are one more group. Usage
-     * errors: a node named twice, an empty name, everybody in one group.
+     * Parses arguments such as {@code n1,n2 n3}, one group per argument. The unlisted nodes form
+     * one more group. A duplicate node, an empty name or a single group is a usage error.
      */
     static PartitionGroups parse(List<String> words, Playground playground) {
         Set<String> rest = new LinkedHashSet<>();
@@ -41,7 +41,7 @@ public record PartitionGroups(List<Set<String>> all) {
         return new PartitionGroups(groups);
     }
 
-    /** The faults of a node that is in one of them; delays stay as they are. */
+    /** Returns the faults that cut the node off from the other groups. Existing delays are kept. */
     public Faults partition(String node, Faults now) {
         Faults.Builder next = now.toBuilder().clearLinks();
         for (Set<String> group : all) {
@@ -68,7 +68,7 @@ public record PartitionGroups(List<Set<String>> all) {
                 .orElse(0);
     }
 
-    /** As nodes show them. */
+    /** Sorts the links by node id, as nodes report them, so that faults can be compared. */
     static Faults sorted(Faults.Builder faults) {
         List<Faults.Link> links = new ArrayList<>(faults.getLinksList());
         links.sort((a, b) -> a.getNode().compareTo(b.getNode()));

@@ -22,7 +22,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A local cluster, and the directory that it lives in. */
+/**
+ * A cluster of raftd processes on this machine, with all its files in one directory. This class
+ * creates and destroys the cluster, and starts and stops its nodes.
+ */
 public final class Playground {
     private static final Duration SIGNAL_TIME = Duration.ofSeconds(5);
     private static final Duration LOCK_TIME = Duration.ofSeconds(60);
@@ -43,7 +46,7 @@ public final class Playground {
         this.nodes = List.copyOf(all);
     }
 
-    /** Whether there is one in the directory; refused when there is something else. */
+    /** Returns whether the directory holds a playground. Fails if it holds other files instead. */
     public static boolean exists(Path dir) {
         if (PortLayout.isIn(dir)) {
             return true;
@@ -60,7 +63,7 @@ public final class Playground {
         throw refused(dir + " is not empty, and no playground made it");
     }
 
-    /** The one in the directory; NOT_FOUND when there is none. */
+    /** Opens the playground in the directory, or fails with {@code NOT_FOUND}. */
     public static Playground in(Path dir) {
         if (!exists(dir)) {
             throw new PlaygroundException(
@@ -79,10 +82,12 @@ public final class Playground {
     }
 
     /**
-     * Starts what does not run yet of the planned cluster, made if it does not exist, and returns
-     * when a leader serves; empty when all ran already. Refused when the directory holds another
-     * shape or something else, or a port is in use; then, and after any failure, nothing that this
-     * call started runs.
+     * Creates the playground if necessary, starts its stopped nodes, and waits for a leader.
+     *
+     * <p>Fails if a port is in use, or if the directory holds a different layout or unrelated
+     * files. Any failure stops the nodes that this call started.
+     *
+     * @return the launcher of the started nodes, or empty if all nodes were already running
      */
     public static Optional<NodeLauncher> up(
             Path dir, RequestedLayout plan, NodeLauncher.Settings settings) {
@@ -129,7 +134,7 @@ public final class Playground {
         return nodes;
     }
 
-    /** The node of that id or address; NOT_FOUND when there is none. */
+    /** Returns the node with the given id or address, or fails with {@code NOT_FOUND}. */
     public LocalNode node(String name) {
         return nodes.stream()
                 .filter(node -> node.id().equals(name) || node.address().equals(name))
@@ -138,17 +143,17 @@ public final class Playground {
                         ErrorCode.NOT_FOUND, "no node " + name + " in " + dir));
     }
 
-    /** The nodes' addresses, as {@code --endpoints} takes them. */
+    /** Returns the nodes' addresses in the format of {@code --endpoints}. */
     public String endpoints() {
         return nodes.stream().map(LocalNode::address).collect(Collectors.joining(","));
     }
 
-    /** There while the cluster is meant to run. */
+    /** Returns the path of the file that exists between {@code up} and {@code down}. */
     Path running() {
         return dir.resolve("running");
     }
 
-    /** Stops nodes in order. False when none ran. */
+    /** Stops the nodes gracefully. Returns false if none was running. */
     public boolean down(List<LocalNode> some) {
         return locked(() -> {
             boolean changed = false;
@@ -160,19 +165,18 @@ public final class Playground {
         });
     }
 
-    /** Without a node that runs, the playground is down. */
     void markDownIfAllStopped() throws IOException {
         if (nodes.stream().allMatch(node -> node.state() == State.STOPPED)) {
             Files.deleteIfExists(running());
         }
     }
 
-    /** Kills a node. False when it did not run. */
+    /** Kills a node. Returns false if it was not running. */
     public boolean kill(LocalNode node) {
         return locked(node::kill);
     }
 
-    /** Starts a node and returns when it is ready. False when it ran already. */
+    /** Starts a node and waits until it is ready. Returns false if it was already running. */
     public boolean start(LocalNode node, NodeLauncher.Settings settings) {
         return locked(() -> {
             if (node.state() != State.STOPPED) {
@@ -193,7 +197,7 @@ public final class Playground {
         });
     }
 
-    /** Pauses a running node, or lets a paused one go on. False when it did so already. */
+    /** Pauses or resumes a node. Returns false if it was already in that state. */
     public boolean pause(LocalNode node, boolean paused) {
         return locked(() -> {
             State wanted = paused ? State.PAUSED : State.RUNNING;
@@ -213,7 +217,7 @@ public final class Playground {
         });
     }
 
-    /** Stops all nodes and deletes all that a playground made. */
+    /** Stops all nodes and deletes the files that the playground created. */
     public void destroy() {
         down(nodes);
         locked(() -> {
@@ -252,7 +256,7 @@ public final class Playground {
         return locked(dir, work);
     }
 
-    /** One raftctl at a time starts and stops nodes. */
+    /** Runs the work under a file lock, so that only one raftctl at a time controls the nodes. */
     private static <T> T locked(Path dir, Work<T> work) {
         try (FileChannel channel = FileChannel.open(
                 dir.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {

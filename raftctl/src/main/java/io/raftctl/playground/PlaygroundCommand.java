@@ -10,7 +10,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl playground}, which by itself is {@code playground up}. */
+/**
+ * {@code raftctl playground} groups the commands that run a cluster on this machine. Without a
+ * subcommand, it acts as {@code playground up}.
+ */
 public final class PlaygroundCommand implements Verb, VerbGroup, Callable<Integer> {
     private final Globals globals;
 
@@ -74,7 +77,7 @@ public final class PlaygroundCommand implements Verb, VerbGroup, Callable<Intege
         };
     }
 
-    /** The launcher of raftd; a usage error where nobody has said which. */
+    /** Returns the path of raftd's launcher. Fails if raftctl's launcher did not provide it. */
     public static Path daemon() {
         String daemon = System.getProperty("raftctl.daemon");
         if (daemon == null) {
@@ -83,7 +86,7 @@ public final class PlaygroundCommand implements Verb, VerbGroup, Callable<Intege
         return Path.of(daemon);
     }
 
-    /** So many nodes; a usage error where that is no port, nor auto. */
+    /** Validates a node count and a base port, which is either a number or "auto". */
     public static RequestedLayout plan(int nodes, String basePort) {
         return UpOptions.plan(nodes, basePort);
     }

@@ -5,7 +5,7 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl playground destroy}. */
+/** {@code raftctl playground destroy} stops a local cluster and deletes its data. */
 final class PlaygroundDestroyCommand implements Verb, Callable<Integer> {
     private final Globals globals;
     private final DirectoryOption directory;

@@ -17,10 +17,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The processes of a playground.
+ * Prints the nodes of a local cluster with their process states and injected faults.
  *
- * @param heading for people, or empty
- * @param faults of the nodes that told theirs; null where that does not matter
+ * @param heading a line to print above the table, or empty
+ * @param faults the reported faults by node id, or null if the nodes were not asked
  */
 record PlaygroundDocument(
         Playground playground, String heading, @Nullable Map<String, Faults> faults)
@@ -34,7 +34,7 @@ record PlaygroundDocument(
             Column.wide("DATA", LocalNode::dataDir),
             Column.wide("LOG", LocalNode::logFile));
 
-    /** Without faults. */
+    /** Creates a document that shows no faults. */
     static PlaygroundDocument of(Playground playground, String heading) {
         return new PlaygroundDocument(playground, heading, null);
     }
@@ -84,7 +84,7 @@ record PlaygroundDocument(
                                         .put("delayMs", link.getDelayMs())));
     }
 
-    /** Null: not known. */
+    /** Describes the node's faults, or returns null if they are unknown. */
     private @Nullable String faultsOf(LocalNode node) {
         Faults known = faults == null ? null : faults.get(node.id());
         if (known == null) {

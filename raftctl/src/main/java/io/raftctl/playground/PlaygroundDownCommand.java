@@ -5,7 +5,7 @@ import io.raftctl.cli.Verb;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl playground down}. */
+/** {@code raftctl playground down} stops nodes of a local cluster and keeps their data. */
 final class PlaygroundDownCommand implements Verb, Callable<Integer> {
     private final DirectoryOption directory;
 

@@ -5,7 +5,7 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl playground env}. */
+/** {@code raftctl playground env} prints a shell command that points raftctl at a local cluster. */
 final class PlaygroundEnvCommand implements Verb, Callable<Integer> {
     private final Globals globals;
     private final DirectoryOption directory;

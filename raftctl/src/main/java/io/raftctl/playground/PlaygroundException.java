@@ -6,7 +6,7 @@ import io.raftd.protocol.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A playground could not do what it was asked for. */
+/** Thrown when an operation on a local cluster fails. The message is shown to the user. */
 public final class PlaygroundException extends CodedException {
 
     PlaygroundException(ErrorCode code, String message) {

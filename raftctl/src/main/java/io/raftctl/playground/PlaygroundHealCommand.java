@@ -5,7 +5,7 @@ import io.raftctl.cli.Verb;
 import io.raftd.protocol.wire.Faults;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl playground heal}. */
+/** {@code raftctl playground heal} removes all injected faults from a local cluster. */
 final class PlaygroundHealCommand implements Verb, Callable<Integer> {
     private final DirectoryOption directory;
 

@@ -6,7 +6,7 @@ import io.raftctl.cli.Verb;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl playground partition}. */
+/** {@code raftctl playground partition} simulates a network partition in a local cluster. */
 final class PlaygroundPartitionCommand implements Verb, Callable<Integer> {
     private final Globals globals;
     private final DirectoryOption directory;

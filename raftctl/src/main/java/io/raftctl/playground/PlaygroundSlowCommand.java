@@ -9,9 +9,9 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl playground slow}. */
+/** {@code raftctl playground slow} delays the messages or fsyncs of a node in a local cluster. */
 final class PlaygroundSlowCommand implements Verb, Callable<Integer> {
-    /** As raftd has it. */
+    /** The longest delay that raftd accepts. */
     private static final Duration LONGEST = Duration.ofMinutes(1);
 
     private final DirectoryOption directory;

@@ -9,9 +9,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl playground status}. */
+/** {@code raftctl playground status} shows a local cluster's processes and injected faults. */
 final class PlaygroundStatusCommand implements Verb, Callable<Integer> {
-    /** For what is only shown; a paused node does not answer at all. */
+    /** This timeout is short because a paused node never answers. */
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
     private final Globals globals;

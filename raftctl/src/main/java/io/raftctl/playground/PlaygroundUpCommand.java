@@ -5,7 +5,7 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl playground up}. */
+/** {@code raftctl playground up} starts a local cluster, creating it if necessary. */
 final class PlaygroundUpCommand implements Verb, Callable<Integer> {
     private final Globals globals;
     private final DirectoryOption directory;

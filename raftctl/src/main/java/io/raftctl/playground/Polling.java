@@ -5,13 +5,13 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Waiting for what other processes bring about, of which nobody tells. */
+/** Polls for changes that come with no notification, such as the exit of an unrelated process. */
 final class Polling {
     private static final long INTERVAL_NANOS = 20_000_000;
 
     private Polling() {}
 
-    /** Whether the condition came true within the time; fails when interrupted. */
+    /** Waits until the condition holds. Returns false on timeout, and fails if interrupted. */
     static boolean until(Duration time, BooleanSupplier condition) {
         long deadline = System.nanoTime() + time.toNanos();
         while (!condition.getAsBoolean()) {

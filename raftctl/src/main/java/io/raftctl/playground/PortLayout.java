@@ -14,7 +14,10 @@ import java.util.Properties;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The ports of a playground's nodes n1, n2, ..., as its mark file keeps them. */
+/**
+ * The ports of a local cluster's nodes, starting with n1. They are stored in a properties file,
+ * which also marks its directory as a playground.
+ */
 record PortLayout(List<Integer> ports) {
     static final String FILE = "playground.properties";
 

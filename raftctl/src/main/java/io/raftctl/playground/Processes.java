@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The process table, as Linux shows it under /proc. A zombie is no process any more. */
+/** Finds processes through Linux's /proc and sends them signals. A zombie counts as exited. */
 final class Processes {
     private static final Path PROC = Path.of("/proc");
 
@@ -20,7 +20,7 @@ final class Processes {
 
     private Processes() {}
 
-    /** The processes that have these two words next to each other on their command lines. */
+    /** Returns the pids whose command line has {@code word} directly followed by {@code next}. */
     static List<Long> with(String word, String next) {
         String wanted = "\0" + word + "\0" + next + "\0";
         List<Long> found = new ArrayList<>();
@@ -44,13 +44,13 @@ final class Processes {
         return pids;
     }
 
-    /** Whether a signal has paused the process. */
+    /** Returns whether a signal has paused the process. */
     static boolean isPaused(long pid) {
         String stat = read(pid, "stat");
         return stat.startsWith(" T", stat.lastIndexOf(')') + 1);
     }
 
-    /** Its program; of a node that was started with {@code --id} that, too: "raftd n1". */
+    /** Returns the program's name. For raftd it includes the {@code --id}, as in "raftd n1". */
     static String name(long pid) {
         String words = read(pid, "cmdline");
         Matcher id = NODE.matcher(words);
@@ -59,7 +59,7 @@ final class Processes {
                 : read(pid, "comm").strip().replaceAll("\\p{Cntrl}", "?");
     }
 
-    /** STOP, CONT, TERM or KILL; nothing when the process has ended. */
+    /** Sends the named signal, such as TERM. Does nothing if the process has exited. */
     static void signal(String name, long pid) {
         run(
                 "sh",
@@ -80,7 +80,7 @@ final class Processes {
         }
     }
 
-    /** A file of the process, empty when it has ended. */
+    /** Reads a file under /proc/PID, or returns "" if the process has exited. */
     private static String read(long pid, String file) {
         try {
             byte[] bytes = Files.readAllBytes(PROC.resolve(pid + "/" + file));

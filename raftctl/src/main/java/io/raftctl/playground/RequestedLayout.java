@@ -7,15 +7,15 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The shape that is asked for.
+ * The node count and ports that the user requested for a local cluster.
  *
- * @param basePort the port of n1, the others following; null for any that are free
+ * @param basePort the first of the nodes' consecutive ports, or null to pick free ports
  */
 public record RequestedLayout(int nodes, @Nullable Integer basePort) {
     /** The most nodes that a playground may have. */
     public static final int MAX_NODES = 9;
 
-    /** The shape of a playground yet to be made. */
+    /** Chooses the ports for a new playground. Fails if a requested port is in use. */
     PortLayout choose() {
         if (basePort == null) {
             return new PortLayout(LoopbackPorts.free(nodes));

@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What a cluster to start looks like. */
+/**
+ * Parses the options for starting a local cluster, and starts it. {@code raftctl playground} and
+ * {@code playground up} share this class.
+ */
 final class UpOptions {
     private static final int MAX_PORT = 65535;
     private static final int DEFAULT_NODES = 3;
@@ -52,9 +55,7 @@ final class UpOptions {
         return 0;
     }
 
-    /**
-     * What the options leave open is as the playground in the directory has it, if there is one.
-     */
+    /** Returns the requested layout. An existing playground supplies the omitted values. */
     private RequestedLayout plan(Path dir) {
         boolean exists = Playground.exists(dir);
         int count = exists ? Playground.in(dir).nodes().size() : DEFAULT_NODES;

@@ -1,18 +1,19 @@
 /**
- * Local clusters: raftd processes on this machine, in one directory.
+ * {@code raftctl playground}: runs a cluster of raftd processes on this machine and injects faults
+ * into it. Drills and benchmarks also start their clusters through this package.
  *
  * <pre>
- *   DIR/playground.properties   the shape; marks the directory as a playground's
- *   DIR/lock                    held by whoever starts or stops nodes
- *   DIR/running                 there from up to down
+ *   DIR/playground.properties   the nodes' ports; marks the directory as a playground
+ *   DIR/lock                    locked while a command starts or stops nodes
+ *   DIR/running                 exists between up and down
  *   DIR/n1/data                 the node's data directory
- *   DIR/n1/raftd.log            what it said, capped; raftd.log.1 is older
- *   DIR/n1/ready                its ready file
+ *   DIR/n1/raftd.log            the node's output, rotated to raftd.log.1
+ *   DIR/n1/ready                created by the node when it is ready
  * </pre>
  *
- * Which nodes run is read off the process table, by the data directory on their command lines: no
- * pid is ever written down, so none can be stale or another's. Nodes have sessions of their own; a
- * {@link io.raftctl.playground.NodeReaper} ends them with a raftctl that died.
+ * <p>There are no pid files that could go stale. A node's process is found by the data directory on
+ * its command line. Each node runs in its own session. If a foreground raftctl is killed,
+ * {@link io.raftctl.playground.NodeReaper} stops its nodes.
  */
 @NullMarked
 package io.raftctl.playground;

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftd.protocol.wire.Status;
 import org.junit.jupiter.api.Test;
 
+/** Tests how {@code raftctl doctor} detects members that have moved to a new address. */
 class AddressCheckTest {
     @Test
-    void aMemberThatSaysThatItIsElsewhereHasMoved() {
+    void detectsMoveFromMembersOwnStatus() {
         Finding finding = new FactsFixture()
                 .node("n3", status -> status.setAddress("127.0.0.1:7009"))
                 .finding(FindingCode.MOVED);
@@ -18,40 +19,40 @@ class AddressCheckTest {
                 .containsEntry("configAddress", "127.0.0.1:7003");
     }
 
-    private static void callsFromElsewhere(Status.Builder status, String node, String address) {
+    private static void reportMovedPeer(Status.Builder status, String node, String address) {
         status.addElsewhere(FactsFixture.member(node).toBuilder().setAddress(address));
     }
 
-    /** The endpoints lead to its old address; the others hear from it. Waiting would not help. */
+    /** The client knows only the old address, so advice to wait for the member would not help. */
     @Test
-    void whereAMemberCallsFromIsWhereItIs() {
+    void detectsMoveFromPeerReports() {
         FactsFixture fixture = new FactsFixture()
                 .silent("n3")
-                .node("n1", status -> callsFromElsewhere(status, "n3", "127.0.0.1:7009"));
+                .node("n1", status -> reportMovedPeer(status, "n3", "127.0.0.1:7009"));
         String update = "member update n3 127.0.0.1:7009";
         assertThat(fixture.finding(FindingCode.MOVED).next()).isEqualTo(update);
         assertThat(fixture.finding(FindingCode.UNREACHABLE).next()).isEqualTo(update);
     }
 
     @Test
-    void aQuorumThatHasMovedIsNotWaitedFor() {
+    void suggestsUpdateWhenMoveBreaksQuorum() {
         FactsFixture fixture = new FactsFixture()
                 .silent("n2")
                 .silent("n3")
-                .node("n1", status -> callsFromElsewhere(status, "n3", "127.0.0.1:7009"));
+                .node("n1", status -> reportMovedPeer(status, "n3", "127.0.0.1:7009"));
         assertThat(fixture.finding(FindingCode.NO_QUORUM).next())
                 .isEqualTo("member update n3 127.0.0.1:7009");
     }
 
     @Test
-    void anotherNameForTheSamePlaceIsNoMove() {
+    void aliasOfSameAddressIsNotAMove() {
         FactsFixture fixture =
                 new FactsFixture().node("n3", status -> status.setAddress("localhost:7003"));
         assertThat(fixture.codes()).isEmpty();
     }
 
     @Test
-    void withoutALeaderTheFirstThingToDoIsToSayWhereTheMembersAre() {
+    void suggestsUpdateWhenMovesPreventElection() {
         FactsFixture fixture = new FactsFixture()
                 .all(status -> status.clearLeader()
                         .clearPeers()

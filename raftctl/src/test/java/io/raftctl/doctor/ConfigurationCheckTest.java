@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** Tests the findings of {@code raftctl doctor} about configurations and fault tolerance. */
 class ConfigurationCheckTest {
     @Test
-    void whoStaysBehindGoesByAnOldConfiguration() {
+    void reportsOutdatedConfiguration() {
         FactsFixture fixture = new FactsFixture()
                 .all(status -> status.setConfigIndex(9))
                 .node("n2", status -> status.setConfigIndex(1));
@@ -21,7 +22,7 @@ class ConfigurationCheckTest {
     }
 
     @Test
-    void aConfigurationThatTravelsIsNone() {
+    void ignoresConfigurationStillReplicating() {
         FactsFixture fixture = new FactsFixture()
                 .at(1, "n1", status -> status.setConfigIndex(9))
                 .at(1, "n3", status -> status.setConfigIndex(12));
@@ -29,20 +30,20 @@ class ConfigurationCheckTest {
     }
 
     @Test
-    void whoHasANewerOneThanTheLeaderGoesByAnother() {
+    void reportsConfigurationNewerThanLeaders() {
         FactsFixture fixture = new FactsFixture().node("n2", status -> status.setConfigIndex(9));
         assertThat(fixture.finding(FindingCode.OTHER_CONFIGURATION).nodes()).containsExactly("n2");
     }
 
     @Test
-    void oneIndexIsOneListOfVoters() {
+    void reportsDifferentVotersAtSameIndex() {
         FactsFixture fixture = new FactsFixture().node("n2", status -> status.removeVoters(2));
         assertThat(fixture.finding(FindingCode.OTHER_CONFIGURATION).message())
                 .contains("lists other voters");
     }
 
     @Test
-    void aChangeMayTakeAMomentAndNoMore() {
+    void reportsJointConfigurationOnlyIfItPersists() {
         FactsFixture fixture = new FactsFixture().all(status -> status.setJoint(true));
         assertThat(fixture.codes()).containsExactly(FindingCode.STAYS_JOINT);
         assertThat(fixture.at(0, "n1", status -> status.setJoint(false)).codes())
@@ -50,7 +51,7 @@ class ConfigurationCheckTest {
     }
 
     @Test
-    void anEvenNumberIsNoted() {
+    void notesEvenNumberOfVoters() {
         FactsFixture fixture = new FactsFixture(4);
         assertThat(fixture.codes()).containsExactly(FindingCode.EVEN_VOTERS);
         assertThat(fixture.finding(FindingCode.EVEN_VOTERS).message())
@@ -59,14 +60,14 @@ class ConfigurationCheckTest {
     }
 
     @Test
-    void oneVoterIsHealthyAndNoted() {
+    void notesSingleVoter() {
         FactsFixture fixture = new FactsFixture(1);
         assertThat(fixture.codes()).containsExactly(FindingCode.SINGLE_VOTER);
         assertThat(DiagnosisVerdict.of(fixture.findings())).isEqualTo(DiagnosisVerdict.HEALTHY);
     }
 
     @Test
-    void withOneMissingTheNextOneEndsIt() {
+    void warnsWhenNextFailureLosesQuorum() {
         assertThat(new FactsFixture(5).silent("n5").codes())
                 .containsExactly(FindingCode.UNREACHABLE);
         assertThat(new FactsFixture(5)

@@ -6,9 +6,10 @@ import io.raftd.protocol.wire.Status;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** Tests the findings of {@code raftctl doctor} about missing connections between members. */
 class ConnectionCheckTest {
     @Test
-    void oneWayIsToldFromBothWays() {
+    void distinguishesOneWayFromTwoWayFailure() {
         FactsFixture fixture = new FactsFixture()
                 .node("n2", status -> status.addProblems("n3: no answer to the call"));
         Finding finding = fixture.finding(FindingCode.NO_CONNECTION);
@@ -31,7 +32,7 @@ class ConnectionCheckTest {
     }
 
     @Test
-    void aMomentWithoutIsNone() {
+    void ignoresBriefDisconnect() {
         FactsFixture fixture = new FactsFixture()
                 .node("n2", status -> status.addProblems("n3: no answer to the call"))
                 .at(0, "n2", Status.Builder::clearProblems);
@@ -39,7 +40,7 @@ class ConnectionCheckTest {
     }
 
     @Test
-    void whoAnswersNobodyIsFoundOnce() {
+    void reportsUnreachableNodeOnlyOnce() {
         FactsFixture fixture = new FactsFixture()
                 .silent("n3")
                 .node("n1", status -> status.addProblems("n3: connection refused"))

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** Tests how {@code raftctl doctor} compares the state digests of replicas. */
 class DigestCheckTest {
     @Test
-    void replicasThatDifferAtOneIndexHaveDiverged() {
+    void reportsDifferentDigestsAtSameIndex() {
         FactsFixture fixture =
                 new FactsFixture().node("n3", status -> status.setStateDigest(0xbad));
         Finding finding = fixture.finding(FindingCode.DIVERGED);
@@ -25,9 +26,9 @@ class DigestCheckTest {
         assertThat(DiagnosisVerdict.of(fixture.findings()).exit()).isEqualTo(9);
     }
 
-    /** Health sees one look, in which the two stand at different indexes. */
+    /** A single poll misses this divergence, because the nodes report different indexes in it. */
     @Test
-    void whatOneToldEarlierIsComparedWithWhatAnotherTellsLater() {
+    void comparesDigestsAcrossPolls() {
         FactsFixture fixture = new FactsFixture(2)
                 .at(1, "n1", status -> status.setDigestIndex(512).setStateDigest(2))
                 .at(0, "n2", status -> status.setDigestIndex(0))
@@ -39,7 +40,7 @@ class DigestCheckTest {
     }
 
     @Test
-    void whoIsAtNoIndexOfAnotherCannotBeCompared() {
+    void notesReplicaWithoutComparableDigest() {
         FactsFixture fixture = new FactsFixture().node("n3", status -> status.setDigestIndex(128));
         assertThat(fixture.codes()).containsExactly(FindingCode.NOT_COMPARED);
         assertThat(fixture.finding(FindingCode.NOT_COMPARED).nodes()).containsExactly("n3");
@@ -48,14 +49,14 @@ class DigestCheckTest {
     }
 
     @Test
-    void aYoungClusterHasNothingToCompare() {
+    void clusterWithoutDigestsNeedsNoComparison() {
         FactsFixture fixture = new FactsFixture().all(status -> status.setDigestIndex(0));
         assertThat(fixture.codes()).isEmpty();
         assertThat(DigestCheck.isComplete(fixture.facts().polls())).isTrue();
     }
 
     @Test
-    void oneNodeHasNobodyToCompareWith() {
+    void singleNodeNeedsNoComparison() {
         assertThat(DigestCheck.isComplete(new FactsFixture(1).facts().polls())).isTrue();
     }
 }

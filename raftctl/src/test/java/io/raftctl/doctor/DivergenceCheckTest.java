@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+/** Tests how {@code raftctl doctor} reports a node whose log contradicts the leader's. */
 class DivergenceCheckTest {
     @Test
-    void aNodeThatContradictsItsLeaderIsNamedWithTheWayOut() {
+    void suggestsReplacingDivergedNode() {
         FactsFixture fixture =
                 new FactsFixture().node("n3", status -> status.addAlarms("DIVERGED"));
         assertThat(fixture.codes()).containsExactly(FindingCode.DIVERGED);
@@ -18,7 +19,7 @@ class DivergenceCheckTest {
     }
 
     @Test
-    void anotherAlarmSaysNothingOfTheHistory() {
+    void otherAlarmsAreNotDivergence() {
         FactsFixture fixture =
                 new FactsFixture().node("n3", status -> status.addAlarms("NO_SPACE"));
         assertThat(fixture.codes()).doesNotContain(FindingCode.DIVERGED);

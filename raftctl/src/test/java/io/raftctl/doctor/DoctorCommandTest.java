@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The verb as a whole, against nodes that answer. */
+/** Tests the output and exit codes of {@code raftctl doctor} against a fake cluster. */
 class DoctorCommandTest {
     private final FakeCluster cluster = new FakeCluster();
 
@@ -37,7 +37,7 @@ class DoctorCommandTest {
         cluster.close();
     }
 
-    /** Whoever is there has time enough to answer, and who is not refuses at once. */
+    /** Uses long timeouts. They cost no time, because stopped nodes refuse connections at once. */
     private Cli cli() {
         return cluster.cli().with("RAFTCTL_TIMEOUT", "30s").with("RAFTCTL_DIAL_TIMEOUT", "15s");
     }
@@ -58,7 +58,7 @@ class DoctorCommandTest {
     }
 
     @Test
-    void aHealthyClusterExitsWith0() {
+    void healthyClusterExitsWith0() {
         Result result = cli().run("doctor", "-o", "wide");
         assertThat(result.exit()).as(result.toString()).isZero();
         assertThat(result.out())
@@ -70,7 +70,7 @@ class DoctorCommandTest {
     }
 
     @Test
-    void aMemberThatIsDownIsFound() {
+    void reportsStoppedMember() {
         cluster.node(3).close();
         Result result = cli().run("doctor");
         assertThat(result.exit()).isEqualTo(5);
@@ -108,7 +108,7 @@ class DoctorCommandTest {
     }
 
     @Test
-    void divergenceHasACodeOfItsOwn() {
+    void divergenceExitsWith9() {
         change("n3", status -> status.setStateDigest(1));
         Result result = cli().run("doctor");
         assertThat(result.exit()).isEqualTo(9);
@@ -118,7 +118,7 @@ class DoctorCommandTest {
     }
 
     @Test
-    void withoutAQuorumItIsUnavailable() {
+    void clusterWithoutQuorumIsUnavailable() {
         cluster.node(2).close();
         cluster.node(3).close();
         Result result = cli().run("doctor", "-o", "json");
@@ -128,7 +128,7 @@ class DoctorCommandTest {
     }
 
     @Test
-    void aLeaderThatServesNoReadsIsFoundAsHealthFindsIt() {
+    void reportsLeaderThatServesNoReads() {
         cluster.on(
                 OpCase.BARRIER,
                 (node, request, body) -> Answer.failed(ErrorCode.NO_QUORUM, "no quorum confirmed"));
@@ -138,7 +138,7 @@ class DoctorCommandTest {
     }
 
     @Test
-    void notesAloneDoNotCount() {
+    void clusterWithOnlyNotesIsHealthy() {
         cluster.start("n4");
         Result result = cli().run("doctor");
         assertThat(result.exit()).as(result.toString()).isZero();
@@ -147,14 +147,14 @@ class DoctorCommandTest {
     }
 
     @Test
-    void aClockThatIsAheadIsFound() {
+    void reportsClockOffset() {
         change("n2", status -> status.setWallTimeMs(System.currentTimeMillis() + 60_000));
         Result result = cli().run("doctor", "-o", "json");
         assertThat(codes(result)).containsExactly("CLOCK_OFFSET");
     }
 
     @Test
-    void journalsAreRead() {
+    void reportsDamagedAndUnreadJournals() {
         cluster.on(
                 OpCase.EVENTS_READ,
                 (node, request, body) -> Answer.of(Response.newBuilder()
@@ -174,9 +174,9 @@ class DoctorCommandTest {
                 .containsExactly("JOURNAL_UNREAD", "JOURNAL_UNREAD", "JOURNAL_UNREAD");
     }
 
-    /** At the third look n3 stands where the others do, with another state. */
+    /** Only the third poll shows n3 at the same index as the others, with a different digest. */
     @Test
-    void itLooksAgainUntilStatesCanBeCompared() {
+    void pollsUntilDigestsAreComparable() {
         AtomicInteger asked = new AtomicInteger();
         cluster.on(OpCase.STATUS, (node, request, body) -> {
             Status.Builder status = node.status();
@@ -192,7 +192,7 @@ class DoctorCommandTest {
     }
 
     @Test
-    void endpointsOfTheCommandLineStayInWhatToTypeNext() {
+    void suggestedCommandKeepsEndpointsOption() {
         change("n3", status -> status.setStateDigest(1));
         String n1 = cluster.node(1).address();
         Result result = cli().run("doctor", "-e", n1);
@@ -200,7 +200,7 @@ class DoctorCommandTest {
     }
 
     @Test
-    void nothingAnsweringIsUnreachable() {
+    void exitsWith3IfNoNodeAnswers() {
         String endpoints = cluster.endpoints();
         cluster.close();
         Result result = new Cli().run("doctor", "-e", endpoints, "--timeout", "500ms");
@@ -210,7 +210,7 @@ class DoctorCommandTest {
     }
 
     @Test
-    void aBadLagIsRefused() {
+    void rejectsInvalidMaxLag() {
         assertThat(cli().run("doctor", "--max-lag", "many").exit()).isEqualTo(2);
         Result negative = cli().run("doctor", "--max-lag", "-1");
         assertThat(negative.exit()).isEqualTo(2);
@@ -218,7 +218,7 @@ class DoctorCommandTest {
     }
 
     @Test
-    void aLagIsTakenOver() {
+    void honorsMaxLagOption() {
         change("n1", status -> {
             status.getPeersBuilder(1).setMatchIndex(100);
             return status;

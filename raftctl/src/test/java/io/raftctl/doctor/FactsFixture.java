@@ -24,8 +24,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster that n1 leads in term 7, looked at twice, a second apart. It is healthy until told
- * otherwise.
+ * Builds the input for tests of {@code raftctl doctor} and runs the checks on it.
+ *
+ * <p>The fixture starts as a healthy cluster that n1 leads in term 7, polled twice, one second
+ * apart. Tests then modify it to introduce problems.
  */
 final class FactsFixture {
     static final long NOW_MS = 1_700_000_000_000L;
@@ -38,10 +40,9 @@ final class FactsFixture {
     private final List<NodeEvent> events = new ArrayList<>();
     private final List<CollectedEvents.Unread> unread = new ArrayList<>();
     private final Map<String, List<String>> flaws = new HashMap<>();
-    private @Nullable Reason more;
+    private @Nullable Reason extraReason;
     private long maxLag = 10_000;
 
-    /** With so many voters. */
     FactsFixture(int voters) {
         List<String> ids = new ArrayList<>();
         for (int i = 1; i <= voters; i++) {
@@ -116,7 +117,7 @@ final class FactsFixture {
                 .build();
     }
 
-    /** The node tells something else at that look; 0 is the first. */
+    /** Changes a node's status in one poll. The first poll is 0. */
     FactsFixture at(int poll, String id, Consumer<Status.Builder> change) {
         Sighting sighting = requireNonNull(polls.get(poll).get(id), id);
         Status.Builder changed = requireNonNull(sighting.status(), id).toBuilder();
@@ -125,18 +126,18 @@ final class FactsFixture {
         return this;
     }
 
-    /** The node tells something else, at both looks. */
+    /** Changes a node's status in both polls. */
     FactsFixture node(String id, Consumer<Status.Builder> change) {
         return at(0, id, change).at(1, id, change);
     }
 
-    /** All nodes do. */
+    /** Changes every node's status in both polls. */
     FactsFixture all(Consumer<Status.Builder> change) {
         List.copyOf(polls.get(0).keySet()).forEach(id -> node(id, change));
         return this;
     }
 
-    /** What the leader says of a follower, at that look. */
+    /** Changes the leader's report about a follower in one poll. */
     FactsFixture peer(int poll, String id, Consumer<PeerStatus.Builder> change) {
         return at(poll, "n1", leader -> {
             for (PeerStatus.Builder peer : leader.getPeersBuilderList()) {
@@ -147,25 +148,25 @@ final class FactsFixture {
         });
     }
 
-    /** What the leader says of a follower. */
+    /** Changes the leader's report about a follower in both polls. */
     FactsFixture peer(String id, Consumer<PeerStatus.Builder> change) {
         return peer(0, id, change).peer(1, id, change);
     }
 
-    /** The node does not answer any more. */
+    /** Makes the node unreachable in both polls. */
     FactsFixture silent(String id) {
         String address = member(id).getAddress();
         polls.forEach(poll -> poll.put(id, Sighting.failed(address, "connection refused")));
         return this;
     }
 
-    /** Another one that answers at an address. */
+    /** Adds a node that answers, without adding it to the configuration. */
     FactsFixture nonMember(String key, Status status) {
         polls.forEach(poll -> poll.put(key, Sighting.answered(status.getAddress(), status, 0)));
         return this;
     }
 
-    /** A learner, as all know. */
+    /** Adds a running learner to every node's configuration. */
     FactsFixture learner(String id) {
         MemberInfo learner = member(id).toBuilder().setVoter(false).build();
         all(status -> status.addLearners(learner));
@@ -204,7 +205,7 @@ final class FactsFixture {
     }
 
     FactsFixture healthReason(Reason reason) {
-        more = reason;
+        extraReason = reason;
         return this;
     }
 
@@ -223,7 +224,8 @@ final class FactsFixture {
             ClusterView view = ClusterView.of(List.copyOf(sightings.values()), maxLag);
             boolean last = all.size() == polls.size() - 1;
             all.add(new TimedView(
-                    1_000L * all.size(), last && more != null ? view.with(more) : view));
+                    1_000L * all.size(),
+                    last && extraReason != null ? view.with(extraReason) : view));
         }
         List<ClockOffset> clocks = new ArrayList<>();
         offsets.forEach((id, offset) ->
@@ -232,7 +234,7 @@ final class FactsFixture {
                 NOW_MS, all, clocks, new CollectedEvents(events, unread, flaws), maxLag);
     }
 
-    /** What all checks find; what each says to type next is a command line. */
+    /** Runs all checks, and asserts that every suggested command parses. */
     List<Finding> findings() {
         List<Finding> findings = Diagnosis.of(facts()).findings();
         for (Finding finding : findings) {
@@ -243,12 +245,12 @@ final class FactsFixture {
         return findings;
     }
 
-    /** The codes of what all checks find. */
+    /** Returns the codes of all findings. */
     List<FindingCode> codes() {
         return findings().stream().map(Finding::code).toList();
     }
 
-    /** The one finding with that code. */
+    /** Asserts that exactly one finding has the code, and returns it. */
     Finding finding(FindingCode code) {
         List<Finding> all =
                 findings().stream().filter(found -> found.code() == code).toList();

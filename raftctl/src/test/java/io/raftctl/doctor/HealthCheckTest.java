@@ -10,19 +10,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+/** Tests how {@code raftctl doctor} turns the problems of {@code raftctl health} into findings. */
 class HealthCheckTest {
     @Test
-    void aHealthyClusterHasNone() {
+    void healthyClusterHasNoFindings() {
         assertThat(new FactsFixture().view().reasons()).isEmpty();
         assertThat(new FactsFixture().findings()).isEmpty();
     }
 
-    /** Whatever the reason, it is a finding of that name, and the verdict is as bad as health's. */
+    /** The finding has the reason's name, and both commands reach the same verdict. */
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
             names = {"DIVERGED", "OTHER_CLUSTER"})
-    void whatHealthComplainsOfIsAFinding(Reason.Code code) {
+    void everyHealthReasonBecomesFinding(Reason.Code code) {
         FactsFixture fixture = new FactsFixture().healthReason(new Reason(code, "n2", "it is so"));
         Finding finding = fixture.finding(FindingCode.valueOf(code.name()));
         assertThat(finding.nodes()).containsExactly("n2");
@@ -33,7 +34,7 @@ class HealthCheckTest {
     }
 
     @Test
-    void whoDoesNotAnswerIsNamedWithThoseThatCannotReachItEither() {
+    void unreachableFindingListsDisconnectedPeers() {
         FactsFixture fixture = new FactsFixture().silent("n3").node("n2", status -> {
             status.addProblems("n3: connection refused");
         });
@@ -49,7 +50,7 @@ class HealthCheckTest {
     }
 
     @Test
-    void withoutAQuorumThoseWhoAreMissingAreNamed() {
+    void noQuorumFindingListsMissingVoters() {
         Finding finding =
                 new FactsFixture().silent("n2").silent("n3").finding(FindingCode.NO_QUORUM);
         assertThat(finding.evidence())
@@ -60,7 +61,7 @@ class HealthCheckTest {
     }
 
     @Test
-    void whoIsCutOffIsToBeAskedItself() {
+    void suggestsLocalHealthForCutOffMember() {
         FactsFixture fixture = new FactsFixture()
                 .peer("n2", peer -> peer.setRecentlyActive(false).setLastContactMs(4000));
         Finding finding = fixture.finding(FindingCode.CUT_OFF);
@@ -70,7 +71,7 @@ class HealthCheckTest {
     }
 
     @Test
-    void whoLagsIsNamedWithHowMuch() {
+    void laggingFindingIncludesLag() {
         FactsFixture fixture = new FactsFixture()
                 .maxLag(10)
                 .peer(0, "n3", peer -> peer.setMatchIndex(100))
@@ -83,7 +84,7 @@ class HealthCheckTest {
     }
 
     @Test
-    void anAlarmComesWithWhatIsLeftOfTheDisk() {
+    void alarmFindingIncludesFreeDiskSpace() {
         FactsFixture fixture =
                 new FactsFixture().node("n2", status -> status.addAlarms("NO_SPACE"));
         Finding finding = fixture.finding(FindingCode.ALARM);
@@ -94,15 +95,15 @@ class HealthCheckTest {
     }
 
     @Test
-    void whoRebuildsItsLogIsWaitedFor() {
+    void reportsRebuildingMember() {
         FactsFixture fixture =
                 new FactsFixture().node("n2", status -> status.setState("rebuilding"));
         assertThat(fixture.codes()).containsExactly(FindingCode.REBUILDING);
     }
 
-    /** Its vote would be the second of three, and it gets the log only from a leader. */
+    /** An election needs the vote of n2, but n2 cannot vote until a leader has sent it the log. */
     @Test
-    void whenTooFewOthersAreLeftForARebuildTheWayOutIsNamed() {
+    void suggestsRecoveryWhenRebuildBlocksElection() {
         FactsFixture fixture = new FactsFixture()
                 .all(status -> status.clearLeader().clearPeers().setRole("precandidate"))
                 .node("n2", status -> status.setState("rebuilding"))
@@ -115,7 +116,7 @@ class HealthCheckTest {
     }
 
     @Test
-    void whoLostItsDiskIsToBeReplacedAndNotWaitedFor() {
+    void suggestsReplacingMemberThatLostItsDisk() {
         FactsFixture fixture =
                 new FactsFixture().silent("n3").nonMember("wiped", NonMemberCheckTest.wiped("n3"));
         assertThat(fixture.finding(FindingCode.UNREACHABLE).next())
@@ -123,7 +124,7 @@ class HealthCheckTest {
     }
 
     @Test
-    void aClusterThatIsNotFormedIsUnavailable() {
+    void unformedClusterIsUnavailable() {
         FactsFixture fixture = new FactsFixture()
                 .all(status -> status.clear()
                         .setNode("n1")
@@ -138,7 +139,7 @@ class HealthCheckTest {
     }
 
     @Test
-    void theAnswersAreThoseOfTheLastLook() {
+    void usesAnswersOfLastPoll() {
         FactsFixture fixture = new FactsFixture().at(0, "n2", Status.Builder::clearLeader);
         assertThat(fixture.facts().members())
                 .extracting(Answer::name)

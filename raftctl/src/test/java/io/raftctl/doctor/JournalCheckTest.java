@@ -6,10 +6,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/** Tests the findings that {@code raftctl doctor} derives from the nodes' event journals. */
 class JournalCheckTest {
     private static final long MINUTE_MS = 60_000;
 
-    /** The leader falls silent so many times, the last time a minute ago, a minute apart. */
+    /** Builds a history with one leader failure per minute, ending a minute ago. */
     private static FactsFixture elections(int times) {
         FactsFixture fixture = new FactsFixture();
         for (int i = 0; i < times; i++) {
@@ -29,7 +30,7 @@ class JournalCheckTest {
     }
 
     @Test
-    void leadersThatComeAndGoAreUnstable() {
+    void reportsFrequentLeaderChanges() {
         FactsFixture fixture = elections(4);
         assertThat(fixture.codes()).containsExactly(FindingCode.UNSTABLE_LEADERSHIP);
         Finding finding = fixture.finding(FindingCode.UNSTABLE_LEADERSHIP);
@@ -41,7 +42,7 @@ class JournalCheckTest {
     }
 
     @Test
-    void onlyTheLastTenMinutesCount() {
+    void ignoresLeaderChangesOlderThanTenMinutes() {
         FactsFixture fixture = elections(4);
         ClusterFacts facts = fixture.facts();
         ClusterFacts later = new ClusterFacts(
@@ -55,7 +56,7 @@ class JournalCheckTest {
     }
 
     @Test
-    void aFaultOfADiskIsTold() {
+    void reportsDiskFaultsOfLastHour() {
         FactsFixture fixture = new FactsFixture()
                 .event("n2", 61 * MINUTE_MS, 7, "storage_fault", Map.of("kind", "failed"));
         assertThat(fixture.codes()).isEmpty();
@@ -76,7 +77,7 @@ class JournalCheckTest {
     }
 
     @Test
-    void anEventIsAsOldAsItsNodesClockSays() {
+    void correctsEventAgeForClockOffset() {
         FactsFixture fixture = new FactsFixture()
                 .clock("n1", -600_000, 1)
                 .clock("n2", -600_000, 1)
@@ -87,7 +88,7 @@ class JournalCheckTest {
     }
 
     @Test
-    void aJournalThatIsNotReadIsNamedUnlessItsNodeIsDown() {
+    void reportsUnreadJournalUnlessNodeIsDown() {
         assertThat(new FactsFixture()
                         .unread("n3 (127.0.0.1:7003)", "no answer in time")
                         .codes())
@@ -102,7 +103,7 @@ class JournalCheckTest {
     }
 
     @Test
-    void aJournalWithAFlawIsNamed() {
+    void reportsDamagedJournal() {
         FactsFixture fixture = new FactsFixture().flaws("n3", "9 bytes of a file are damaged");
         assertThat(fixture.codes()).containsExactly(FindingCode.JOURNAL_FLAWED);
         assertThat(fixture.finding(FindingCode.JOURNAL_FLAWED).nodes()).containsExactly("n3");

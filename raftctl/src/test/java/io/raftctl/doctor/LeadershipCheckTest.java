@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** Tests the findings of {@code raftctl doctor} about disagreement on the leader or the term. */
 class LeadershipCheckTest {
     @Test
-    void aTermWithTwoLeadersIsTheWorst() {
+    void twoLeadersInOneTermCountAsDivergence() {
         FactsFixture fixture = new FactsFixture()
                 .at(1, "n3", status -> status.setRole("leader").setLeader("n3"));
         Finding finding = fixture.finding(FindingCode.TWO_LEADERS);
@@ -18,15 +19,14 @@ class LeadershipCheckTest {
         assertThat(verdict.exit()).isEqualTo(9);
     }
 
-    /** Even when nobody says so at one time. */
     @Test
-    void aTermHasOneLeaderWheneverItIsAsked() {
+    void detectsSecondLeaderNamedInEarlierPoll() {
         FactsFixture fixture = new FactsFixture().at(0, "n2", status -> status.setLeader("n3"));
         assertThat(fixture.finding(FindingCode.TWO_LEADERS).nodes()).containsExactly("n1", "n3");
     }
 
     @Test
-    void leadersOfDifferentTermsAreTheOldOneAndTheNew() {
+    void reportsLeaderOfOlderTerm() {
         FactsFixture fixture = new FactsFixture()
                 .node("n1", status -> status.setTerm(6))
                 .node("n2", status -> status.setRole("leader").setLeader("n2"))
@@ -39,7 +39,7 @@ class LeadershipCheckTest {
     }
 
     @Test
-    void whoFollowsAnotherLeaderIsInAnotherTerm() {
+    void reportsFollowerInDifferentTerm() {
         FactsFixture fixture =
                 new FactsFixture().node("n3", status -> status.setTerm(5).setLeader("n2"));
         Finding finding = fixture.finding(FindingCode.OTHER_TERM);
@@ -52,7 +52,7 @@ class LeadershipCheckTest {
     }
 
     @Test
-    void whoKnowsNoLeaderIsToBeAskedWhy() {
+    void reportsMemberThatKnowsNoLeader() {
         FactsFixture fixture = new FactsFixture()
                 .at(1, "n3", status -> status.clearLeader().setRole("precandidate"));
         assertThat(fixture.codes()).containsExactly(FindingCode.KNOWS_NO_LEADER);
@@ -61,7 +61,7 @@ class LeadershipCheckTest {
     }
 
     @Test
-    void aTermThatRisesMeansElections() {
+    void reportsRisingTerm() {
         FactsFixture fixture = new FactsFixture();
         for (String id : List.of("n1", "n2", "n3")) {
             fixture.at(0, id, status -> status.setTerm(5));

@@ -6,12 +6,14 @@ import io.raftd.protocol.wire.Faults;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Disks, clocks, versions, and faults put into them. */
+/**
+ * Tests the findings of {@code raftctl doctor} about disks, clocks, versions and injected faults.
+ */
 class MachineChecksTest {
     private static final long MIB = 1 << 20;
 
     @Test
-    void aDiskNeedsRoomForTheLogAgainAndASnapshot() {
+    void requiresFreeSpaceOfLogSizePlusReserve() {
         FactsFixture fixture = new FactsFixture()
                 .node("n2", status -> status.setLogBytes(100 * MIB).setDiskFreeBytes(612 * MIB));
         assertThat(fixture.codes()).isEmpty();
@@ -23,7 +25,7 @@ class MachineChecksTest {
     }
 
     @Test
-    void aForceThatTakesLongerThanAHeartbeatIsSlow() {
+    void reportsFsyncSlowerThanHeartbeat() {
         FactsFixture fixture =
                 new FactsFixture().node("n3", status -> status.setForceP99Us(100_000));
         assertThat(fixture.codes()).isEmpty();
@@ -36,7 +38,7 @@ class MachineChecksTest {
     }
 
     @Test
-    void aClockThatIsAheadOfTheOthersIsFound() {
+    void reportsClockAheadOfOthers() {
         FactsFixture fixture = new FactsFixture()
                 .clock("n1", 5000, 10)
                 .clock("n2", 5003, 10)
@@ -50,15 +52,15 @@ class MachineChecksTest {
     }
 
     @Test
-    void ofTwoClocksNobodyKnowsWhichIsRight() {
+    void namesBothNodesWhenOnlyTwoClocksExist() {
         FactsFixture fixture = new FactsFixture(2).clock("n1", 0, 1).clock("n2", -900, 1);
         assertThat(fixture.finding(FindingCode.CLOCK_OFFSET).message())
                 .startsWith("the clock of n1 is 900 ms ahead of that of n2");
     }
 
-    /** A request that took long says little of the time. */
+    /** A slow round trip makes the measured offset less precise. */
     @Test
-    void theRoundTripIsAllowedFor() {
+    void clockCheckAllowsForMeasurementError() {
         assertThat(new FactsFixture().clock("n3", 600, 100).codes()).isEmpty();
         assertThat(new FactsFixture().clock("n3", 603, 100).codes())
                 .containsExactly(FindingCode.CLOCK_OFFSET);
@@ -67,7 +69,7 @@ class MachineChecksTest {
     }
 
     @Test
-    void membersShouldRunOneVersion() {
+    void reportsMixedVersions() {
         FactsFixture fixture = new FactsFixture().node("n2", status -> status.setVersion("0.2.0"));
         assertThat(fixture.codes()).containsExactly(FindingCode.VERSIONS_DIFFER);
         assertThat(fixture.finding(FindingCode.VERSIONS_DIFFER).evidence())
@@ -75,7 +77,7 @@ class MachineChecksTest {
     }
 
     @Test
-    void thatFaultsCanBePutIntoNodesIsNoted() {
+    void notesEnabledFaultInjection() {
         FactsFixture fixture =
                 new FactsFixture().all(status -> status.setFaults(Faults.getDefaultInstance()));
         assertThat(fixture.codes()).containsExactly(FindingCode.FAULT_INJECTION);
@@ -85,7 +87,7 @@ class MachineChecksTest {
     }
 
     @Test
-    void faultsInForceAreToBeHealed() {
+    void suggestsHealingActiveFaults() {
         Faults.Builder faults = Faults.newBuilder().setForceDelayMs(50);
         faults.addLinksBuilder().setNode("n1").setDropSent(true);
         faults.addLinksBuilder().setNode("n3").setDropReceived(true).setDelayMs(20);

@@ -7,6 +7,7 @@ import io.raftd.protocol.wire.Status;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
+/** Tests the findings of {@code raftctl doctor} about nodes that answer but are not members. */
 class NonMemberCheckTest {
     private static Status.Builder nonMember(String id, int life, String state) {
         return Status.newBuilder()
@@ -16,7 +17,7 @@ class NonMemberCheckTest {
                 .setState(state);
     }
 
-    /** The node with an empty disk in place of its own. */
+    /** Returns the status of a node that restarted with an empty disk. */
     static Status wiped(String id) {
         return nonMember(id, 2, "waiting")
                 .setHint("n1 does not know this directory")
@@ -24,7 +25,7 @@ class NonMemberCheckTest {
     }
 
     @Test
-    void aMemberOnAnotherDiskIsToTakeItsOwnPlace() {
+    void suggestsReplacingMemberThatLostItsDisk() {
         FactsFixture fixture = new FactsFixture().silent("n3").nonMember("wiped", wiped("n3"));
         Finding finding = fixture.finding(FindingCode.LOST_DISK);
         assertThat(finding.nodes()).containsExactly("n3");
@@ -35,13 +36,13 @@ class NonMemberCheckTest {
     }
 
     @Test
-    void whileTheMemberAnswersTheOtherOnlyWaits() {
+    void duplicateOfReachableMemberIsOnlyWaiting() {
         FactsFixture fixture = new FactsFixture().nonMember("other", wiped("n3"));
         assertThat(fixture.codes()).containsExactly(FindingCode.WAITING);
     }
 
     @Test
-    void whoWaitsSaysForWhat() {
+    void suggestsAddingWaitingNode() {
         FactsFixture fixture = new FactsFixture()
                 .nonMember(
                         "n4",
@@ -53,7 +54,7 @@ class NonMemberCheckTest {
     }
 
     @Test
-    void aNodeOfAnotherClusterIsNamed() {
+    void reportsNodeOfAnotherCluster() {
         UUID other = new UUID(6, 6);
         Status status =
                 nonMember("n9", 1, "member").setCluster(Uuids.bytes(other)).build();
@@ -64,7 +65,7 @@ class NonMemberCheckTest {
     }
 
     @Test
-    void aNodeOfThisClusterThatIsNotListedIsNamed() {
+    void reportsUnlistedNodeOfThisCluster() {
         Status status =
                 nonMember("n9", 1, "member").setCluster(FactsFixture.CLUSTER).build();
         assertThat(new FactsFixture().nonMember("n9", status).codes())
@@ -72,7 +73,7 @@ class NonMemberCheckTest {
     }
 
     @Test
-    void whoWasRemovedShouldRunNoMore() {
+    void reportsRemovedNodeStillRunning() {
         Status status =
                 nonMember("n9", 1, "member").setCluster(FactsFixture.CLUSTER).build();
         FactsFixture fixture = new FactsFixture().nonMember("n9", status).all(each -> {

@@ -6,6 +6,7 @@ import io.raftd.protocol.wire.SnapshotTransfer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** Tests the findings of {@code raftctl doctor} about slow or stalled replication. */
 class ReplicationCheckTest {
     private static SnapshotTransfer transfer(long done) {
         return SnapshotTransfer.newBuilder()
@@ -16,7 +17,7 @@ class ReplicationCheckTest {
     }
 
     @Test
-    void whoTakesNoEntriesIsStalled() {
+    void laggingMemberWithoutProgressIsStalled() {
         FactsFixture fixture = new FactsFixture().peer("n3", peer -> peer.setMatchIndex(250));
         assertThat(fixture.codes()).containsExactly(FindingCode.STALLED);
         Finding finding = fixture.finding(FindingCode.STALLED);
@@ -26,7 +27,7 @@ class ReplicationCheckTest {
     }
 
     @Test
-    void whoTakesSomeIsNot() {
+    void memberWithProgressIsNotStalled() {
         FactsFixture fixture = new FactsFixture()
                 .peer(0, "n3", peer -> peer.setMatchIndex(250))
                 .peer(1, "n3", peer -> peer.setMatchIndex(251));
@@ -34,14 +35,14 @@ class ReplicationCheckTest {
     }
 
     @Test
-    void entriesThatCameJustNowAreNotMissedYet() {
+    void ignoresEntriesAppendedAfterFirstPoll() {
         FactsFixture fixture = new FactsFixture().at(1, "n1", leader -> leader.setLastIndex(400));
         assertThat(fixture.codes()).isEmpty();
     }
 
-    /** What another leader knew of it says nothing. */
+    /** Match indexes from different terms cannot be compared. */
     @Test
-    void underANewLeaderAllBeginAnew() {
+    void reportsNoStallAcrossTermChange() {
         FactsFixture fixture = new FactsFixture().peer("n3", peer -> peer.setMatchIndex(250));
         for (String id : List.of("n1", "n2", "n3")) {
             fixture.at(0, id, status -> status.setTerm(6));
@@ -50,7 +51,7 @@ class ReplicationCheckTest {
     }
 
     @Test
-    void aTransferMustMove() {
+    void reportsStalledSnapshotTransfer() {
         FactsFixture fixture = new FactsFixture()
                 .peer("n3", peer -> peer.setMatchIndex(0).setTransfer(transfer(300)));
         assertThat(fixture.codes()).containsExactly(FindingCode.TRANSFER_STALLED);
@@ -63,7 +64,7 @@ class ReplicationCheckTest {
     }
 
     @Test
-    void aLearnerFarBehindIsNotedWhileItComesNearer() {
+    void notesLaggingLearnerThatMakesProgress() {
         FactsFixture fixture = new FactsFixture()
                 .learner("n4")
                 .maxLag(100)
@@ -78,7 +79,7 @@ class ReplicationCheckTest {
     }
 
     @Test
-    void contactThatIsLateTwiceIsLate() {
+    void reportsContactOnlyIfLateInBothPolls() {
         FactsFixture fixture = new FactsFixture().peer("n2", peer -> peer.setLastContactMs(700));
         assertThat(fixture.codes()).containsExactly(FindingCode.LATE_CONTACT);
         assertThat(fixture.peer(0, "n2", peer -> peer.setLastContactMs(90)).codes())
@@ -86,7 +87,7 @@ class ReplicationCheckTest {
     }
 
     @Test
-    void whatWasCommittedASecondAgoShouldBeApplied() {
+    void reportsEntriesUnappliedAfterOneSecond() {
         FactsFixture fixture = new FactsFixture()
                 .node("n2", status -> status.setAppliedIndex(200))
                 .at(1, "n3", status -> status.setCommitIndex(900));

@@ -7,8 +7,9 @@ import io.raftd.protocol.wire.Status;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** Tests the findings of {@code raftctl doctor} about voters that share a host. */
 class SharedHostCheckTest {
-    /** The voters at those addresses, in their order. */
+    /** Builds a cluster with one voter at each address, starting with n1. */
     private static FactsFixture at(String... addresses) {
         return new FactsFixture(addresses.length).all(status -> {
             for (int i = 0; i < addresses.length; i++) {
@@ -26,7 +27,7 @@ class SharedHostCheckTest {
     }
 
     @Test
-    void aHostThatHoldsTheQuorumIsFound() {
+    void warnsIfQuorumDependsOnOneHost() {
         FactsFixture fixture = at("10.0.0.1:7001", "10.0.0.2:7001", "10.0.0.1:7002");
         assertThat(fixture.codes()).containsExactly(FindingCode.HOST_HOLDS_QUORUM);
         Finding finding = fixture.finding(FindingCode.HOST_HOLDS_QUORUM);
@@ -37,14 +38,14 @@ class SharedHostCheckTest {
     }
 
     @Test
-    void aSharedHostThatCanBeMissedIsNoted() {
+    void notesSharedHostIfQuorumSurvivesItsLoss() {
         FactsFixture fixture = at("a:1", "b:1", "c:1", "d:1", "A:2");
         assertThat(fixture.codes()).containsExactly(FindingCode.SHARED_HOST);
         assertThat(fixture.finding(FindingCode.SHARED_HOST).nodes()).isEqualTo(List.of("n1", "n5"));
     }
 
     @Test
-    void hostsOfTheirOwnAndLoopbackAreNotWorthAWord() {
+    void ignoresSeparateHostsAndLoopback() {
         assertThat(at("a:1", "b:1", "[fe80::1]:1").codes()).isEmpty();
         assertThat(at("[::1]:1", "[::1]:2", "[::1]:3").codes()).isEmpty();
         assertThat(at("localhost:1", "localhost:2", "localhost:3").codes()).isEmpty();

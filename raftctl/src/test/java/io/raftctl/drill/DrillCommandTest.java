@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What can be told without starting a process. */
+/** Tests the arguments, help and output of {@code raftctl drill} without starting any process. */
 class DrillCommandTest {
     private static final Drill SPLIT_BRAIN = Drill.all().get(0);
 
@@ -34,7 +34,7 @@ class DrillCommandTest {
                 SPLIT_BRAIN, new Output(out, format, new TextStyle(false, true, false)));
     }
 
-    /** Forgets what it acknowledged. */
+    /** A cluster that loses every acknowledged write. */
     private static final class Forgetful extends ModelCluster {
         Forgetful() {
             super(SPLIT_BRAIN.setup());
@@ -47,7 +47,7 @@ class DrillCommandTest {
     }
 
     @Test
-    void theListHasAllThatThereAre() {
+    void listsAllDrills() {
         Result list = new Cli().run("drill", "list", "-o", "json");
         assertThat(list.json().getAsJsonArray("drills")).hasSize(Drill.all().size());
         assertThat(new Cli().run("drill", "list").out().lines())
@@ -57,7 +57,7 @@ class DrillCommandTest {
     }
 
     @Test
-    void eachHasHelpOfItsOwn() {
+    void everyDrillHasHelp() {
         for (Drill drill : Drill.all()) {
             Result help = new Cli().run("drill", drill.name(), "--help");
             assertThat(help.exit()).isZero();
@@ -79,14 +79,14 @@ class DrillCommandTest {
                 "earthquake | Unmatched argument",
                 "split-brain | start raftctl by its launcher"
             })
-    void misuseIsRefused(String words, String reason) {
+    void rejectsInvalidArguments(String words, String reason) {
         Result result = new Cli().run(("drill " + words).split(" ", -1));
         assertThat(result.exit()).as(words).isEqualTo(2);
         assertThat(result.err()).contains(reason);
     }
 
     @Test
-    void aPlaygroundOfSomebodyIsLeftAlone(@TempDir Path dir) throws IOException {
+    void refusesDirectoryOfExistingPlayground(@TempDir Path dir) throws IOException {
         Files.writeString(dir.resolve("playground.properties"), "format=1\nports=17001\n");
         Result result = new Cli().run("drill", "split-brain", "--dir", dir.toString());
         assertThat(result.exit()).isEqualTo(6);
@@ -94,7 +94,7 @@ class DrillCommandTest {
     }
 
     @Test
-    void aFalseClaimIsNamedAndEndsTheDrill() {
+    void falseClaimStopsDrillAndIsNamed() {
         Failure failure = catchThrowableOfType(
                 Failure.class, () -> session(OutputFormat.TABLE).run(new Forgetful()));
         assertThat(failure.code().exit()).isEqualTo(1);
@@ -114,7 +114,7 @@ class DrillCommandTest {
     }
 
     @Test
-    void scriptsGetAnObjectForEachStep() {
+    void jsonlHasOneObjectPerStep() {
         session(OutputFormat.JSONL).run(new ModelCluster(SPLIT_BRAIN.setup()));
         JsonObject second = JsonParser.parseString(
                         out.toString(UTF_8).lines().toList().get(1))
@@ -137,7 +137,7 @@ class DrillCommandTest {
     }
 
     @Test
-    void aDocumentIsWholeEvenWhenTheDrillFails() {
+    void jsonIsCompleteEvenIfDrillFails() {
         assertThatThrownBy(() -> session(OutputFormat.JSON).run(new Forgetful()))
                 .isInstanceOf(Failure.class);
         JsonObject document = JsonParser.parseString(out.toString(UTF_8)).getAsJsonObject();

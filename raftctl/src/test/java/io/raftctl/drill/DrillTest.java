@@ -15,12 +15,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Drills on a cluster in memory: a sound one bears every claim out, and a bad one is found out. */
+/**
+ * Runs the drills on in-memory clusters. A correct cluster must pass every step, and a faulty
+ * cluster must fail the step that checks for its fault.
+ */
 class DrillTest {
-    private final List<StepResult> told = new ArrayList<>();
+    private final List<StepResult> results = new ArrayList<>();
 
     private void run(Drill drill, DrillCluster cluster) {
-        drill.run(cluster, new DrillRunner(told::add));
+        drill.run(cluster, new DrillRunner(results::add));
     }
 
     static Stream<Drill> drills() {
@@ -29,11 +32,11 @@ class DrillTest {
 
     @ParameterizedTest
     @MethodSource("drills")
-    void aSoundClusterBearsEveryClaimOut(Drill drill) {
+    void correctClusterSatisfiesEveryClaim(Drill drill) {
         run(drill, new ModelCluster(drill.setup()));
-        assertThat(told).hasSizeGreaterThan(4).allMatch(StepResult::holds);
-        assertThat(told).extracting(StepResult::claim).doesNotHaveDuplicates();
-        assertThat(told)
+        assertThat(results).hasSizeGreaterThan(4).allMatch(StepResult::holds);
+        assertThat(results).extracting(StepResult::claim).doesNotHaveDuplicates();
+        assertThat(results)
                 .last()
                 .extracting(StepResult::claim)
                 .isEqualTo("nothing-acknowledged-is-lost");
@@ -41,7 +44,7 @@ class DrillTest {
 
     @ParameterizedTest
     @MethodSource("drills")
-    void oneThatLosesAWriteIsFoundOut(Drill drill) {
+    void detectsLostWrite(Drill drill) {
         DrillCluster forgetful = new ModelCluster(drill.setup()) {
             @Override
             public ClientReply get(String key) {
@@ -65,27 +68,27 @@ class DrillTest {
                 "only-the-uncommitted-is-cut",
                 "nothing-acknowledged-is-lost"
             })
-    void eachClaimOfSplitBrainFailsByName(String claim) {
+    void everySplitBrainClaimDetectsItsFault(String claim) {
         FailedClaim failed = catchThrowableOfType(
                 FailedClaim.class, () -> run(Drill.all().get(0), new FaultyCluster(claim)));
         assertThat(failed).hasMessageStartingWith("claim " + claim + " is false: ");
-        assertThat(told).last().matches(step -> step.claim().equals(claim) && !step.holds());
-        assertThat(told.subList(0, told.size() - 1)).allMatch(StepResult::holds);
+        assertThat(results).last().matches(step -> step.claim().equals(claim) && !step.holds());
+        assertThat(results.subList(0, results.size() - 1)).allMatch(StepResult::holds);
     }
 
     @Test
-    void aClaimForWhichNothingWasSeenIsNone() {
-        DrillRunner runner = new DrillRunner(told::add);
+    void rejectsStepWithoutEvidence() {
+        DrillRunner runner = new DrillRunner(results::add);
         IllegalArgumentException e = catchThrowableOfType(
                 IllegalArgumentException.class,
                 () -> runner.step("empty", "does nothing", "all is well", evidence -> {}));
         assertThat(e).hasMessage("nothing was seen for claim empty");
     }
 
-    /** Sound, but for one thing, which makes one claim of the drill false. */
+    /** A cluster with one fault, which makes the given claim of the split-brain drill false. */
     private static final class FaultyCluster extends ModelCluster {
         private final String claim;
-        private @Nullable LogLine stranded;
+        private @Nullable LogLine uncommitted;
 
         FaultyCluster(String claim) {
             super(SplitBrainDrill.SETUP);
@@ -113,7 +116,7 @@ class DrillTest {
         public ClientReply putAt(String node, String key, String value, Duration timeout) {
             ClientReply reply = super.putAt(node, key, value, timeout);
             if (key.equals("split/old")) {
-                stranded = entry(node, probe().get(0).lastIndex());
+                uncommitted = entry(node, probe().get(0).lastIndex());
                 return breaks("no-false-answer") ? reply(ErrorCode.OK, "") : reply;
             }
             boolean lost = key.equals("split/new") && breaks("majority-goes-on");
@@ -126,7 +129,7 @@ class DrillTest {
         }
 
         private NodeReport falsified(NodeReport r) {
-            boolean commits = stranded != null && breaks("old-leader-cannot-commit");
+            boolean commits = uncommitted != null && breaks("old-leader-cannot-commit");
             boolean strayed = r.id().equals("n5") && breaks("elected-by-a-majority");
             return new NodeReport(
                     r.id(),
@@ -148,11 +151,11 @@ class DrillTest {
 
         @Override
         public @Nullable LogLine entry(String node, long index) {
-            boolean kept = stranded != null
-                    && stranded.index() == index
+            boolean kept = uncommitted != null
+                    && uncommitted.index() == index
                     && node.equals("n2")
                     && breaks("only-the-uncommitted-is-cut");
-            return kept ? stranded : super.entry(node, index);
+            return kept ? uncommitted : super.entry(node, index);
         }
 
         @Override

@@ -13,8 +13,10 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster as it should be, in memory: what takes time happens while somebody waits for it. Logs
- * are copied as a whole, and whoever has a majority has committed all that it has.
+ * An in-memory model of a correct Raft cluster, for testing drills.
+ *
+ * <p>The model has no clock. Elections and timeouts happen when a drill sends a request or waits
+ * for a condition. Replication copies the whole log, and a leader with a majority commits at once.
  */
 class ModelCluster implements DrillCluster {
     private static final int MAX_POLLS = 10;
@@ -53,7 +55,7 @@ class ModelCluster implements DrillCluster {
         }
     }
 
-    /** Whose founders are up, and hear each other. */
+    /** Creates a cluster whose initial voters are running and connected. */
     ModelCluster(DrillSetup setup) {
         for (int i = 1; i <= setup.nodes(); i++) {
             nodes.put("n" + i, new Node("n" + i));
@@ -90,7 +92,7 @@ class ModelCluster implements DrillCluster {
         return newest;
     }
 
-    /** Majorities elect a leader where they have none, and copy its log. */
+    /** Elects a leader in the majority group if necessary, and replicates the leader's log. */
     private void settle() {
         for (int number = 0; number < nodes.size(); number++) {
             List<Node> group = group(number);

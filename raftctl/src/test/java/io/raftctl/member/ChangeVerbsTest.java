@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The changes that are one step: promote, demote, remove, update. */
+/**
+ * Tests {@code member promote}, {@code demote}, {@code remove} and {@code update} against a fake
+ * cluster.
+ */
 class ChangeVerbsTest {
     private final FakeCluster cluster = new FakeCluster();
 
@@ -48,7 +51,7 @@ class ChangeVerbsTest {
     }
 
     @Test
-    void aLearnerIsPromoted() {
+    void promotesLearner() {
         FakeNode n4 = learner();
         Result result = member("promote", "n4");
         assertThat(result.exit()).isZero();
@@ -62,14 +65,14 @@ class ChangeVerbsTest {
     }
 
     @Test
-    void aLearnerThatLagsIsNot() {
+    void refusesToPromoteLaggingLearner() {
         cluster.lag(learner(), 5000);
         refused(member("promote", "n4"), 6, "n4 is 5000 entries behind the leader");
         assertThat(cluster.members(false)).containsExactly("n4");
     }
 
     @Test
-    void aVoterIsDemotedWhenTheOperatorAgrees() {
+    void demotesVoterAfterConfirmation() {
         Result result = member("demote", "n2", "-y");
         assertThat(result.exit()).isZero();
         assertThat(result.out()).startsWith("demoted n2\n").contains("after:  2 of 2 voters");
@@ -78,7 +81,7 @@ class ChangeVerbsTest {
     }
 
     @Test
-    void aMemberIsRemovedAndRemembered() {
+    void removesMemberIdempotently() {
         Result result = member("remove", "n3", "--yes");
         assertThat(result.out()).startsWith("removed n3\n");
         assertThat(cluster.members(true)).containsExactly("n1", "n2");
@@ -87,7 +90,7 @@ class ChangeVerbsTest {
     }
 
     @Test
-    void aMemberMayBeNamedByItsAddressOrItsDisk() {
+    void acceptsAddressOrDiskIdAsMemberName() {
         assertThat(member("remove", cluster.node(3).address(), "--yes").out())
                 .startsWith("removed n3\n");
         assertThat(cluster.changes().get(0).getRemove().getDisk())
@@ -106,7 +109,7 @@ class ChangeVerbsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"promote", "demote", "remove"})
-    void whoNeverWasAMemberIsNotFound(String verb) {
+    void rejectsUnknownOrInvalidMember(String verb) {
         refused(member(verb, "n9", "-y"), 7, "n9 is not a member");
         refused(member(verb, "127.0.0.1:1", "-y"), 7, "no member 127.0.0.1:1");
         refused(member(verb, "n 9", "-y"), 2, "neither a node's id nor its address");
@@ -114,7 +117,7 @@ class ChangeVerbsTest {
     }
 
     @Test
-    void theLastVoterIsNotRemoved() {
+    void refusesToRemoveOrDemoteLastVoter() {
         member("remove", "n3", "-y");
         member("remove", "n2", "-y");
         refused(member("remove", "n1", "-y"), 6, "n1 is the last voter");
@@ -124,7 +127,7 @@ class ChangeVerbsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"remove", "demote"})
-    void whereNobodyCanBeAskedNothingIsDone(String verb) {
+    void requiresYesWithoutTerminal(String verb) {
         refused(member(verb, "n3"), 2, verb + " n3 needs --yes");
         assertThat(member(verb, "n3", "-o", "json").error().get("exitCode").getAsInt())
                 .isEqualTo(2);
@@ -133,7 +136,7 @@ class ChangeVerbsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"remove", "demote"})
-    void onATerminalItAsks(String verb) {
+    void asksForConfirmationOnTerminal(String verb) {
         Result no =
                 cluster.cli().with("RAFTCTL_STDIN_TTY", "1").stdin("n\n").run("member", verb, "n3");
         refused(no, 1, "after:  2 of 2 voters", verb + " n3? [y/N]", "nothing done");
@@ -148,7 +151,7 @@ class ChangeVerbsTest {
     }
 
     @Test
-    void aChangeMayBeForOneConfigurationOnly() {
+    void ifConfigMustMatchCurrentConfiguration() {
         refused(
                 member("remove", "n3", "-y", "--if-config", "7"),
                 6,
@@ -158,7 +161,7 @@ class ChangeVerbsTest {
     }
 
     @Test
-    void aDryRunNeitherAsksNorChanges() {
+    void dryRunNeitherAsksNorChanges() {
         for (List<String> words : List.of(
                 List.of("remove", "n3"),
                 List.of("demote", "n3"),
@@ -174,13 +177,13 @@ class ChangeVerbsTest {
     }
 
     @Test
-    void forceIsHandedOn() {
+    void sendsForceFlagToLeader() {
         member("remove", "n3", "-y", "--force");
         assertThat(cluster.changes().get(0).getForce()).isTrue();
     }
 
     @Test
-    void aRefusalIsPassedOn() {
+    void printsRefusalFromLeader() {
         cluster.on(
                 OpCase.CHANGE_MEMBERS,
                 (node, request, body) ->
@@ -192,7 +195,7 @@ class ChangeVerbsTest {
     }
 
     @Test
-    void anOutcomeThatNobodyKnowsIsUnknown() {
+    void unknownOutcomeExitsWith10() {
         cluster.on(
                 OpCase.CHANGE_MEMBERS,
                 (node, request, body) ->
@@ -201,7 +204,7 @@ class ChangeVerbsTest {
     }
 
     @Test
-    void whatAnAttemptOfUnknownFateHasDoneIsUnchanged() {
+    void retryOfAppliedChangeReportsUnchanged() {
         cluster.on(OpCase.CHANGE_MEMBERS, (node, request, body) -> {
             cluster.change(node, request, body);
             cluster.on(OpCase.CHANGE_MEMBERS, cluster::change);
@@ -213,7 +216,7 @@ class ChangeVerbsTest {
     }
 
     @Test
-    void aMemberMoves() {
+    void updatesAddressOfUnreachableMember() {
         FakeNode moved = cluster.node(3);
         cluster.wipe(moved).close();
         String there = "127.0.0.1:1";
@@ -225,27 +228,27 @@ class ChangeVerbsTest {
         assertThat(member("update", "n3", there, "--timeout", "1s").out()).isEqualTo("unchanged\n");
     }
 
-    /** All have moved: each is told where the others are, and then there is a leader. */
+    /** The fake cluster elects a leader as soon as a member learns the new address. */
     @Test
-    void withoutALeaderTheMembersAreBroughtTogetherFirst() {
-        List<String> told = new CopyOnWriteArrayList<>();
+    void updateWithoutLeaderAnnouncesAddressesFirst() {
+        List<String> announcements = new CopyOnWriteArrayList<>();
         cluster.leader("").on(OpCase.MEMBER_MOVED, (node, request, body) -> {
             MemberInfo member = request.getMemberMoved().getMember();
-            told.add(node.id() + ": " + member.getNode() + " at " + member.getAddress());
+            announcements.add(node.id() + ": " + member.getNode() + " at " + member.getAddress());
             cluster.leader("n1");
             return Answer.of(Response.newBuilder());
         });
         String address = "localhost:" + cluster.node(3).address().split(":", 2)[1];
         Result result = member("update", "n3", address);
         assertThat(result.exit()).as(result.err()).isZero();
-        assertThat(told).containsExactly("n1: n3 at " + address, "n2: n3 at " + address);
+        assertThat(announcements).containsExactly("n1: n3 at " + address, "n2: n3 at " + address);
         assertThat(result.out()).startsWith("moved n3 to " + address + "\n");
         assertThat(result.err()).contains("no node leads: telling n1, n2, n3");
         assertThat(cluster.changes()).hasSize(1);
     }
 
     @Test
-    void whoMovesIsLookedForThere() {
+    void updateVerifiesNodeAtNewAddress() {
         String address = "localhost:" + cluster.node(2).address().split(":", 2)[1];
         assertThat(member("update", "n2", address).exit()).isZero();
         assertThat(cluster.changes().get(0).getUpdate().getAnswers()).isTrue();
@@ -282,7 +285,7 @@ class ChangeVerbsTest {
     }
 
     @Test
-    void whoseEndpointsAreAllRemovedIsToldTheOthers() {
+    void suggestsNewEndpointsAfterRemovingLastKnownOne() {
         Cli cli = cluster.cli().with("RAFTCTL_ENDPOINTS", cluster.node(3).address());
         Result dry = cli.run("member", "remove", "n3", "--yes", "--dry-run");
         assertThat(dry.err()).isEmpty();

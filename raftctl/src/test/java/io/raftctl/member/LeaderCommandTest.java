@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+/** Tests {@code leader show}, {@code transfer} and {@code step-down} against a fake cluster. */
 class LeaderCommandTest {
     private final FakeCluster cluster = new FakeCluster();
     private final List<String> targets = new CopyOnWriteArrayList<>();
@@ -45,7 +46,7 @@ class LeaderCommandTest {
     }
 
     @Test
-    void withoutALeaderItIs4() {
+    void exitsWith4WithoutLeader() {
         cluster.on(
                 OpCase.STATUS,
                 (node, request, body) ->
@@ -57,7 +58,7 @@ class LeaderCommandTest {
     }
 
     @Test
-    void transferGoesToTheOneNamedByIdOrAddress() {
+    void transfersToNodeGivenByIdOrAddress() {
         assertThat(cluster.cli().run("leader", "transfer", "n3").out()).isEqualTo("n3\n");
         Result byAddress =
                 cluster.cli().run("leader", "transfer", cluster.node(3).address(), "-o", "json");
@@ -69,7 +70,7 @@ class LeaderCommandTest {
     }
 
     @Test
-    void theLeaderItselfIsUnchanged() {
+    void transferToCurrentLeaderIsUnchanged() {
         Result result = cluster.cli().run("leader", "transfer", "n1");
         assertThat(result.exit()).isZero();
         assertThat(result.out()).isEqualTo("unchanged\n");
@@ -77,7 +78,7 @@ class LeaderCommandTest {
     }
 
     @Test
-    void aDryRunChangesNothing() {
+    void dryRunChangesNothing() {
         assertThat(cluster.cli().run("leader", "transfer", "n2", "--dry-run").out())
                 .isEqualTo("would go from n1 to n2\n");
         assertThat(cluster.cli().run("leader", "step-down", "--dry-run").out())
@@ -86,7 +87,7 @@ class LeaderCommandTest {
     }
 
     @Test
-    void aStrangerOrALearnerCannotLead() {
+    void refusesTransferToNonMemberOrLearner() {
         assertThat(cluster.cli().run("leader", "transfer", "n9").exit()).isEqualTo(7);
         cluster.on(OpCase.STATUS, (node, request, body) -> {
             var status = node.status();
@@ -101,7 +102,7 @@ class LeaderCommandTest {
     }
 
     @Test
-    void aRefusalIsPassedOn() {
+    void printsRefusalFromLeader() {
         cluster.on(
                 OpCase.TRANSFER,
                 (node, request, body) -> Answer.failed(ErrorCode.REFUSED, "n2 lags"));

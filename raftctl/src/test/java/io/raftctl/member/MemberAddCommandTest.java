@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/** Tests {@code raftctl member add} against a fake cluster of three voters, with n4 joining. */
 class MemberAddCommandTest {
     private final FakeCluster cluster = new FakeCluster();
     private final FakeNode n4 = cluster.start("n4");
@@ -45,7 +46,7 @@ class MemberAddCommandTest {
         return words;
     }
 
-    /** The stranger answers with another status. */
+    /** Changes the status that n4 reports. */
     private void n4Answers(UnaryOperator<io.raftd.protocol.wire.Status.Builder> status) {
         cluster.on(
                 OpCase.STATUS,
@@ -61,7 +62,7 @@ class MemberAddCommandTest {
     }
 
     @Test
-    void aNodeFollowsCatchesUpAndVotes() {
+    void addsLearnerThenPromotesIt() {
         Result result = add();
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(result.out())
@@ -77,7 +78,7 @@ class MemberAddCommandTest {
     }
 
     @Test
-    void whoIsThereAlreadyIsUnchanged() {
+    void existingVoterIsUnchanged() {
         add();
         Result again = add();
         assertThat(again.exit()).isZero();
@@ -89,7 +90,7 @@ class MemberAddCommandTest {
     }
 
     @Test
-    void theDocumentHasEveryKeyInOrder() {
+    void jsonHasEveryKeyInOrder() {
         JsonObject json = add("-o", "json").json();
         assertThat(json.keySet())
                 .containsExactly(
@@ -111,7 +112,7 @@ class MemberAddCommandTest {
     }
 
     @Test
-    void aLearnerStaysOne() {
+    void learnerFlagSkipsPromotion() {
         Result result = add("--learner");
         assertThat(result.out()).startsWith("added n4 at " + n4.address() + " as a learner\n");
         assertThat(cluster.members(false)).containsExactly("n4");
@@ -126,14 +127,14 @@ class MemberAddCommandTest {
     }
 
     @Test
-    void nobodyIsWaitedForWithoutWaiting() {
+    void noWaitFlagSkipsCatchUp() {
         cluster.lag(n4, 100_000);
         assertThat(add("--no-wait").exit()).isZero();
         assertThat(cluster.members(false)).containsExactly("n4");
     }
 
     @Test
-    void itIsWaitedForUntilItIsNear() {
+    void waitsUntilLearnerCatchesUp() {
         AtomicLong lag = new AtomicLong(3000);
         cluster.on(OpCase.STATUS, (node, request, body) -> {
             if (node.id().equals("n1")) {
@@ -148,7 +149,7 @@ class MemberAddCommandTest {
     }
 
     @Test
-    void theSizeOfWhatIsLeftIsByTheFilesThatAreFull() {
+    void estimatesRemainingBytesFromSealedSegments() {
         cluster.lag(n4, 100_000);
         LogStatsResult.Builder stats = LogStatsResult.newBuilder();
         stats.addSegmentsBuilder()
@@ -165,7 +166,7 @@ class MemberAddCommandTest {
     }
 
     @Test
-    void aSnapshotIsShownAndIsProgress() {
+    void snapshotTransferCountsAsProgress() {
         AtomicLong done = new AtomicLong();
         cluster.lag(n4, 100_000);
         cluster.on(OpCase.STATUS, (node, request, body) -> {
@@ -188,7 +189,7 @@ class MemberAddCommandTest {
     }
 
     @Test
-    void aTerminalShowsABarAndWhoeverIsQuietNothing() {
+    void showsProgressBarOnTerminalButNotWhenQuiet() {
         cluster.lag(n4, 100_000);
         Cli cli = cluster.cli().with("RAFTCTL_STDERR_TTY", "1");
         Result bar = cli.run(words(n4.address(), "--stall-timeout", "300ms"));
@@ -201,7 +202,7 @@ class MemberAddCommandTest {
     }
 
     @Test
-    void whatStallsIsPartlyDoneAndGoesOnLater() {
+    void stalledJoinIsPartlyDoneAndResumable() {
         cluster.lag(n4, 100_000);
         Result stalled = add("--stall-timeout", "300ms");
         assertThat(stalled.exit()).isEqualTo(11);
@@ -221,7 +222,7 @@ class MemberAddCommandTest {
     }
 
     @Test
-    void theTimeOfTheWholeMayBeLimited() {
+    void timeoutLimitsTotalWait() {
         AtomicLong lag = new AtomicLong(1_000_000);
         cluster.on(OpCase.STATUS, (node, request, body) -> {
             cluster.lag(n4, lag.decrementAndGet());
@@ -233,7 +234,7 @@ class MemberAddCommandTest {
     }
 
     @Test
-    void aPromotionThatFailsIsPartlyDoneAndGoesOnLater() {
+    void failedPromotionIsPartlyDoneAndResumable() {
         cluster.on(
                 OpCase.CHANGE_MEMBERS,
                 (node, request, body) -> request.getChangeMembers().hasPromote()
@@ -249,7 +250,7 @@ class MemberAddCommandTest {
     }
 
     @Test
-    void oneThatFellBehindIsWaitedForAnew() {
+    void waitsAgainIfLearnerFallsBehind() {
         AtomicInteger refusals = new AtomicInteger(2);
         AtomicInteger answers = new AtomicInteger();
         cluster.on(OpCase.CHANGE_MEMBERS, (node, request, body) -> {
@@ -271,7 +272,7 @@ class MemberAddCommandTest {
     }
 
     @Test
-    void anInterruptBehindTheAdmissionTellsWhatStands() {
+    void interruptAfterAddingLearnerIsPartlyDone() {
         Thread verb = Thread.currentThread();
         AtomicBoolean due = new AtomicBoolean(true);
         cluster.lag(n4, 100_000);
@@ -289,7 +290,7 @@ class MemberAddCommandTest {
     }
 
     @Test
-    void anAdmissionOfUnknownFateIsUnknown() {
+    void unknownOutcomeExitsWith10() {
         cluster.on(
                 OpCase.CHANGE_MEMBERS,
                 (node, request, body) ->
@@ -298,7 +299,7 @@ class MemberAddCommandTest {
     }
 
     @Test
-    void aDryRunChecksTheAddressAndTellsThePlan() {
+    void dryRunPrintsPlanOrRefusal() {
         Result result = add("--dry-run");
         assertThat(result.exit()).isZero();
         assertThat(result.out())
@@ -317,7 +318,7 @@ class MemberAddCommandTest {
     }
 
     @Test
-    void theConditionsGoWithTheFirstStep() {
+    void ifConfigAppliesOnlyToFirstChange() {
         refused(add("--if-config", "2", "--dry-run"), 6, "that of index 1, not 2");
         assertThat(add("--if-config", "2").exit()).isEqualTo(6);
         assertThat(add("--if-config", "1", "--force").exit()).isZero();
@@ -327,14 +328,14 @@ class MemberAddCommandTest {
     }
 
     @Test
-    void nobodyAnswersThere() {
+    void failsIfJoiningNodeIsUnreachable() {
         n4.close();
         Result result = add("--timeout", "300ms");
         refused(result, 3, "no node answers at " + n4.address(), "connection refused");
     }
 
     @Test
-    void anotherNodeAnswersThere() {
+    void refusesNodeWithDifferentId() {
         FakeNode n5 = cluster.start("n5");
         refused(
                 cluster.cli().run(words(n5.address())),
@@ -345,7 +346,7 @@ class MemberAddCommandTest {
     }
 
     @Test
-    void aNodeOfAnotherCluster() {
+    void refusesNodeOfAnotherCluster() {
         try (FakeCluster other = new FakeCluster()) {
             n4Answers(status -> status.setState("member")
                     .setCluster(ByteString.copyFromUtf8("another cluster!")));
@@ -359,7 +360,7 @@ class MemberAddCommandTest {
     }
 
     @Test
-    void aReplicaThatWasRemoved() {
+    void refusesRemovedReplicaUntilWiped() {
         add("--no-wait");
         cluster.cli().run("member", "remove", "n4", "--yes");
         Result result = add();
@@ -370,19 +371,19 @@ class MemberAddCommandTest {
     }
 
     @Test
-    void aReplicaThatKnowsThatItWasRemoved() {
+    void refusesNodeThatReportsItWasRemoved() {
         n4Answers(status -> status.setState("removed"));
         refused(add(), 6, "was removed from the cluster");
     }
 
     @Test
-    void aNodeThatIsAboutToFormAClusterOfItsOwn() {
+    void refusesBootstrappingNode() {
         n4Answers(status -> status.setState("forming").setHint("waits to hear from n5"));
         refused(add(), 6, "about to form a cluster of its own: waits to hear from n5", "--join");
     }
 
     @Test
-    void anIdThatIsTaken() {
+    void refusesExistingIdWithDifferentAddressOrRole() {
         refused(
                 cluster.cli().run("member", "add", "n2", n4.address()),
                 6,
@@ -414,7 +415,7 @@ class MemberAddCommandTest {
     }
 
     @Test
-    void anAddressThatIsTaken() {
+    void refusesAddressOfAnotherMember() {
         refused(
                 cluster.cli().run(words(cluster.node(2).address())),
                 6,
@@ -422,7 +423,7 @@ class MemberAddCommandTest {
     }
 
     @Test
-    void aMemberThatDoesNotAnswerIsUnchangedAndSaidToBeSilent() {
+    void unreachableMemberIsUnchangedWithWarning() {
         String address = cluster.node(3).address();
         cluster.node(3).close();
         Result result = cluster.cli().run("member", "add", "n3", address);
@@ -431,7 +432,7 @@ class MemberAddCommandTest {
     }
 
     @Test
-    void aLearnerThatLostItsDiskIsNotTheOneThatFollows() {
+    void refusesLearnerThatLostItsDisk() {
         add("--learner");
         FakeNode wiped = cluster.wipe(n4);
         Result result = cluster.cli().run(words(wiped.address()));
@@ -440,7 +441,7 @@ class MemberAddCommandTest {
     }
 
     @Test
-    void aNodeThatIsBeingReplacedIsNotAdded() {
+    void refusesNodeThatIsBeingReplaced() {
         FakeNode wiped = cluster.wipe(cluster.node(3));
         cluster.lag(wiped, 100_000);
         cluster.cli().run("member", "replace", "n3", "n3", "-y", "--stall-timeout", "200ms");
@@ -457,13 +458,13 @@ class MemberAddCommandTest {
         "n4,here,expected HOST:PORT",
         "n4,here:0,port is not within"
     })
-    void whatIsNoIdOrAddressIsAUsageError(String id, String address, String message) {
+    void invalidIdOrAddressIsUsageError(String id, String address, String message) {
         Result result = cluster.cli().run("member", "add", "--", id, address);
         refused(result, 2, message);
     }
 
     @Test
-    void otherUsageErrors() {
+    void missingArgumentOrInvalidOptionIsUsageError() {
         assertThat(cluster.cli().run("member", "add", "n4").exit()).isEqualTo(2);
         assertThat(add("--if-config", "x").exit()).isEqualTo(2);
         assertThat(add("--if-config=-1").exit()).isEqualTo(2);
@@ -471,7 +472,7 @@ class MemberAddCommandTest {
     }
 
     @Test
-    void withoutAClusterNobodyIsAdded() {
+    void failsIfClusterIsUnformedOrUnreachable() {
         cluster.on(
                 OpCase.STATUS,
                 (node, request, body) -> Answer.of(Response.newBuilder()

@@ -12,6 +12,7 @@ import io.raftd.protocol.wire.Status;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+/** Tests {@code member list} and {@code member can-stop} against a fake cluster. */
 class MemberCommandTest {
     private final FakeCluster cluster = new FakeCluster();
 
@@ -21,7 +22,7 @@ class MemberCommandTest {
     }
 
     @Test
-    void listHasARowAMember() {
+    void listPrintsOneRowPerMember() {
         cluster.node(3).close();
         Result result = cluster.cli().run("member", "list");
         assertThat(result.exit()).isZero();
@@ -49,7 +50,7 @@ class MemberCommandTest {
     }
 
     @Test
-    void whereNoClusterHasFormedThereAreNoMembers() {
+    void listFailsBeforeClusterHasFormed() {
         cluster.on(
                 OpCase.STATUS,
                 (node, request, body) -> Answer.of(Response.newBuilder()
@@ -63,7 +64,7 @@ class MemberCommandTest {
     }
 
     @Test
-    void oneOfThreeCanStop() {
+    void oneOfThreeVotersCanStop() {
         Result result = cluster.cli().run("member", "can-stop", "n2");
         assertThat(result.exit()).isZero();
         assertThat(result.out())
@@ -76,7 +77,7 @@ class MemberCommandTest {
     }
 
     @Test
-    void theSecondOfThreeCannot() {
+    void secondOfThreeVotersCannotStop() {
         cluster.node(3).close();
         Result result = cluster.cli().run("member", "can-stop", "n2");
         assertThat(result.exit()).isEqualTo(6);
@@ -89,7 +90,7 @@ class MemberCommandTest {
     }
 
     @Test
-    void withoutALeaderNobodyCan() {
+    void noVoterCanStopWithoutLeader() {
         cluster.on(
                 OpCase.STATUS,
                 (node, request, body) ->
@@ -98,7 +99,7 @@ class MemberCommandTest {
     }
 
     @Test
-    void aStrangerIsNotFound() {
+    void canStopRejectsUnknownMemberAndBadArguments() {
         assertThat(cluster.cli().run("member", "can-stop", "n9").exit()).isEqualTo(7);
         assertThat(cluster.cli().run("member", "can-stop").exit()).isEqualTo(2);
         assertThat(cluster.cli().run("member", "can-stop", "n1", "n2").exit()).isEqualTo(2);

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/** Tests {@code member reconfigure}, which sets all voters at once, against a fake cluster. */
 class MemberReconfigureCommandTest {
     private final FakeCluster cluster = new FakeCluster();
 
@@ -42,7 +43,7 @@ class MemberReconfigureCommandTest {
     }
 
     @Test
-    void membersLeaveInOneStepAndAreNamedBefore() {
+    void namesLeavingMembersBeforeRemovingThem() {
         String list = list(cluster.node(1));
         refused(
                 reconfigure(list),
@@ -67,14 +68,14 @@ class MemberReconfigureCommandTest {
     }
 
     @Test
-    void whatIsSoAlreadyIsUnchangedAndNotAskedFor() {
+    void unchangedConfigurationNeedsNoConfirmation() {
         Result result = reconfigure(list(cluster.node(1), cluster.node(2), cluster.node(3)));
         assertThat(result.exit()).isZero();
         assertThat(result.out()).isEqualTo("unchanged\n");
     }
 
     @Test
-    void newOnesFollowFirst() {
+    void addsNewNodesAsLearnersFirst() {
         FakeNode n4 = cluster.start("n4");
         FakeNode n5 = cluster.start("n5");
         Result result = reconfigure(list(cluster.node(1), n4, n5), "-y");
@@ -90,7 +91,7 @@ class MemberReconfigureCommandTest {
     }
 
     @Test
-    void whatStallsIsPartlyDoneAndGoesOnLater() {
+    void stalledJoinIsPartlyDoneAndResumable() {
         FakeNode n4 = cluster.start("n4");
         FakeNode n5 = cluster.start("n5");
         cluster.lag(n5, 100_000);
@@ -110,7 +111,7 @@ class MemberReconfigureCommandTest {
     }
 
     @Test
-    void learnersThatAreNotListedLeaveToo() {
+    void removesUnlistedLearners() {
         FakeNode n4 = cluster.start("n4");
         cluster.cli().run("member", "add", "n4", n4.address(), "--learner");
         Result result =
@@ -120,7 +121,7 @@ class MemberReconfigureCommandTest {
     }
 
     @Test
-    void aDryRunTellsThePlan() {
+    void dryRunPrintsPlan() {
         FakeNode n4 = cluster.start("n4");
         Result result = reconfigure(list(cluster.node(1), cluster.node(2), n4), "--dry-run");
         assertThat(result.exit()).isZero();
@@ -133,7 +134,7 @@ class MemberReconfigureCommandTest {
     }
 
     @Test
-    void whoIsNewMustAnswer() {
+    void newNodeMustAnswerWithListedId() {
         FakeNode n4 = cluster.start("n4");
         refused(
                 reconfigure(list(cluster.node(1)) + ",n4=127.0.0.1:1", "-y", "--timeout", "300ms"),
@@ -147,7 +148,7 @@ class MemberReconfigureCommandTest {
     }
 
     @Test
-    void theConditionIsHandedOn() {
+    void sendsIfConfigToLeader() {
         refused(reconfigure(list(cluster.node(1)), "-y", "--if-config", "9"), 6, "not 9");
     }
 
@@ -162,7 +163,7 @@ class MemberReconfigureCommandTest {
                 "-n=h:1|does not match",
                 "n1=h|expected HOST:PORT"
             })
-    void aListThatMakesNoSenseIsAUsageError(String list, String message) {
+    void invalidListIsUsageError(String list, String message) {
         Result result = cluster.cli().run("member", "reconfigure", "--yes", "--", list);
         refused(result, 2, message);
     }

@@ -10,6 +10,7 @@ import io.raftd.protocol.wire.ChangeMembers.ChangeCase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+/** Tests {@code member replace}, which swaps a voter for another node, against a fake cluster. */
 class MemberReplaceCommandTest {
     private final FakeCluster cluster = new FakeCluster();
 
@@ -33,7 +34,7 @@ class MemberReplaceCommandTest {
     }
 
     @Test
-    void aNewNodeTakesAVotersPlace() {
+    void replacesVoterWithNewNode() {
         FakeNode n4 = cluster.start("n4");
         Result result = replace("n3", "n4", n4.address());
         assertThat(result.exit()).as(result.err()).isZero();
@@ -51,7 +52,7 @@ class MemberReplaceCommandTest {
     }
 
     @Test
-    void whoseEndpointsAreAllReplacedIsToldTheMembers() {
+    void suggestsNewEndpointsAfterReplacingLastKnownOne() {
         FakeNode n4 = cluster.start("n4");
         Result result = cluster.cli()
                 .with("RAFTCTL_ENDPOINTS", cluster.node(3).address())
@@ -64,7 +65,7 @@ class MemberReplaceCommandTest {
     }
 
     @Test
-    void aLearnerNeedsNoAddress() {
+    void existingLearnerNeedsNoAddress() {
         FakeNode n4 = cluster.start("n4");
         cluster.cli().run("member", "add", "n4", n4.address(), "--learner");
         assertThat(replace("n3", "n4").out()).startsWith("replaced n3 by n4\n");
@@ -74,7 +75,7 @@ class MemberReplaceCommandTest {
     }
 
     @Test
-    void aNodeThatLostItsDiskTakesItsOwnPlace() {
+    void nodeThatLostItsDiskReplacesItself() {
         FakeNode wiped = cluster.wipe(cluster.node(3));
         Result result = replace("n3", "n3");
         assertThat(result.exit()).as(result.err()).isZero();
@@ -90,14 +91,14 @@ class MemberReplaceCommandTest {
     }
 
     @Test
-    void aNodeThatHasItsDiskIsUnchanged() {
+    void nodeWithSameDiskIsUnchanged() {
         assertThat(replace("n3", "n3").out()).isEqualTo("unchanged\n");
         assertThat(cluster.changes()).isEmpty();
     }
 
-    /** It has its disk, and has moved: nothing is to be replaced, but something to be done. */
+    /** The node still has its disk, so only its address needs to change. */
     @Test
-    void aNodeThatIsElsewhereIsToBeUpdated() {
+    void suggestsUpdateForMovedNode() {
         String address = "localhost:" + cluster.node(3).address().split(":", 2)[1];
         Result result = replace("n3", "n3", address);
         assertThat(result.exit()).isEqualTo(6);
@@ -106,7 +107,7 @@ class MemberReplaceCommandTest {
     }
 
     @Test
-    void whatStallsIsPartlyDoneAndGoesOnLater() {
+    void stalledJoinIsPartlyDoneAndResumable() {
         FakeNode wiped = cluster.wipe(cluster.node(3));
         cluster.lag(wiped, 100_000);
         refused(
@@ -125,7 +126,7 @@ class MemberReplaceCommandTest {
     }
 
     @Test
-    void ofAPairOneIsNamedByItsDisk() {
+    void diskIdSelectsBetweenMembersWithSameId() {
         FakeNode wiped = cluster.wipe(cluster.node(3));
         cluster.lag(wiped, 100_000);
         replace("n3", "n3", "--stall-timeout", "200ms");
@@ -141,7 +142,7 @@ class MemberReplaceCommandTest {
     }
 
     @Test
-    void itAsksAndNamesWhoLeaves() {
+    void confirmationNamesLeavingVoter() {
         FakeNode n4 = cluster.start("n4");
         String[] words = {"member", "replace", "n3", "n4", n4.address()};
         refused(cluster.cli().run(words), 2, "replace n3 by n4 needs --yes");
@@ -158,7 +159,7 @@ class MemberReplaceCommandTest {
     }
 
     @Test
-    void aDryRunChecksTheNewOneAndChangesNothing() {
+    void dryRunPrintsPlanAndChangesNothing() {
         FakeNode n4 = cluster.start("n4");
         Result newNode =
                 cluster.cli().run("member", "replace", "n3", "n4", n4.address(), "--dry-run");
@@ -173,7 +174,7 @@ class MemberReplaceCommandTest {
     }
 
     @Test
-    void whatDoesNotFitIsRefused() {
+    void rejectsInvalidReplacements() {
         FakeNode n4 = cluster.start("n4");
         refused(replace("n9", "n4", n4.address()), 7, "n9 is not a member");
         refused(replace("n3", "n4"), 2, "n4 is not a member yet: give its address");
@@ -195,7 +196,7 @@ class MemberReplaceCommandTest {
     }
 
     @Test
-    void theConditionGoesWithTheFirstStep() {
+    void ifConfigAppliesOnlyToFirstChange() {
         FakeNode n4 = cluster.start("n4");
         refused(replace("n3", "n4", n4.address(), "--if-config", "9"), 6, "not 9");
         assertThat(replace("n3", "n4", n4.address(), "--if-config", "1").exit()).isZero();

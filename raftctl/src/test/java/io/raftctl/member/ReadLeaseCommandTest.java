@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Tests {@code read-lease show}, {@code on} and {@code off} against a fake cluster. */
 class ReadLeaseCommandTest {
     private final FakeCluster cluster = new FakeCluster();
 
@@ -45,7 +46,7 @@ class ReadLeaseCommandTest {
     }
 
     @Test
-    void theNameThatItHadBeforeStillWorks() {
+    void leaseWorksAsHiddenAlias() {
         Result before = cluster.cli().run("lease", "on", "--dry-run");
         assertThat(before.exit()).as(before.err()).isZero();
         assertThat(before.out()).isEqualTo(lease("on", "--dry-run").out());
@@ -57,7 +58,7 @@ class ReadLeaseCommandTest {
     }
 
     @Test
-    void byDefaultItIsOneSecondLessOnePercent() {
+    void defaultsToOneSecondAndOnePercentDrift() {
         Result on = lease("on");
         assertThat(on.exit()).as(on.err()).isZero();
         assertThat(on.err()).isEmpty();
@@ -78,7 +79,7 @@ class ReadLeaseCommandTest {
         "2s, 1.5%, 2000, 15000, 1970ms",
         "10m, 100%, 600000, 1000000, 5m"
     })
-    void theTermsAreChosen(String duration, String drift, long ms, long ppm, String trusted) {
+    void setsDurationAndDrift(String duration, String drift, long ms, long ppm, String trusted) {
         Result on = lease("on", "--duration", duration, "--max-drift", drift);
         assertThat(on.exit()).as(on.err()).isZero();
         assertThat(on.out())
@@ -106,19 +107,19 @@ class ReadLeaseCommandTest {
                 "--max-drift|.5%|'.5%' is no percentage",
                 "--if-config|-1|--if-config -1 < 0"
             })
-    void badValuesAre2AndAskNobody(String option, String value, String message) {
+    void rejectsInvalidValuesWithoutSendingChange(String option, String value, String message) {
         refused(lease("on", option + "=" + value), 2, message);
         assertThat(cluster.changes()).isEmpty();
     }
 
     @Test
-    void moreWordsAre2() {
+    void extraArgumentsAreUsageErrors() {
         refused(lease("on", "1s"), 2, "Unmatched argument", "'1s'");
         refused(lease("off", "--duration", "1s"), 2, "Unknown option", "--duration");
     }
 
     @Test
-    void whatIsSoAlreadyIsUnchanged() {
+    void sameSettingsAreUnchanged() {
         assertThat(lease("off").out()).isEqualTo("unchanged\n");
         lease("on");
         assertThat(lease("on").out()).isEqualTo("unchanged\n");
@@ -132,7 +133,7 @@ class ReadLeaseCommandTest {
     }
 
     @Test
-    void itIsTurnedOff() {
+    void turnsLeaseOff() {
         lease("on");
         Result off = lease("off");
         assertThat(off.exit()).as(off.err()).isZero();
@@ -145,7 +146,7 @@ class ReadLeaseCommandTest {
     }
 
     @Test
-    void aDryRunChangesNothing() {
+    void dryRunChangesNothing() {
         assertThat(lease("on", "--dry-run").out())
                 .startsWith("would set the lease to 1s\nvoters elect no other leader for 1s");
         lease("on");
@@ -155,7 +156,7 @@ class ReadLeaseCommandTest {
     }
 
     @Test
-    void documentsForScripts() {
+    void printsJson() {
         assertThat(lease("on", "-o", "json").out())
                 .isEqualTo("{\"schema\":1,\"changed\":true,\"dryRun\":false,\"configIndex\":11,"
                         + "\"lease\":{\"durationMs\":1000,\"maxDriftPpm\":10000,"
@@ -200,7 +201,7 @@ class ReadLeaseCommandTest {
     }
 
     @Test
-    void aShortOneIsRemarkedOn() {
+    void warnsAboutShortLease() {
         String remark =
                 "that is short: heartbeats renew the lease, and come every 100ms by" + " default\n";
         assertThat(lease("on", "--duration", "299ms").err()).isEqualTo(remark);
@@ -210,13 +211,13 @@ class ReadLeaseCommandTest {
     }
 
     @Test
-    void aChangeMayBeForOneConfigurationOnly() {
+    void ifConfigMustMatchCurrentConfiguration() {
         refused(lease("on", "--if-config", "7"), 6, "the configuration is that of index 1, not 7");
         assertThat(lease("on", "--if-config", "1").exit()).isZero();
     }
 
     @Test
-    void forceIsHandedOn() {
+    void sendsForceFlagToLeader() {
         lease("on", "--force");
         lease("off");
         assertThat(cluster.changes())
@@ -225,7 +226,7 @@ class ReadLeaseCommandTest {
     }
 
     @Test
-    void aRefusalIsPassedOn() {
+    void printsRefusalFromLeader() {
         cluster.on(
                 OpCase.CHANGE_MEMBERS,
                 (node, request, body) ->
@@ -235,7 +236,7 @@ class ReadLeaseCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"on", "off"})
-    void anOutcomeThatNobodyKnowsIsUnknown(String verb) {
+    void unknownOutcomeExitsWith10(String verb) {
         cluster.on(
                 OpCase.CHANGE_MEMBERS,
                 (node, request, body) ->
@@ -244,7 +245,7 @@ class ReadLeaseCommandTest {
     }
 
     @Test
-    void whatAnAttemptOfUnknownFateHasDoneIsUnchanged() {
+    void retryOfAppliedChangeReportsUnchanged() {
         cluster.on(OpCase.CHANGE_MEMBERS, (node, request, body) -> {
             cluster.change(node, request, body);
             cluster.on(OpCase.CHANGE_MEMBERS, cluster::change);
@@ -254,14 +255,14 @@ class ReadLeaseCommandTest {
     }
 
     @Test
-    void membersComeAndGoWithoutTouchingIt() {
+    void membershipChangeKeepsLease() {
         lease("on");
         assertThat(cluster.cli().run("member", "remove", "n3", "-y").exit()).isZero();
         assertThat(lease("on").out()).isEqualTo("unchanged\n");
     }
 
     @Test
-    void theHelpSaysWhatItTrusts() {
+    void helpStatesClockAssumption() {
         assertThat(lease("on", "--help").out().replaceAll("\\s+", " "))
                 .contains(
                         "monotonic clocks",

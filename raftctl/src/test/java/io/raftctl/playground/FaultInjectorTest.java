@@ -26,7 +26,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes that only answer, and beside each a process that is taken for it. */
+/**
+ * Tests {@code playground partition}, {@code slow} and {@code heal}. Fake nodes answer the
+ * requests, and an idle shell process for each node makes it appear to be running.
+ */
 class FaultInjectorTest {
     @TempDir
     private Path dir;
@@ -57,13 +60,13 @@ class FaultInjectorTest {
     }
 
     @AfterEach
-    void end() {
+    void stop() {
         processes.forEach(process -> process.destroyForcibly().onExit().join());
         cluster.close();
     }
 
-    /** From now on the nodes take faults. */
-    private void takeFaults() {
+    /** Enables fault injection on the fake nodes. */
+    private void enableFaults() {
         cluster.on(
                 OpCase.STATUS,
                 (node, request, body) -> Answer.of(Response.newBuilder()
@@ -94,8 +97,8 @@ class FaultInjectorTest {
     }
 
     @Test
-    void eachNodeIsToldWhomItIsCutOffFrom() {
-        takeFaults();
+    void injectsShowsAndHealsFaults() {
+        enableFaults();
         assertThat(run("partition", "n2").out()).isEqualTo("partitioned: n2 | n1,n3\n");
         assertThat(links("n1")).extracting(Faults.Link::getNode).containsExactly("n2");
         assertThat(links("n2")).extracting(Faults.Link::getNode).containsExactly("n1", "n3");
@@ -112,7 +115,7 @@ class FaultInjectorTest {
     }
 
     @Test
-    void nodesThatTakeNoneAreNamedWithTheWayOut() {
+    void explainsHowToEnableFaultInjection() {
         Result result = run("partition", "n1");
         assertThat(result.exit()).isEqualTo(6);
         assertThat(result.err())
@@ -123,8 +126,8 @@ class FaultInjectorTest {
     }
 
     @Test
-    void whatIsHalfDoneIsSaid() {
-        takeFaults();
+    void reportsPartlyAppliedPartition() {
+        enableFaults();
         cluster.on(
                 OpCase.INJECT_FAULTS,
                 (node, request, body) -> node.id().equals("n3")
@@ -138,8 +141,8 @@ class FaultInjectorTest {
     }
 
     @Test
-    void whoIsStoppedIsNamed() {
-        takeFaults();
+    void warnsAboutStoppedNode() {
+        enableFaults();
         processes.get(2).destroyForcibly().onExit().join();
         Result result = run("partition", "n1");
         assertThat(result.exit()).isZero();

@@ -14,9 +14,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With a shell script in the daemon's place. */
+/** Tests starting, finding and stopping a playground node. A shell script stands in for raftd. */
 class LocalNodeTest {
-    /** Gets ready, and then waits for a signal. */
+    /** A script that creates the ready file and then waits for a signal. */
     private static final String RUNS_UNTIL_SIGTERM = """
             trap 'echo bye; exit 0' TERM
             echo hello
@@ -34,7 +34,7 @@ class LocalNodeTest {
     }
 
     @AfterEach
-    void end() {
+    void killNode() {
         node.kill();
     }
 
@@ -46,7 +46,7 @@ class LocalNodeTest {
     }
 
     @Test
-    void itIsFoundByItsDataDirectory() throws IOException {
+    void findsProcessByDataDirectory() throws IOException {
         assertThat(node.state()).isEqualTo(State.STOPPED);
         Process process = start(RUNS_UNTIL_SIGTERM);
         await().until(node::isReady);
@@ -57,7 +57,7 @@ class LocalNodeTest {
     }
 
     @Test
-    void stoppingLetsItFinish() throws IOException {
+    void stopAllowsGracefulExit() throws IOException {
         start(RUNS_UNTIL_SIGTERM);
         await().until(node::isReady);
         assertThat(node.stop()).isTrue();
@@ -67,7 +67,7 @@ class LocalNodeTest {
     }
 
     @Test
-    void aPausedOneCanBeStopped() throws IOException {
+    void stopsPausedNode() throws IOException {
         Process process = start(RUNS_UNTIL_SIGTERM);
         await().until(node::isReady);
         Processes.signal("STOP", process.pid());
@@ -77,7 +77,7 @@ class LocalNodeTest {
     }
 
     @Test
-    void killingDoesNotAsk() throws IOException {
+    void killSkipsGracefulExit() throws IOException {
         start(RUNS_UNTIL_SIGTERM);
         await().until(node::isReady);
         assertThat(node.kill()).isTrue();
@@ -87,7 +87,7 @@ class LocalNodeTest {
     }
 
     @Test
-    void oneThatEndsByItselfIsQuoted() throws Exception {
+    void startupFailureQuotesLog() throws Exception {
         Process process = start("echo one; echo 'the directory is in use' >&2; exit 64");
         process.waitFor();
         assertThat(node.failed(process))
@@ -96,7 +96,7 @@ class LocalNodeTest {
     }
 
     @Test
-    void theLogIsCapped() throws IOException {
+    void rotatesLogAtSizeLimit() throws IOException {
         int cap = 4 << 20;
         Files.createDirectories(node.dir());
         Files.write(node.logFile(), new byte[cap - 5]);
@@ -108,7 +108,7 @@ class LocalNodeTest {
     }
 
     @Test
-    void aReadyFileOfAnEarlierRunDoesNotCount() throws IOException {
+    void ignoresReadyFileOfEarlierRun() throws IOException {
         Files.createDirectories(node.dir());
         Files.writeString(node.dir().resolve("ready"), "old");
         start("exec sleep 60");

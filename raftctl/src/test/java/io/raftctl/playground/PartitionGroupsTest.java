@@ -15,13 +15,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who is cut off from whom, as said on the command line. */
+/**
+ * Tests how partition arguments become faults, and how the playground's fault commands reject
+ * invalid arguments.
+ */
 class PartitionGroupsTest {
     @TempDir
     private Path dir;
 
     @BeforeEach
-    void four() throws IOException {
+    void createFourNodePlayground() throws IOException {
         Files.writeString(
                 dir.resolve("playground.properties"), "format=1\nports=17001,17002,17003,17004\n");
     }
@@ -40,14 +43,14 @@ class PartitionGroupsTest {
     }
 
     @Test
-    void whoIsNotNamedIsInAGroupWithTheOthers() {
+    void unlistedNodesFormOneGroup() {
         assertThat(groups("n1,n3", "n2")).hasToString("n1,n3 | n2 | n4");
         assertThat(groups("127.0.0.1:17002")).hasToString("n2 | n1,n3,n4");
         assertThat(groups("n1", "n2", "n3,n4")).hasToString("n1 | n2 | n3,n4");
     }
 
     @Test
-    void eachIsCutOffFromTheOtherGroupsAndDelaysStay() {
+    void cutsLinksToOtherGroupsAndKeepsDelays() {
         Faults.Builder now = Faults.newBuilder().setForceDelayMs(50);
         now.addLinksBuilder().setNode("n2").setDelayMs(10);
         now.addLinksBuilder().setNode("n3").setDropSent(true);
@@ -89,7 +92,7 @@ class PartitionGroupsTest {
                 "7 | slow n5 --disk 5ms | no node n5",
                 "6 | slow n1 --disk 5ms | n1 is stopped: `raftctl playground start n1` first"
             })
-    void misuseIsRefusedAndSaysWhy(int exit, String words, String reason) {
+    void rejectsInvalidUseWithReason(int exit, String words, String reason) {
         Result result = run(words.split(" ", -1));
         assertThat(result.err()).contains(reason);
         assertThat(result.exit()).isEqualTo(exit);

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What can be told without starting a process. */
+/**
+ * Tests the arguments and directory handling of {@code raftctl playground} without starting any
+ * process.
+ */
 class PlaygroundCommandTest {
     @TempDir
     private Path dir;
@@ -51,13 +54,13 @@ class PlaygroundCommandTest {
                 "partition",
                 "slow n1"
             })
-    void misuseIsRefused(String words) {
+    void rejectsInvalidArguments(String words) {
         assertThat(run(words.split(" ", -1)).exit()).isEqualTo(2);
         assertThat(dir).isEmptyDirectory();
     }
 
     @Test
-    void optionsOfUpBeforeAVerbAreRefused() {
+    void rejectsUpOptionsBeforeSubcommand() {
         for (String line : List.of("--nodes 5 up", "--detach up", "--base-port auto status")) {
             Result result = run(line.split(" ", -1));
             assertThat(result.exit()).isEqualTo(2);
@@ -67,14 +70,14 @@ class PlaygroundCommandTest {
     }
 
     @Test
-    void aDirectoryMayBeCalledAsAVerbIs() {
+    void directoryMayHaveNameOfSubcommand() {
         Result result = new Cli().run("playground", "--dir", "down", "status");
         assertThat(result.exit()).isEqualTo(7);
         assertThat(result.err()).contains("no playground in ", "/down");
     }
 
     @Test
-    void whereThereIsNoneThereIsNothingToStop() {
+    void onlyDownAndDestroySucceedWithoutPlayground() {
         assertThat(run("down").out()).isEqualTo("unchanged\n");
         assertThat(run("destroy", "--yes").out()).isEqualTo("unchanged\n");
         for (String verb : List.of("status", "env")) {
@@ -88,7 +91,7 @@ class PlaygroundCommandTest {
     }
 
     @Test
-    void aDirectoryOfSomebodyElseIsLeftAlone() throws IOException {
+    void leavesUnrelatedDirectoryUntouched() throws IOException {
         Path file = Files.writeString(dir.resolve("thesis.tex"), "years of work");
         for (String verb : List.of("up", "down", "status", "env", "destroy")) {
             Result result = run(verb, "--yes");
@@ -98,7 +101,7 @@ class PlaygroundCommandTest {
     }
 
     @Test
-    void aDamagedMarkIsNamed() throws IOException {
+    void reportsDamagedMarkerFile() throws IOException {
         writeMarker("7001,x");
         Result result = run("status");
         assertThat(result.exit()).isEqualTo(9);
@@ -106,7 +109,7 @@ class PlaygroundCommandTest {
     }
 
     @Test
-    void statusAndEnvComeFromTheMark() throws IOException {
+    void statusAndEnvUsePortsFromMarkerFile() throws IOException {
         writeMarker("17001,17002,17003");
         assertThat(run("env").out())
                 .isEqualTo("export RAFTCTL_ENDPOINTS="
@@ -124,7 +127,7 @@ class PlaygroundCommandTest {
     }
 
     @Test
-    void aStoppedNodeCannotBePaused() throws IOException {
+    void stoppedNodeCannotBePaused() throws IOException {
         writeMarker("17001");
         assertThat(run("pause", "n1").exit()).isEqualTo(6);
         assertThat(run("kill", "n1").out()).isEqualTo("unchanged\n");
@@ -133,7 +136,7 @@ class PlaygroundCommandTest {
     }
 
     @Test
-    void destroyAsks() throws IOException {
+    void destroyAsksForConfirmation() throws IOException {
         writeMarker("17001");
         assertThat(run("destroy").exit()).isEqualTo(2);
         Cli terminal = new Cli().with("RAFTCTL_STDIN_TTY", "1").stdin("no\n");
@@ -148,7 +151,7 @@ class PlaygroundCommandTest {
     }
 
     @Test
-    void destroyKeepsWhatItDidNotMake() throws IOException {
+    void destroyKeepsUnrelatedFiles() throws IOException {
         writeMarker("17001");
         Files.createDirectories(dir.resolve("n1/data"));
         Path file = Files.writeString(dir.resolve("notes"), "mine");

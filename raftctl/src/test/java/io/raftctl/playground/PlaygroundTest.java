@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With nodes that do nothing in the daemons' place. */
+/** Tests failed starts and the shutdown of a local cluster. An idle script stands in for raftd. */
 class PlaygroundTest {
     @TempDir
     private Path dir;
@@ -27,7 +27,7 @@ class PlaygroundTest {
     private LocalNode n1;
 
     @BeforeEach
-    void oneOfTwoRuns() throws IOException {
+    void startOneOfTwoNodes() throws IOException {
         daemon = Files.writeString(dir.resolve("raftd"), "#!/bin/sh\nwhile :; do sleep 0.05; done");
         Files.setPosixFilePermissions(daemon, PosixFilePermissions.fromString("rwx------"));
         Path home = Files.createDirectory(dir.resolve("p"));
@@ -40,12 +40,12 @@ class PlaygroundTest {
     }
 
     @AfterEach
-    void end() {
+    void killNodes() {
         playground.nodes().forEach(LocalNode::kill);
     }
 
     @Test
-    void aFailedUpLeavesWhatRanBefore() {
+    void failedUpKeepsAlreadyRunningNodes() {
         NodeLauncher.Settings settings =
                 new NodeLauncher.Settings(daemon, Duration.ofMillis(10), progress -> {});
         assertThatThrownBy(() ->
@@ -83,7 +83,7 @@ class PlaygroundTest {
     }
 
     @Test
-    void itIsDownWithItsLastNode() {
+    void stoppingLastNodeMarksPlaygroundDown() {
         assertThat(playground.down(List.of(playground.node("n2")))).isFalse();
         assertThat(playground.running()).exists();
         assertThat(playground.down(List.of(n1))).isTrue();

@@ -15,12 +15,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Tests how a local cluster chooses its ports and stores them in its marker file. */
 class RequestedLayoutTest {
     @TempDir
     private Path dir;
 
     @Test
-    void freePortsAreInARowAndFree() {
+    void choosesConsecutiveFreePorts() {
         List<Integer> ports = new RequestedLayout(5, null).choose().ports();
         assertThat(ports).hasSize(5).allMatch(LoopbackPorts::isFree);
         assertThat(ports.get(4)).isEqualTo(ports.get(0) + 4);
@@ -29,7 +30,7 @@ class RequestedLayoutTest {
     }
 
     @Test
-    void aPortInUseIsRefusedWithItsOwner() throws IOException {
+    void refusesPortInUseAndNamesOwner() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertThat(LoopbackPorts.isFree(taken.getLocalPort())).isFalse();
             assertThat(LoopbackPorts.owner(taken.getLocalPort()))
@@ -44,12 +45,12 @@ class RequestedLayoutTest {
     }
 
     @Test
-    void aFreePortHasNoOwner() {
+    void freePortHasNoOwner() {
         assertThat(LoopbackPorts.owner(LoopbackPorts.free(1).get(0))).isNull();
     }
 
     @Test
-    void aShapeIsWhatWasAskedFor() {
+    void allowsOnlyMatchingLayout() {
         PortLayout layout = new PortLayout(List.of(7001, 7002, 7003));
         assertThat(new RequestedLayout(3, 7001).allows(layout)).isTrue();
         assertThat(new RequestedLayout(3, null).allows(layout)).isTrue();
@@ -59,7 +60,7 @@ class RequestedLayoutTest {
     }
 
     @Test
-    void theMarkKeepsTheShape() throws IOException {
+    void markerFileRoundTrips() throws IOException {
         PortLayout layout = new PortLayout(List.of(7001, 9000));
         layout.write(dir);
         assertThat(PortLayout.isIn(dir)).isTrue();
@@ -68,7 +69,7 @@ class RequestedLayoutTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "format=2\nports=1", "format=1", "format=1\nports=a", "\\u00zz"})
-    void aBadMarkIsNotBelieved(String text) throws IOException {
+    void rejectsInvalidMarkerFile(String text) throws IOException {
         Files.writeString(dir.resolve(PortLayout.FILE), text);
         assertThatThrownBy(() -> PortLayout.read(dir))
                 .isInstanceOfSatisfying(
