@@ -20,9 +20,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Looks at a cluster: asks every node how it is, and puts the answers together. */
+/**
+ * Asks every node of a cluster for its status and combines the answers into a {@link ClusterView}.
+ *
+ * <p>Methods that contact nodes throw a {@link Failure} if the thread is interrupted.
+ */
 public final class ClusterProbe implements Closeable {
-    /** The most entries that a voter may be behind in a healthy cluster, by default. */
+    /** The default for how many entries a voter may lag in a healthy cluster. */
     public static final long MAX_LAG = 10_000;
 
     private static final Request QUERY =
@@ -40,7 +44,7 @@ public final class ClusterProbe implements Closeable {
         return client;
     }
 
-    /** The cluster as it is now; fails when no node answers. */
+    /** Returns the current view of the cluster. Fails if no node answers. */
     public ClusterView look(long maxLag, Duration timeout) {
         ClusterView view = tryLook(maxLag, timeout);
         if (!view.isAnswered()) {
@@ -54,13 +58,13 @@ public final class ClusterProbe implements Closeable {
         return view;
     }
 
-    /** The cluster as it is now, whether or not any node answers; fails when interrupted. */
+    /** Returns the current view of the cluster, even if no node answers. */
     public ClusterView tryLook(long maxLag, Duration timeout) {
         List<Sighting> sightings = sight(timeout);
         return ClusterView.of(client.cluster(), sightings, maxLag);
     }
 
-    /** What comes of asking every node for its status; fails when interrupted. */
+    /** Asks every node for its status, and returns each node's answer or error. */
     public List<Sighting> sight(Duration timeout) {
         long before = System.currentTimeMillis();
         List<NodeReply> replies = client.askAll(QUERY, timeout);
@@ -73,7 +77,10 @@ public final class ClusterProbe implements Closeable {
         return sightings;
     }
 
-    /** The view, with a complaint if a leader is seen and yet no linearizable read is served. */
+    /**
+     * Tries a linearizable read, and adds any failure to the view. Skips the read if the cluster is
+     * already known to be unavailable.
+     */
     public ClusterView checkService(ClusterView view, Duration timeout) {
         if (view.health() == Health.UNAVAILABLE) {
             return view;
@@ -82,14 +89,14 @@ public final class ClusterProbe implements Closeable {
         return outcome.ok() ? view : unserved(view, outcome.message());
     }
 
-    /** How a linearizable read goes, of nothing; fails when interrupted. */
+    /** Sends a read barrier, which is a linearizable read that returns no data. */
     public Outcome read(Duration timeout) {
         Outcome outcome = client.call(BARRIER, ByteString.EMPTY, timeout);
         Failure.checkInterrupted();
         return outcome;
     }
 
-    /** The view, with the complaint that no linearizable read is served, and why not. */
+    /** Returns the view with one more problem: linearizable reads fail because of {@code cause}. */
     public static ClusterView unserved(ClusterView view, String cause) {
         return view.with(new Reason(
                 Reason.Code.NOT_SERVING,
@@ -97,7 +104,7 @@ public final class ClusterProbe implements Closeable {
                 "no linearizable read is served: " + cause));
     }
 
-    /** One node as it is now; fails when it does not answer. */
+    /** Returns the status of one node. Fails if the node does not answer. */
     Sighting ask(String node) {
         long before = System.currentTimeMillis();
         Outcome outcome = Failure.check(client.ask(node, QUERY));

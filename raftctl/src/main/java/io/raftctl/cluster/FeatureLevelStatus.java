@@ -11,13 +11,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The feature level of a cluster, the highest possible one, and the members that hold it back, as
- * one of its nodes knows them.
+ * Prints the feature-level part of {@code raftctl status}: the current level, the highest possible
+ * level, and the members that prevent a higher one.
  *
- * @param node null when no node that answered knows of feature levels
+ * @param node the status to report from, or null if no reachable node supports feature levels
  */
 record FeatureLevelStatus(@Nullable Status node) {
-    /** As the leader knows it. During an upgrade that may be older than other members. */
+    /**
+     * Uses the leader's status if possible. During an upgrade, the leader may be too old to report
+     * a feature level, so another member's status is the fallback.
+     */
     static FeatureLevelStatus of(ClusterView view) {
         return new FeatureLevelStatus(
                 Stream.concat(Stream.ofNullable(view.leaderNode()), view.members().stream())
@@ -50,7 +53,7 @@ record FeatureLevelStatus(@Nullable Status node) {
                 : "held back by " + by.getNode() + ", which supports level " + supported;
     }
 
-    /** The members {@code featureLevel}, {@code maxFeatureLevel} and {@code heldBackBy}. */
+    /** Writes the keys {@code featureLevel}, {@code maxFeatureLevel} and {@code heldBackBy}. */
     void json(Json json) {
         json.put("featureLevel", node == null ? null : node.getFeatureLevel())
                 .put("maxFeatureLevel", node == null ? null : node.getMaxFeatureLevel())

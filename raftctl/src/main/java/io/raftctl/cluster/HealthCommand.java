@@ -16,7 +16,10 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 
-/** {@code raftctl health}. */
+/**
+ * {@code raftctl health}: reports whether the cluster is healthy, degraded or unavailable, both as
+ * output and as the exit code. It can also act as a Nagios plugin.
+ */
 public final class HealthCommand implements Verb, Callable<Integer> {
     private static final int NAGIOS_WARNING = 1;
     private static final int NAGIOS_CRITICAL = 2;
@@ -67,7 +70,7 @@ public final class HealthCommand implements Verb, Callable<Integer> {
         try (ClusterProbe lookout = new ClusterProbe(globals, timeout)) {
             ClusterView view = local ? node(lookout) : cluster(lookout, timeout);
             if (nagios) {
-                globals.output().print(nagiosLine(view), json -> members(json, view));
+                globals.output().print(nagiosLine(view), json -> jsonFields(json, view));
                 return nagiosCode(view);
             }
             globals.output().print(document(view));
@@ -116,12 +119,12 @@ public final class HealthCommand implements Verb, Callable<Integer> {
 
             @Override
             public void json(Json json) {
-                members(json, view);
+                jsonFields(json, view);
             }
         };
     }
 
-    private static void members(Json json, ClusterView view) {
+    private static void jsonFields(Json json, ClusterView view) {
         StatusDocument.health(json, view);
         StatusDocument.quorum(json, view.quorum());
     }
@@ -139,7 +142,7 @@ public final class HealthCommand implements Verb, Callable<Integer> {
                 + reasons.replace('|', '/') + " | " + performance(view);
     }
 
-    /** 0 where the leader can't know it. */
+    /** Returns the node's lag in entries, or 0 if the leader does not know it. */
     private static long lag(NodeView node) {
         Progress progress = node.progress();
         Long lag = progress == null ? null : progress.lag();

@@ -9,7 +9,7 @@ import io.raftctl.output.OutputFormat;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl status}. */
+/** {@code raftctl status}: prints a summary of the cluster and its nodes, once or repeatedly. */
 public final class StatusCommand implements Verb, Callable<Integer> {
     private static final String CLEAR = "\033[H\033[2J";
 

@@ -22,9 +22,9 @@ import java.util.Locale;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster at a glance. */
+/** The output of {@code raftctl status}: a cluster summary and a row per node, as text or JSON. */
 public record StatusDocument(ClusterView view, long timeMs) implements Document {
-    private static final int SHOWN_ID = 8;
+    private static final int SHORT_ID_LENGTH = 8;
     private static final List<Column<NodeView>> COLUMNS = List.of(
             Column.of("ID", NodeView::id),
             Column.of("ADDRESS", NodeView::address),
@@ -40,7 +40,7 @@ public record StatusDocument(ClusterView view, long timeMs) implements Document 
             Column.wide("RECEIVING", StatusDocument::received),
             Column.wide("LOG", of(status -> Text.size(status.getLogBytes()))),
             Column.wide("DISK-FREE", of(status -> Text.size(status.getDiskFreeBytes()))),
-            Column.wide("FORCE-P99", of(StatusDocument::forceTime)),
+            Column.wide("FORCE-P99", of(StatusDocument::fsyncTime)),
             Column.wide("OPS/S", of(status -> Math.round(status.getOpsPerSecond()))),
             Column.wide("DIGEST", of(StatusDocument::digest)),
             Column.wide("UPTIME", of(status -> Text.duration(status.getUptimeMs()))),
@@ -48,7 +48,7 @@ public record StatusDocument(ClusterView view, long timeMs) implements Document 
             Column.wide("STATE-SIZE", of(StatusDocument::stateSize)),
             Column.wide("STATE-MAX", of(StatusDocument::stateLimit)));
 
-    /** A few words: the beginning of the cluster's id, its leader, its health. */
+    /** Returns a one-line summary: the shortened cluster id, the leader and the health. */
     public static String glance(ClusterView view, boolean color) {
         TextPage page = new TextPage(new TextStyle(false, false, color));
         if (!view.isAnswered()) {
@@ -56,7 +56,7 @@ public record StatusDocument(ClusterView view, long timeMs) implements Document 
         }
         String cluster = view.clusterId() == null
                 ? "not-formed"
-                : view.clusterId().toString().substring(0, SHOWN_ID);
+                : view.clusterId().toString().substring(0, SHORT_ID_LENGTH);
         return cluster + " " + (view.leader() == null ? "no-leader" : view.leader()) + " "
                 + page.toned(tone(view.health()), name(view.health()));
     }
@@ -123,7 +123,7 @@ public record StatusDocument(ClusterView view, long timeMs) implements Document 
         }
     }
 
-    /** The members {@code health} and {@code reasons}. */
+    /** Writes the keys {@code health} and {@code reasons}. */
     static void health(Json json, ClusterView view) {
         json.put("health", name(view.health()))
                 .array(
@@ -134,7 +134,7 @@ public record StatusDocument(ClusterView view, long timeMs) implements Document 
                                 .put("message", reason.message()));
     }
 
-    /** The member {@code quorum}. */
+    /** Writes the key {@code quorum}. */
     static void quorum(Json json, @Nullable Quorum quorum) {
         json.object(
                 "quorum",
@@ -170,7 +170,9 @@ public record StatusDocument(ClusterView view, long timeMs) implements Document 
         return number > 0 ? number : null;
     }
 
-    /** How much of a snapshot that is on its way to the node has arrived. */
+    /**
+     * Returns the progress of a snapshot transfer to the node in percent, or null if there is none.
+     */
     private static @Nullable Object received(NodeView node) {
         Transfer transfer = node.transfer();
         return transfer == null
@@ -205,7 +207,7 @@ public record StatusDocument(ClusterView view, long timeMs) implements Document 
     private static void machine(Json json, NodeView node, @Nullable Status status) {
         json.put("logBytes", number(status, Status::getLogBytes))
                 .put("diskFreeBytes", number(status, Status::getDiskFreeBytes))
-                .put("forceP99Us", number(status, StatusDocument::forceTimeUs))
+                .put("forceP99Us", number(status, StatusDocument::fsyncTimeUs))
                 .put("opsPerSecond", status == null ? null : status.getOpsPerSecond())
                 .put("stateDigest", status == null ? null : digest(status))
                 .put("digestIndex", number(status, StatusDocument::digestIndex))
@@ -244,7 +246,10 @@ public record StatusDocument(ClusterView view, long timeMs) implements Document 
         return progress.lastContactMs() == null ? null : Text.duration(progress.lastContactMs());
     }
 
-    /** A node that names no limit does not know the size either. */
+    /**
+     * Returns the state size, or null if unknown. A node that reports no limit does not track the
+     * size.
+     */
     private static @Nullable Long stateBytes(Status status) {
         return status.getStateLimit() == 0 ? null : status.getStateSize();
     }
@@ -257,11 +262,11 @@ public record StatusDocument(ClusterView view, long timeMs) implements Document 
         return status.getStateLimit() == 0 ? null : Text.size(status.getStateLimit());
     }
 
-    private static @Nullable Long forceTimeUs(Status status) {
+    private static @Nullable Long fsyncTimeUs(Status status) {
         return status.hasForceP99Us() ? status.getForceP99Us() : null;
     }
 
-    private static @Nullable Object forceTime(Status status) {
+    private static @Nullable Object fsyncTime(Status status) {
         return status.hasForceP99Us() ? status.getForceP99Us() + "us" : null;
     }
 

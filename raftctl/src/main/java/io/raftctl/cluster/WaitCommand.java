@@ -13,11 +13,13 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl wait}. */
+/**
+ * {@code raftctl wait}: polls the cluster until all given conditions hold or the timeout expires.
+ */
 public final class WaitCommand implements Verb, Callable<Integer> {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration MIN_LOOK = Duration.ofMillis(100);
-    private static final Duration MAX_LOOK = Duration.ofSeconds(2);
+    private static final Duration MIN_POLL_TIMEOUT = Duration.ofMillis(100);
+    private static final Duration MAX_POLL_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration INTERVAL = Duration.ofMillis(150);
 
     private final Globals globals;
@@ -77,11 +79,11 @@ public final class WaitCommand implements Verb, Callable<Integer> {
         long deadline = System.nanoTime() + timeout.toNanos();
         try (ClusterProbe lookout = new ClusterProbe(globals, timeout)) {
             while (true) {
-                Duration look = Duration.ofNanos(Math.max(
-                        MIN_LOOK.toNanos(),
-                        Math.min(MAX_LOOK.toNanos(), deadline - System.nanoTime())));
-                ClusterView seen = lookout.tryLook(ClusterProbe.MAX_LAG, look);
-                ClusterView view = service ? lookout.checkService(seen, look) : seen;
+                Duration pollTimeout = Duration.ofNanos(Math.max(
+                        MIN_POLL_TIMEOUT.toNanos(),
+                        Math.min(MAX_POLL_TIMEOUT.toNanos(), deadline - System.nanoTime())));
+                ClusterView seen = lookout.tryLook(ClusterProbe.MAX_LAG, pollTimeout);
+                ClusterView view = service ? lookout.checkService(seen, pollTimeout) : seen;
                 List<WaitCondition> missing = conditions.stream()
                         .filter(condition -> !condition.holds(view))
                         .toList();

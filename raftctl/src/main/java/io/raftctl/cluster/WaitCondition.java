@@ -9,22 +9,23 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something of a cluster to wait for.
+ * A condition that {@code raftctl wait} can wait for, such as {@code voter=n2}.
  *
- * @param text as the command line has it
+ * @param text the condition as typed on the command line
  */
 public record WaitCondition(String text, Predicate<ClusterView> predicate) {
     static final String HEALTHY = "healthy";
 
-    /** What there is to wait for; capitals stand for what the operator fills in. */
+    /** The supported conditions. Upper-case words are placeholders. */
     public static final List<String> FORMS =
             List.of("leader", HEALTHY, "voter=ID", "member-count=N", "applied=N", "caught-up=ID");
 
     /**
-     * Reads a condition.
+     * Parses a condition.
      *
-     * @param all whether {@code applied=N} is about all members
-     * @param node whom {@code applied=N} is about; null for the leader, unless all
+     * @param all whether {@code applied=N} must hold on all members
+     * @param node the node that {@code applied=N} checks, or null for the leader; ignored if
+     *     {@code all} is set
      */
     static WaitCondition parse(String text, boolean all, @Nullable String node) {
         int equals = text.indexOf('=');
@@ -37,7 +38,7 @@ public record WaitCondition(String text, Predicate<ClusterView> predicate) {
                 text,
                 switch (name) {
                     case "leader" -> view -> view.leaderNode() != null;
-                    case HEALTHY -> WaitCondition::works;
+                    case HEALTHY -> WaitCondition::isHealthy;
                     case "voter" -> isVoter(value);
                     case "member-count" -> {
                         long count = number(text, value);
@@ -52,8 +53,11 @@ public record WaitCondition(String text, Predicate<ClusterView> predicate) {
                 });
     }
 
-    /** Healthy, but for a state that comes near its limit: waiting does not make it smaller. */
-    private static boolean works(ClusterView view) {
+    /**
+     * Checks health, but ignores a state that is near its size limit because waiting cannot fix
+     * that.
+     */
+    private static boolean isHealthy(ClusterView view) {
         return view.reasons().stream().allMatch(r -> r.code() == Reason.Code.STATE_SIZE);
     }
 
@@ -100,8 +104,8 @@ public record WaitCondition(String text, Predicate<ClusterView> predicate) {
     }
 
     /**
-     * That a node has applied what the leader had committed when it was first seen, and has all of
-     * its log.
+     * Holds once a node has applied a target index and is not rebuilding its log. The target is the
+     * leader's commit index at the first poll that both nodes answer.
      */
     private static final class CaughtUp implements Predicate<ClusterView> {
         private final String name;

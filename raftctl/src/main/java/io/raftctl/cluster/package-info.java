@@ -1,4 +1,7 @@
-/** The verbs {@code status}, {@code health} and {@code wait}, and the probe of all nodes. */
+/**
+ * The commands {@code status}, {@code health} and {@code wait}. Other commands also use
+ * {@link io.raftctl.cluster.ClusterProbe} to get the status of all nodes.
+ */
 @NullMarked
 package io.raftctl.cluster;
 

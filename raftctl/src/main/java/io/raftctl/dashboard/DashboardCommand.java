@@ -16,15 +16,18 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl dashboard}. */
+/**
+ * {@code raftctl dashboard}: checks the options and starts the terminal dashboard, on a live
+ * cluster or on a recording. With {@code --once} it prints a single screen instead.
+ */
 public final class DashboardCommand implements Verb, Callable<Integer> {
-    private static final Duration SHORTEST = Duration.ofMillis(100);
-    private static final Duration LONGEST = Duration.ofMinutes(1);
+    private static final Duration MIN_REFRESH = Duration.ofMillis(100);
+    private static final Duration MAX_REFRESH = Duration.ofMinutes(1);
 
-    /** Rates are those of the time between two looks. */
-    private static final Duration BETWEEN = Duration.ofMillis(500);
+    /** The pause between the two polls of {@code --once}. Measuring rates takes two polls. */
+    private static final Duration ONCE_INTERVAL = Duration.ofMillis(500);
 
-    /** So many looks of a recording are what its last one is drawn from. */
+    /** How many of a recording's last polls {@code --once} uses to draw its screen. */
     private static final int HISTORY = 600;
 
     private static final int VIEWS = 6;
@@ -91,11 +94,11 @@ public final class DashboardCommand implements Verb, Callable<Integer> {
         if (!once) {
             checkTerminal();
         }
-        return replay == null ? running() : recorded(replay);
+        return replay == null ? showCluster() : showRecording(replay);
     }
 
     private void checkOptions() {
-        if (refresh.compareTo(SHORTEST) < 0 || refresh.compareTo(LONGEST) > 0) {
+        if (refresh.compareTo(MIN_REFRESH) < 0 || refresh.compareTo(MAX_REFRESH) > 0) {
             throw Failure.usage("--refresh is not within 100ms and 1m");
         }
         if (view < 1 || view > VIEWS) {
@@ -118,27 +121,27 @@ public final class DashboardCommand implements Verb, Callable<Integer> {
             throw Failure.usage("a dashboard needs a terminal; without one there are raftctl "
                     + "dashboard --once and raftctl status --watch -o jsonl");
         }
-        if (!surroundings().canDraw()) {
+        if (!terminal().canDraw()) {
             throw Failure.usage("TERM says that nothing can be drawn on this terminal; raftctl "
                     + "status --watch needs no more than it can");
         }
     }
 
-    private TerminalEnvironment surroundings() {
+    private TerminalEnvironment terminal() {
         return new TerminalEnvironment(globals.console().environment());
     }
 
     private DashboardRunner showing(boolean replayed, long refreshMs) {
         DashboardOptions manner = new DashboardOptions(
                 readonly || replayed,
-                ascii || !surroundings().isUtf8(),
+                ascii || !terminal().isUtf8(),
                 globals.colors("STDOUT"),
                 replayed,
                 refreshMs);
         return new DashboardRunner(globals, manner, view);
     }
 
-    private int running() {
+    private int showCluster() {
         globals.endpoints();
         DashboardRunner showing = showing(false, refresh.toMillis());
         if (once) {
@@ -157,25 +160,25 @@ public final class DashboardCommand implements Verb, Callable<Integer> {
     }
 
     private int still(DashboardRunner showing) {
-        List<Poll> seen = new ArrayList<>();
+        List<Poll> polls = new ArrayList<>();
         try (DashboardProbe observer = new DashboardProbe(globals)) {
-            seen.add(observer.look(globals.timeout(Globals.REQUEST_TIMEOUT)));
-            boolean answered = seen.get(0).cluster().isAnswered();
+            polls.add(observer.look(globals.timeout(Globals.REQUEST_TIMEOUT)));
+            boolean answered = polls.get(0).cluster().isAnswered();
             if (answered) {
-                globals.pause(BETWEEN);
-                seen.add(observer.look());
+                globals.pause(ONCE_INTERVAL);
+                polls.add(observer.look());
             }
-            showing.still(seen, surroundings().columns(), surroundings().rows());
+            showing.still(polls, terminal().columns(), terminal().rows());
             return answered ? 0 : ErrorCode.UNREACHABLE.exit();
         }
     }
 
-    private int recorded(Path file) {
+    private int showRecording(Path file) {
         try (RecordingReader recording = RecordingReader.open(file)) {
             DashboardRunner showing = showing(true, recording.refreshMs());
             int exit = 0;
             if (once) {
-                stillOf(recording, showing);
+                printLastScreen(recording, showing);
             } else {
                 exit = showing.live(new RecordingPlayer(recording));
             }
@@ -189,16 +192,15 @@ public final class DashboardCommand implements Verb, Callable<Integer> {
         }
     }
 
-    /** The last look, with those before it from which it is drawn. */
-    private void stillOf(RecordingReader recording, DashboardRunner showing) {
-        Deque<Poll> seen = new ArrayDeque<>();
+    /** Prints the screen as it was at the end of the recording. */
+    private void printLastScreen(RecordingReader recording, DashboardRunner showing) {
+        Deque<Poll> polls = new ArrayDeque<>();
         for (Poll next = recording.next(); next != null; next = recording.next()) {
-            seen.add(next);
-            if (seen.size() > HISTORY) {
-                seen.remove();
+            polls.add(next);
+            if (polls.size() > HISTORY) {
+                polls.remove();
             }
         }
-        showing.still(
-                List.copyOf(seen), surroundings().columns(), surroundings().rows());
+        showing.still(List.copyOf(polls), terminal().columns(), terminal().rows());
     }
 }

@@ -17,30 +17,32 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Looks at a cluster, for one thread: at the status of every node, and, of those that have
- * answered, at their journals and logs; one connection a node serves for all of it. Nodes that do
- * not answer are values.
+ * Polls a cluster for the dashboard. A poll asks every node for its status, times a linearizable
+ * read, and fetches new events and log entries from the nodes that answered.
+ *
+ * <p>An unreachable node is reported in the result and causes no exception. The probe uses one
+ * connection per node and is not thread-safe.
  */
 final class DashboardProbe implements Closeable {
-    /** So long a node is waited for. */
+    /** How long to wait for a node's answer. */
     private static final Duration PATIENCE = Duration.ofMillis(500);
 
     private final ClusterProbe lookout;
-    private final JournalTail news;
+    private final JournalTail journals;
     private final LogTailReader tails;
 
     DashboardProbe(Globals globals) {
         lookout = new ClusterProbe(globals, PATIENCE);
-        news = new JournalTail(lookout.client(), PATIENCE);
+        journals = new JournalTail(lookout.client(), PATIENCE);
         tails = new LogTailReader(lookout, PATIENCE);
     }
 
-    /** One look; fails when interrupted. */
+    /** Polls once. Fails if the thread is interrupted. */
     Poll look() {
         return look(PATIENCE);
     }
 
-    /** One look, for which nodes may take so long to say how they are; fails when interrupted. */
+    /** Polls once, with a custom timeout for the status requests. */
     Poll look(Duration patience) {
         List<Sighting> sightings = lookout.sight(patience);
         long timeMs = System.currentTimeMillis();
@@ -57,7 +59,7 @@ final class DashboardProbe implements Closeable {
             readUs = outcome.ok() ? TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - begin) : null;
             readError = outcome.ok() ? null : outcome.message();
         }
-        var events = news.next(answering);
+        var events = journals.next(answering);
         Map<String, LogTail> logs = tails.read(view);
         return Poll.of(timeMs, sightings, events, logs, readUs, readError);
     }

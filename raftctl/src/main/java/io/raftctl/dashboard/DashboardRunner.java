@@ -17,31 +17,31 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** A dashboard before an operator's eyes, or once as text. */
+/** Runs a dashboard, either interactively on the terminal or once to print a screen as text. */
 final class DashboardRunner {
-    private static final Duration DEED = Duration.ofMinutes(2);
+    private static final Duration ACTION_TIMEOUT = Duration.ofMinutes(2);
     private static final long TICK_MS = 1000;
 
     private final Globals globals;
     private final DashboardOptions manner;
     private final int view;
 
-    /** {@code view}: the number of the one to begin with. */
+    /** Creates a runner that starts on view number {@code view}, counting from 1. */
     DashboardRunner(Globals globals, DashboardOptions manner, int view) {
         this.globals = globals;
         this.manner = manner;
         this.view = view;
     }
 
-    /** On the terminal, until the operator leaves; returns the exit code. */
+    /** Runs the dashboard on the terminal until the operator quits, and returns the exit code. */
     int live(PollSource source) {
         Console console = globals.console();
         UiEventQueue occasions = new UiEventQueue();
-        try (VerbActionRunner deeds = new VerbActionRunner(globals, occasions, DEED);
+        try (VerbActionRunner deeds = new VerbActionRunner(globals, occasions, ACTION_TIMEOUT);
                 PollSource looks = source;
                 DashboardTerminal stage =
                         DashboardTerminal.open(console.in(), console.out(), occasions)) {
-            Dashboard dashboard = dashboard(manner.readonly() ? new NoDeeds() : deeds);
+            Dashboard dashboard = dashboard(manner.readonly() ? new NoActions() : deeds);
             looks.start(occasions);
             DashboardTerminal.End end =
                     stage.play(dashboard, looks::nowMs, Math.min(TICK_MS, manner.refreshMs()));
@@ -58,10 +58,10 @@ final class DashboardRunner {
         }
     }
 
-    /** As text of that size to standard output. */
-    void still(List<Poll> seen, int columns, int rows) {
-        Dashboard dashboard = dashboard(new NoDeeds());
-        seen.forEach(each -> dashboard.on(new UiEvent.Looked(each)));
+    /** Applies the polls and prints the resulting screen to standard output. */
+    void still(List<Poll> polls, int columns, int rows) {
+        Dashboard dashboard = dashboard(new NoActions());
+        polls.forEach(each -> dashboard.on(new UiEvent.Looked(each)));
         globals.output().write(TextRenderer.of(dashboard, columns, rows, manner.color()));
         globals.output().flush();
     }
@@ -72,8 +72,8 @@ final class DashboardRunner {
         return dashboard;
     }
 
-    /** For a dashboard that asks for none. */
-    private record NoDeeds() implements ActionRunner {
+    /** The runner for a read-only dashboard, where requesting an action is a bug. */
+    private record NoActions() implements ActionRunner {
         @Override
         public void plan(Action deed) {
             throw new IllegalStateException("asked for " + deed + ", though nothing may be done");

@@ -8,14 +8,19 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Looks at a running cluster, time and again, whatever becomes of it. */
+/**
+ * Polls a live cluster for the dashboard at a fixed interval, and optionally records each poll.
+ * Polling continues when nodes fail.
+ */
 final class Poller extends PollSource {
 
     private final Globals globals;
     private final Duration refresh;
     private final @Nullable RecordingWriter recorder;
 
-    /** Looks begin {@code refresh} apart, or as soon as the one before is over. */
+    /**
+     * Creates a poller that starts a poll every {@code refresh}. A slow poll delays the next one.
+     */
     Poller(Globals globals, Duration refresh, @Nullable RecordingWriter recorder) {
         this.globals = globals;
         this.refresh = refresh;
@@ -28,15 +33,15 @@ final class Poller extends PollSource {
     }
 
     @Override
-    void produce(UiEventQueue to) throws InterruptedException {
+    void produce(UiEventQueue queue) throws InterruptedException {
         try (DashboardProbe observer = new DashboardProbe(globals)) {
             long next = System.nanoTime();
             do {
-                Poll seen = observer.look();
+                Poll poll = observer.look();
                 if (recorder != null) {
-                    recorder.add(seen);
+                    recorder.add(poll);
                 }
-                to.put(new UiEvent.Looked(seen));
+                queue.put(new UiEvent.Looked(poll));
                 next = Math.max(next + refresh.toNanos(), System.nanoTime());
             } while (!awaitClose(next - System.nanoTime(), TimeUnit.NANOSECONDS));
         }

@@ -20,30 +20,32 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Observations as lines of a recording, each a JSON object: what nodes and journals say as they say
- * it, in base64, and of a log what has come since the line before. Writes, or reads, all lines of
- * one recording in order.
+ * Converts dashboard polls to and from the lines of a recording. Each line is a JSON object.
+ * Statuses and events are stored as base64-encoded protobuf messages.
+ *
+ * <p>A line holds only the log entries that are new since the previous line. One instance must
+ * therefore write, or read, all lines of a recording in order.
  */
 final class RecordingCodec {
-    /** Logs as of the line before, by node id. */
-    private Map<String, LogTail> before = Map.of();
+    /** The log tails of the previous line, by node id. */
+    private Map<String, LogTail> previousLogs = Map.of();
 
-    /** The next line, without its end. */
-    String write(Poll seen) {
-        Map<String, LogTail> old = before;
-        before = seen.logs();
-        return Json.object(json -> json.put("timeMs", seen.timeMs())
-                .put("readUs", seen.readUs())
-                .put("unserved", seen.readError())
-                .array("nodes", seen.sightings(), RecordingCodec::sighting)
+    /** Encodes the next line, without a line terminator. */
+    String write(Poll poll) {
+        Map<String, LogTail> old = previousLogs;
+        previousLogs = poll.logs();
+        return Json.object(json -> json.put("timeMs", poll.timeMs())
+                .put("readUs", poll.readUs())
+                .put("unserved", poll.readError())
+                .array("nodes", poll.sightings(), RecordingCodec::sighting)
                 .strings(
                         "events",
-                        seen.events().stream()
+                        poll.events().stream()
                                 .map(event -> base64(EventDecoder.bytes(event)))
                                 .toList())
                 .array(
                         "logs",
-                        new TreeMap<>(seen.logs()).entrySet(),
+                        new TreeMap<>(poll.logs()).entrySet(),
                         (item, log) -> log(item, log.getKey(), log.getValue(), old)));
     }
 
@@ -84,33 +86,37 @@ final class RecordingCodec {
         return Base64.getEncoder().encodeToString(bytes);
     }
 
-    /** What the next line says; IllegalArgumentException when it is none. */
+    /**
+     * Decodes the next line.
+     *
+     * @throws IllegalArgumentException if the line is not a valid poll
+     */
     Poll read(String line) {
-        JsonFields seen = JsonFields.of(line);
+        JsonFields poll = JsonFields.of(line);
         List<Sighting> sightings = new ArrayList<>();
-        for (JsonFields node : seen.objects("nodes")) {
+        for (JsonFields node : poll.objects("nodes")) {
             sightings.add(sighting(node));
         }
         List<NodeEvent> events = new ArrayList<>();
-        for (String event : seen.strings("events")) {
-            NodeEvent happening = EventDecoder.read(Base64.getDecoder().decode(event));
-            if (happening == null) {
+        for (String event : poll.strings("events")) {
+            NodeEvent decoded = EventDecoder.read(Base64.getDecoder().decode(event));
+            if (decoded == null) {
                 throw new IllegalArgumentException("an event is none");
             }
-            events.add(happening);
+            events.add(decoded);
         }
         Map<String, LogTail> logs = new HashMap<>();
-        for (JsonFields log : seen.objects("logs")) {
+        for (JsonFields log : poll.objects("logs")) {
             logs.put(log.string("node"), log(log));
         }
-        before = logs;
+        previousLogs = logs;
         return Poll.of(
-                seen.number("timeMs"),
+                poll.number("timeMs"),
                 sightings,
                 events,
                 logs,
-                seen.numberOrNull("readUs"),
-                seen.stringOrNull("unserved"));
+                poll.numberOrNull("readUs"),
+                poll.stringOrNull("unserved"));
     }
 
     private static Sighting sighting(JsonFields node) {
@@ -127,7 +133,7 @@ final class RecordingCodec {
     }
 
     private LogTail log(JsonFields log) {
-        LogTail known = before.get(log.string("node"));
+        LogTail known = previousLogs.get(log.string("node"));
         List<Line> lines = new ArrayList<>();
         long from = log.number("from");
         long kept = log.number("kept");

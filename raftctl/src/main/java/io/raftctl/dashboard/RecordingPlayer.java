@@ -5,14 +5,14 @@ import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.dashboard.terminal.UiEventQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Plays a recording at the pace at which it was made. */
+/** Feeds the polls of a recording to the dashboard at their original pace. */
 final class RecordingPlayer extends PollSource {
-    /** A pause is no longer: while it lasted, nothing was recorded. */
-    private static final long LONGEST_MS = 60_000;
+    /** Longer gaps in a recording are shortened to this, because they have nothing to show. */
+    private static final long MAX_PAUSE_MS = 60_000;
 
     private final RecordingReader recording;
 
-    /** The time of the last look less that of the clock that the pace is kept by. */
+    /** The recorded time minus the local monotonic clock, as of the latest poll. */
     private volatile long offsetMs;
 
     RecordingPlayer(RecordingReader recording) {
@@ -29,19 +29,19 @@ final class RecordingPlayer extends PollSource {
     }
 
     @Override
-    void produce(UiEventQueue to) throws InterruptedException {
+    void produce(UiEventQueue queue) throws InterruptedException {
 
-        Poll seen = recording.next();
-        offsetMs = seen == null ? 0 : seen.timeMs() - clockMs();
-        while (seen != null) {
-            long pauseMs = Math.min(LONGEST_MS, seen.timeMs() - nowMs());
+        Poll poll = recording.next();
+        offsetMs = poll == null ? 0 : poll.timeMs() - clockMs();
+        while (poll != null) {
+            long pauseMs = Math.min(MAX_PAUSE_MS, poll.timeMs() - nowMs());
             if (awaitClose(pauseMs, TimeUnit.MILLISECONDS)) {
                 return;
             }
-            offsetMs = seen.timeMs() - clockMs();
-            to.put(new UiEvent.Looked(seen));
-            seen = recording.next();
+            offsetMs = poll.timeMs() - clockMs();
+            queue.put(new UiEvent.Looked(poll));
+            poll = recording.next();
         }
-        to.put(new UiEvent.Ended());
+        queue.put(new UiEvent.Ended());
     }
 }

@@ -17,40 +17,40 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file that a {@link RecordingWriter} has written, look by look: a line that says what it is, and
- * a line a look. One that ends within a line was cut off there: what is before it is there to be
- * played.
+ * Reads a dashboard recording made by {@link RecordingWriter}. The file has a header line, followed
+ * by one line per poll. If the last line is incomplete, the lines before it can still be played.
  */
 final class RecordingReader implements Closeable {
-    /** What the first line calls itself. */
+    /** The header value that identifies a file as a recording. */
     static final String KIND = "raftctl dashboard";
 
-    /** Of the lines behind the first. */
+    /** The format version of the lines after the header. */
     static final int FORMAT = 1;
 
-    /** Of a line that a recorder may have written. */
-    private static final int MOST_BYTES = 64 << 20;
+    private static final int MAX_LINE_BYTES = 64 << 20;
 
     private final String name;
     private final InputStream in;
-    private final RecordingCodec lines = new RecordingCodec();
+    private final RecordingCodec codec = new RecordingCodec();
     private long refreshMs;
     private long number;
     private @Nullable Failure flaw;
-    private @Nullable String cut;
+    private @Nullable String truncation;
 
     private RecordingReader(String name, InputStream in) {
         this.name = name;
         this.in = in;
     }
 
-    /** Fails when there is no such file, or it is no recording that can be played. */
+    /**
+     * Opens a recording. Fails if the file is missing or is not a recording in a supported format.
+     */
     static RecordingReader open(Path file) {
         try {
             RecordingReader recording = new RecordingReader(
                     file.toString(), new BufferedInputStream(Files.newInputStream(file)));
             try {
-                recording.begin();
+                recording.readHeader();
                 return recording;
             } catch (IOException | Failure e) {
                 recording.close();
@@ -64,15 +64,15 @@ final class RecordingReader implements Closeable {
         }
     }
 
-    private void begin() throws IOException {
+    private void readHeader() throws IOException {
         String line = line();
         if (line == null) {
-            throw none();
+            throw notARecording();
         }
         try {
             JsonFields header = JsonFields.of(line);
             if (!header.string("recording").equals(KIND)) {
-                throw none();
+                throw notARecording();
             }
             if (header.number("format") != FORMAT) {
                 throw Failure.usage(name + " is a recording of format " + header.number("format")
@@ -81,25 +81,25 @@ final class RecordingReader implements Closeable {
             }
             refreshMs = header.number("refreshMs");
         } catch (IllegalArgumentException e) {
-            throw none();
+            throw notARecording();
         }
     }
 
-    private Failure none() {
+    private Failure notARecording() {
         return Failure.usage(name + " is no recording of a dashboard");
     }
 
-    /** Between two looks, as it was recorded. */
+    /** Returns the poll interval that was used while recording. */
     long refreshMs() {
         return refreshMs;
     }
 
-    /** The next look; null at the end, which may be one before its time: see {@link #flaw}. */
+    /** Returns the next poll, or null at the end of the file or after an {@link #error}. */
     @Nullable
     Poll next() {
         try {
             String line = flaw == null ? line() : null;
-            return line == null ? null : lines.read(line);
+            return line == null ? null : codec.read(line);
         } catch (IOException e) {
             flaw = new Failure(ErrorCode.FAILED, "can't read " + name + ": " + e.getMessage());
         } catch (IllegalArgumentException e) {
@@ -109,24 +109,24 @@ final class RecordingReader implements Closeable {
         return null;
     }
 
-    /** What is wrong where {@link #next} has found an end; null when that is the end. */
+    /** Returns the I/O error or corruption that stopped reading, or null if there was none. */
     @Nullable
     Failure flaw() {
         return flaw;
     }
 
-    /** What is to be said of its end where it was cut off; null where it was not, or not yet. */
+    /** Returns a warning if reading has reached an incomplete last line, otherwise null. */
     @Nullable
-    String cut() {
-        return cut;
+    String truncation() {
+        return truncation;
     }
 
-    /** Null behind the last whole one. */
+    /** Returns the next complete line, or null if none is left. */
     private @Nullable String line() throws IOException {
         number++;
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         int b = in.read();
-        while (b >= 0 && b != '\n' && line.size() < MOST_BYTES) {
+        while (b >= 0 && b != '\n' && line.size() < MAX_LINE_BYTES) {
             line.write(b);
             b = in.read();
         }
@@ -134,7 +134,7 @@ final class RecordingReader implements Closeable {
             return line.toString(StandardCharsets.UTF_8);
         }
         if (line.size() > 0) {
-            cut = name + ":" + number + ": the recording is cut off within a look";
+            truncation = name + ":" + number + ": the recording is cut off within a look";
         }
         return null;
     }

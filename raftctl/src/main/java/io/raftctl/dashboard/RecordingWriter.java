@@ -20,30 +20,32 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes what is seen to a file, look by look, so that it can be played again. The file has whole
- * lines, whenever the process ends; where the disk takes no more, the recording ends, and nothing
- * else. Added to by one thread.
+ * Records dashboard polls in a file for later replay. Each poll is one line, written in a single
+ * call, so the file stays playable if the process is killed. A write error, such as a full disk,
+ * stops the recording but not the dashboard. Only one thread may add polls.
  */
 final class RecordingWriter implements Closeable {
     private static final FileAttribute<?> PRIVATE =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
-    /** Not a channel, which an interrupt of the thread that writes would close. */
+    /**
+     * A {@code FileChannel} would not do, because interrupting the writing thread would close it.
+     */
     private final RandomAccessFile file;
 
-    private final RecordingCodec lines = new RecordingCodec();
+    private final RecordingCodec codec = new RecordingCodec();
 
-    /** All that is written are whole lines, up to there. */
+    /** The file offset after the last complete line. */
     private long length;
 
     private volatile @Nullable String trouble;
 
-    /** Writes to a file that is empty. */
+    /** Creates a writer for an empty file. */
     RecordingWriter(RandomAccessFile file) {
         this.file = file;
     }
 
-    /** Fails when the file exists, or can't be written. */
+    /** Creates the file and writes the header. Fails if the file exists or cannot be written. */
     static RecordingWriter create(Path file, Duration refresh) {
         try {
             Path created = Files.createFile(file, PRIVATE);
@@ -68,15 +70,15 @@ final class RecordingWriter implements Closeable {
                 .put("refreshMs", refresh.toMillis())));
     }
 
-    /** Writes one look, unless the recording has ended. */
-    void add(Poll seen) {
+    /** Appends a poll. Does nothing after a write error. */
+    void add(Poll poll) {
         if (trouble != null) {
             return;
         }
         try {
-            append(lines.write(seen));
+            append(codec.write(poll));
         } catch (IOException e) {
-            trouble = e.getMessage() + cut();
+            trouble = e.getMessage() + dropPartialLine();
         }
     }
 
@@ -85,8 +87,8 @@ final class RecordingWriter implements Closeable {
         length = file.getFilePointer();
     }
 
-    /** Takes away what there is of the last line; returns what is to be said of it. */
-    private String cut() {
+    /** Removes a partly written line. Returns a suffix for the error message, empty on success. */
+    private String dropPartialLine() {
         try {
             file.setLength(length);
             return "";
@@ -95,7 +97,7 @@ final class RecordingWriter implements Closeable {
         }
     }
 
-    /** Why the recording has ended before it was closed; null when it has not. */
+    /** Returns the error that stopped the recording early, or null if there was none. */
     @Nullable
     String trouble() {
         return trouble;

@@ -3,15 +3,15 @@ package io.raftctl.dashboard;
 import java.util.Locale;
 import java.util.Map;
 
-/** What the environment says of the terminal. */
+/** Reads the terminal's size and capabilities from environment variables. */
 record TerminalEnvironment(Map<String, String> environment) {
     private static final int COLUMNS = 80;
     private static final int ROWS = 24;
-    private static final int MOST = 1000;
+    private static final int MAX_SIZE = 1000;
 
     /**
-     * Whether characters beyond ASCII come out as they are, by the user's locale: the launcher
-     * passes it on, and gives this process another one.
+     * Returns true if the user's locale is UTF-8. The launcher script changes the locale of this
+     * process, so it passes the user's locale in {@code RAFTCTL_LOCALE}.
      */
     boolean isUtf8() {
         String own = first("LC_ALL", "LC_CTYPE", "LANG");
@@ -29,7 +29,7 @@ record TerminalEnvironment(Map<String, String> environment) {
         return "";
     }
 
-    /** Whether a cursor can be moved. */
+    /** Returns true if the terminal supports cursor movement. */
     boolean canDraw() {
         String type = environment.getOrDefault("TERM", "");
         return !type.isEmpty() && !type.equals("dumb");
@@ -48,6 +48,6 @@ record TerminalEnvironment(Map<String, String> environment) {
         if (!value.matches("[1-9][0-9]{0,3}")) {
             return fallback;
         }
-        return Math.min(MOST, Integer.parseInt(value));
+        return Math.min(MAX_SIZE, Integer.parseInt(value));
     }
 }

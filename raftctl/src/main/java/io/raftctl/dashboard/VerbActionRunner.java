@@ -24,27 +24,28 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Does deeds by running their verbs as they are typed, one after the other: planned, with
- * {@code --dry-run}. One that takes too long is interrupted, and says how far it came.
+ * Carries out dashboard actions by running the equivalent raftctl commands, one at a time on a
+ * background thread. Planning an action runs its command with {@code --dry-run}. A command that
+ * exceeds the timeout is interrupted and reports how far it got.
  */
 final class VerbActionRunner implements ActionRunner, Closeable {
-    private static final int MOST_WAITING = 8;
+    private static final int MAX_QUEUED = 8;
 
-    /** How long a verb may take to end when it is interrupted. */
-    private static final Duration END = Duration.ofSeconds(5);
+    /** How long to wait for an interrupted command to exit. */
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
 
     private final Globals globals;
     private final UiEventQueue answers;
     private final Duration patience;
-    private final ThreadPoolExecutor one = new ThreadPoolExecutor(
+    private final ThreadPoolExecutor executor = new ThreadPoolExecutor(
             1,
             1,
             0,
             TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(MOST_WAITING),
+            new ArrayBlockingQueue<>(MAX_QUEUED),
             VerbActionRunner::thread);
 
-    /** {@code patience}: what a verb may take. */
+    /** Creates a runner that gives each command {@code timeout} to finish. */
     VerbActionRunner(Globals globals, UiEventQueue answers, Duration patience) {
         this.globals = globals;
         this.answers = answers;
@@ -69,7 +70,7 @@ final class VerbActionRunner implements ActionRunner, Closeable {
 
     private void submit(Action deed, boolean planned) {
         try {
-            one.execute(() -> run(deed, planned));
+            executor.execute(() -> run(deed, planned));
         } catch (RejectedExecutionException e) {
             Answer busy = new Answer(
                     deed,
@@ -81,50 +82,50 @@ final class VerbActionRunner implements ActionRunner, Closeable {
     }
 
     private void run(Action deed, boolean planned) {
-        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
         String[] words = words(deed, planned).toArray(String[]::new);
-        VerbThread verb = new VerbThread(() -> run(said, words));
+        VerbThread verb = new VerbThread(() -> run(output, words));
         verb.start();
         try {
             verb.join(patience.toMillis());
             if (verb.isAlive()) {
                 verb.interrupt();
-                verb.join(END.toMillis());
+                verb.join(EXIT_TIMEOUT.toMillis());
             }
             int exit = verb.isAlive() ? ErrorCode.UNKNOWN_OUTCOME.exit() : verb.exit();
-            answers.put(new UiEvent.Answered(new Answer(deed, planned, exit, lines(said))));
+            answers.put(new UiEvent.Answered(new Answer(deed, planned, exit, lines(output))));
         } catch (InterruptedException leaving) {
-            cutShort(verb, said);
+            abort(verb, output);
         }
     }
 
-    /** The dashboard is gone: what stands is for the operator to read where it was. */
-    private void cutShort(VerbThread verb, ByteArrayOutputStream said) {
+    /** Interrupts a command when the dashboard closes, and prints its output for the operator. */
+    private void abort(VerbThread verb, ByteArrayOutputStream output) {
         verb.interrupt();
         try {
-            verb.join(END.toMillis());
+            verb.join(EXIT_TIMEOUT.toMillis());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        lines(said).forEach(globals::say);
+        lines(output).forEach(globals::say);
     }
 
-    private int run(ByteArrayOutputStream said, String... words) {
+    private int run(ByteArrayOutputStream output, String... words) {
         Map<String, String> environment = new HashMap<>(globals.console().environment());
         environment.keySet().removeIf(name -> name.matches("RAFTCTL_(STDIN|STDOUT|STDERR)_TTY"));
         Console console = new Console(
                 new ByteArrayInputStream(new byte[0]),
-                said,
-                new PrintStream(said, true, StandardCharsets.UTF_8),
+                output,
+                new PrintStream(output, true, StandardCharsets.UTF_8),
                 environment);
         return globals.runner().runNested(globals, console, "", words);
     }
 
-    private static List<String> lines(ByteArrayOutputStream said) {
-        return said.toString(StandardCharsets.UTF_8).lines().toList();
+    private static List<String> lines(ByteArrayOutputStream output) {
+        return output.toString(StandardCharsets.UTF_8).lines().toList();
     }
 
-    /** As they are typed. */
+    /** Returns the raftctl arguments for an action. */
     static List<String> words(Action deed, boolean planned) {
         List<String> words = new ArrayList<>();
         List<String> names = new ArrayList<>();
@@ -157,9 +158,10 @@ final class VerbActionRunner implements ActionRunner, Closeable {
 
     @Override
     public void close() {
-        one.shutdownNow();
+        executor.shutdownNow();
         try {
-            boolean ended = one.awaitTermination(2 * END.toSeconds(), TimeUnit.SECONDS);
+            boolean ended =
+                    executor.awaitTermination(2 * EXIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             if (!ended) {
                 globals.say("what was being done goes on in the cluster");
             }

@@ -1,7 +1,24 @@
 /**
- * {@code raftctl dashboard}: what the dashboard shows comes from here, and what it is asked to do
- * is done here. An {@link io.raftctl.dashboard.ProbeResult} is what one look finds; a poller takes
- * one after the other, or a player takes them from a recording.
+ * {@code raftctl dashboard}. This package connects the user interface to the outside: it polls the
+ * cluster, records and replays polls, and runs the operator's actions as raftctl commands.
+ *
+ * <p>A node's status has three shapes on its way to the screen:
+ *
+ * <ol>
+ *   <li>The <b>status</b> is the protobuf {@code Status} that the node sends. A {@code Sighting}
+ *       wraps it with the address, or holds the error if the node did not answer. Recordings store
+ *       this shape.
+ *   <li>The <b>judged view</b> is a {@code ClusterView} with a {@code NodeView} per node. It
+ *       compares all statuses to determine the leader, the quorum, each node's lag and the health.
+ *   <li>The <b>dashboard state</b> is a {@code DashboardState} with a {@code NodeState} per node.
+ *       It adds history, such as the last status of a node that no longer answers.
+ * </ol>
+ *
+ * <p>A {@code Poll} carries the first two shapes from the polling thread to the UI thread. Views
+ * format the dashboard state and keep no copy of it.
+ *
+ * <p>Each subpackage depends only on later ones in this list: {@code terminal}, {@code ui},
+ * {@code popup}, {@code view}, {@code canvas}, {@code model}.
  */
 @NullMarked
 package io.raftctl.dashboard;

@@ -9,16 +9,21 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * All that the journals of running nodes hold.
+ * The full contents of the event journals of all reachable nodes.
  *
- * @param events in no order
- * @param flaws what can't be read of the journals that were, by node
+ * @param events the events, unordered
+ * @param unread the journals that could not be read at all
+ * @param flaws descriptions of the damaged parts of the other journals, by node id
  */
 public record CollectedEvents(
         List<NodeEvent> events, List<Unread> unread, Map<String, List<String>> flaws) {
-    /** A journal that was not read; {@code whose} ends with its node's address. */
+    /**
+     * A journal that could not be read.
+     *
+     * @param whose the journal's source: an address, {@code id (address)} or a data directory
+     */
     public record Unread(String whose, String cause) {
-        /** Whether it is that of the node there. */
+        /** Returns true if the journal belongs to the node at this address. */
         public boolean isOf(String address) {
             return whose.equals(address) || whose.endsWith("(" + address + ")");
         }
@@ -30,7 +35,7 @@ public record CollectedEvents(
         flaws = Map.copyOf(flaws);
     }
 
-    /** Of all nodes that answer; others are waited for so long. */
+    /** Reads the journals of all nodes that answer within the timeout. */
     public static CollectedEvents of(Globals globals, Duration patience) {
         try (RemoteJournals journals = new RemoteJournals(globals, patience, patience)) {
             Journals.Look look = journals.next();

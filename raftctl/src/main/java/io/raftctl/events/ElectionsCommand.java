@@ -6,7 +6,9 @@ import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
 import java.util.List;
 
-/** {@code raftctl elections}. */
+/**
+ * {@code raftctl elections}: groups the subcommands that show current and past leader elections.
+ */
 public final class ElectionsCommand implements Verb, VerbGroup {
     private final Globals globals;
 

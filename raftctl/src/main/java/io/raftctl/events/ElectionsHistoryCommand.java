@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl elections history}. */
+/**
+ * {@code raftctl elections history}: reads the nodes' event journals and explains each leader
+ * change in one sentence.
+ */
 final class ElectionsHistoryCommand implements Verb, Callable<Integer> {
     private static final int WIDTH = 80;
 
@@ -91,7 +94,7 @@ final class ElectionsHistoryCommand implements Verb, Callable<Integer> {
                 : wrapped(EventRows.clock(change.timeMs(), today) + "  ", sentence);
     }
 
-    /** As many words a line as there is room for, below each other. */
+    /** Wraps a sentence with a hanging indent. The first line starts with {@code head}. */
     private static String wrapped(String head, String sentence) {
         String indent = " ".repeat(head.length());
         StringBuilder text = new StringBuilder();

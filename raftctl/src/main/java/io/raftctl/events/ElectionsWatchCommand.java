@@ -8,7 +8,7 @@ import io.raftctl.events.timeline.EventOrder;
 import io.raftctl.events.timeline.EventTypes;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl elections watch}. */
+/** {@code raftctl elections watch}: prints election events as they happen, until interrupted. */
 final class ElectionsWatchCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 

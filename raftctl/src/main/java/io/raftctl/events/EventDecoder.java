@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Events as nodes keep and send them. */
+/**
+ * Converts between {@link NodeEvent} and the protobuf form in which nodes store and send events.
+ */
 public final class EventDecoder {
     private EventDecoder() {}
 
-    /** An event as {@link #read} takes it. */
+    /** Serializes an event. */
     public static byte[] bytes(NodeEvent event) {
         JournalEvent.Builder wire = JournalEvent.newBuilder()
                 .setSeq(event.seq())
@@ -24,13 +26,13 @@ public final class EventDecoder {
         return wire.build().toByteArray();
     }
 
-    /** The event that {@link #bytes} made these of; null when they are none. */
+    /** Deserializes an event. Returns null if the bytes are invalid. */
     public static @Nullable NodeEvent read(byte[] bytes) {
         JournalEvent event = parse(bytes);
         return event == null ? null : happening(event, event.getSeq());
     }
 
-    /** Null when it is none. */
+    /** Parses the protobuf message. Returns null if the bytes are invalid. */
     static @Nullable JournalEvent parse(byte[] bytes) {
         try {
             return JournalEvent.parseFrom(bytes);

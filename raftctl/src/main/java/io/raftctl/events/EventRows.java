@@ -10,12 +10,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 
-/** Events as rows. */
+/** Defines the table columns and the JSON keys with which raftctl prints journal events. */
 final class EventRows {
-    private static final Set<String> OWN = Set.of("schema", "time", "node", "seq", "type", "term");
+    private static final Set<String> RESERVED_KEYS =
+            Set.of("schema", "time", "node", "seq", "type", "term");
 
-    /** So that a row is within 80 columns, when ids and terms are short. */
-    private static final int SHOWN = 30;
+    /**
+     * Long details are cut to this length, so that a row with a short id and term fits in 80
+     * columns.
+     */
+    private static final int DETAIL_LENGTH = 30;
 
     private EventRows() {}
 
@@ -35,12 +39,15 @@ final class EventRows {
                 EventRows::json);
     }
 
-    /** The present day, in UTC. */
+    /** Returns today's date in UTC. */
     static String today() {
         return Text.time(System.currentTimeMillis()).substring(0, 10);
     }
 
-    /** As in {@code 20:36:31.903}, in UTC, or {@code 11-28 20:36:31} for another day. */
+    /**
+     * Formats a UTC time as {@code 20:36:31.903} for today, or {@code 11-28 20:36:31} for other
+     * days.
+     */
     static String clock(long epochMs, String today) {
         String time = Text.time(epochMs);
         return time.startsWith(today)
@@ -53,9 +60,9 @@ final class EventRows {
     }
 
     private static String shortened(String line) {
-        return line.codePointCount(0, line.length()) <= SHOWN + 3
+        return line.codePointCount(0, line.length()) <= DETAIL_LENGTH + 3
                 ? line
-                : line.substring(0, line.offsetByCodePoints(0, SHOWN)) + "...";
+                : line.substring(0, line.offsetByCodePoints(0, DETAIL_LENGTH)) + "...";
     }
 
     private static void json(Json json, NodeEvent event) {
@@ -65,7 +72,7 @@ final class EventRows {
                 .put("type", event.type())
                 .put("term", event.term());
         event.fields().forEach((name, value) -> {
-            if (OWN.contains(name)) {
+            if (RESERVED_KEYS.contains(name)) {
                 return;
             }
             if (value instanceof Long number) {

@@ -9,7 +9,7 @@ import io.raftctl.output.OutputFormat;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Shows what running nodes tell, as it comes, until the process is ended. */
+/** Polls the event journals of running nodes and prints new events in order, until interrupted. */
 final class EventStream {
     private final Globals globals;
     private final JournalSourceOptions source;

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 
-/** {@code raftctl events}. */
+/** {@code raftctl events}: merges the nodes' event journals and prints them as one timeline. */
 public final class EventsCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 

@@ -10,38 +10,45 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** How far the journals of nodes have been read. */
+/** Tracks how far each node's event journal has been read, and builds the request for the rest. */
 final class JournalCursors {
-    /** By node, the number of the last event that was read. */
-    private final Map<String, Long> seen = new HashMap<>();
+    /** The sequence number of the last event read, by node id. */
+    private final Map<String, Long> lastRead = new HashMap<>();
 
-    /** Whether anything is known of the node's journal. */
+    /** Returns true if the node has a cursor. */
     boolean has(String node) {
-        return seen.containsKey(node);
+        return lastRead.containsKey(node);
     }
 
-    /** The node's journal is read up to there, or none of it is wanted. */
+    /** Sets the node's cursor, so that reading continues after {@code seq}. */
     void put(String node, long seq) {
-        seen.put(node, seq);
+        lastRead.put(node, seq);
     }
 
-    /** For what comes behind; {@code maxBytes} of it, 0 for what a node takes for a page. */
+    /**
+     * Builds a request for the events after the cursors.
+     *
+     * @param maxBytes the page size, or 0 for the node's default
+     */
     Request request(int maxBytes) {
         EventsRead.Builder read = EventsRead.newBuilder().setMaxBytes(maxBytes);
-        seen.forEach((node, seq) -> read.addAfterBuilder().setNode(node).setSeq(seq));
+        lastRead.forEach((node, seq) -> read.addAfterBuilder().setNode(node).setSeq(seq));
         return Request.newBuilder().setEventsRead(read).build();
     }
 
-    /** What is on the page, which is read then. A journal that has begun anew is so read. */
+    /**
+     * Returns a page's events and advances the cursor. If the node has started a new journal,
+     * resets the cursor to its beginning.
+     */
     List<NodeEvent> take(EventsPage page) {
         List<NodeEvent> found = new ArrayList<>();
         String node = page.getNode();
         for (JournalEvent event : page.getEventsList()) {
             found.add(EventDecoder.happening(event, event.getSeq()));
-            seen.put(node, event.getSeq());
+            lastRead.put(node, event.getSeq());
         }
-        if (page.getLastSeq() < seen.getOrDefault(node, 0L)) {
-            seen.put(node, 0L);
+        if (page.getLastSeq() < lastRead.getOrDefault(node, 0L)) {
+            lastRead.put(node, 0L);
         }
         return found;
     }

@@ -11,17 +11,20 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Whose journals are read. */
+/**
+ * Handles the {@code --data-dir} option, which reads event journals from disk instead of from
+ * running nodes. Also reports the journals that cannot be read.
+ */
 final class JournalSourceOptions {
-    /** Between two looks at running nodes. */
+    /** The interval between polls of running nodes. */
     static final Duration INTERVAL = Duration.ofMillis(200);
 
-    /** How long a look waits for nodes that do not answer. */
+    /** How long each poll after the first waits for a node. */
     private static final Duration PATIENCE = Duration.ofMillis(500);
 
     private List<Path> directories = List.of();
 
-    private final Set<String> told = new HashSet<>();
+    private final Set<String> warned = new HashSet<>();
 
     void describe(Syntax syntax) {
         syntax.option("--data-dir")
@@ -43,7 +46,9 @@ final class JournalSourceOptions {
         return new RemoteJournals(globals, PATIENCE);
     }
 
-    /** Fails when no journal could be read at all; which ones were not is told. */
+    /**
+     * Checks the first batch. Fails if no journal could be read, and otherwise prints any warnings.
+     */
     Journals.Look first(Globals globals, Journals.Look look) {
         if (look.read() == 0) {
             throw new Failure(
@@ -56,14 +61,17 @@ final class JournalSourceOptions {
         return tell(globals, look);
     }
 
-    /** Names what could not be read, once until it can be again. */
+    /**
+     * Warns about unreadable or damaged journals. An unreadable journal is reported once per
+     * outage.
+     */
     Journals.Look tell(Globals globals, Journals.Look look) {
         for (Unread unread : look.unread()) {
-            if (told.add(unread.whose())) {
+            if (warned.add(unread.whose())) {
                 globals.say("not read: the journal of " + unread.whose() + ": " + unread.cause());
             }
         }
-        told.removeIf(whose -> look.unread().stream().noneMatch(u -> u.whose().equals(whose)));
+        warned.removeIf(whose -> look.unread().stream().noneMatch(u -> u.whose().equals(whose)));
         look.flaws().forEach(flaw -> globals.say("not read: " + flaw));
         return look;
     }

@@ -15,50 +15,50 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is new in the journals of running nodes, look by look, for somebody who watches: no more of
- * a journal than its last events at first, and a few pages at a time then.
+ * Follows the event journals of running nodes, like {@code tail -f}. It starts near the end of each
+ * journal and reads at most a few pages per node on each call.
  */
 public final class JournalTail {
-    /** So many events of a journal are of interest when it is first looked at. */
+    /** How many of a journal's existing events to include at the start. */
     private static final long LATEST = 200;
 
-    private static final int MOST_PAGES = 4;
+    private static final int MAX_PAGES = 4;
 
     private final ClusterClient client;
     private final Duration patience;
     private final JournalCursors bookmarks = new JournalCursors();
 
-    /** Addresses of nodes whose journals have been begun. */
-    private final Set<String> begun = new HashSet<>();
+    /** The addresses of the nodes whose cursor has been initialized. */
+    private final Set<String> initialized = new HashSet<>();
 
-    /** A node that does not answer within {@code patience} has no news. */
+    /** Creates a reader that skips any node that does not answer within {@code timeout}. */
     public JournalTail(ClusterClient client, Duration patience) {
         this.client = client;
         this.patience = patience;
     }
 
-    /** What these nodes, by address, have to tell since they were last asked, in order. */
+    /** Returns the new events of the nodes at these addresses, in timeline order. */
     public List<NodeEvent> next(List<String> addresses) {
         List<NodeEvent> found = new ArrayList<>();
         for (String address : addresses) {
-            if (begun.contains(address) || begin(address)) {
+            if (initialized.contains(address) || initCursor(address)) {
                 read(address, found);
             }
         }
         return EventOrder.ordered(found);
     }
 
-    private boolean begin(String address) {
+    private boolean initCursor(String address) {
         EventsPage page = ask(address, bookmarks.request(1));
         if (page != null && !bookmarks.has(page.getNode())) {
             bookmarks.put(page.getNode(), Math.max(0, page.getLastSeq() - LATEST));
         }
-        return page != null && begun.add(address);
+        return page != null && initialized.add(address);
     }
 
     private void read(String address, List<NodeEvent> found) {
         boolean more = true;
-        for (int i = 0; more && i < MOST_PAGES; i++) {
+        for (int i = 0; more && i < MAX_PAGES; i++) {
             EventsPage page = ask(address, bookmarks.request(0));
             if (page == null) {
                 return;
@@ -68,7 +68,9 @@ public final class JournalTail {
         }
     }
 
-    /** Null when it does not answer; fails when interrupted. */
+    /**
+     * Requests a page. Returns null if the request fails, and throws if the thread is interrupted.
+     */
     private @Nullable EventsPage ask(String address, Request request) {
         Outcome outcome = client.ask(address, request, patience);
         Failure.checkInterrupted();

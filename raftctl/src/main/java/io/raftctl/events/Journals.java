@@ -5,15 +5,16 @@ import io.raftctl.events.timeline.NodeEvent;
 import java.io.Closeable;
 import java.util.List;
 
-/** The journals of some nodes, read piece by piece. */
+/** Reads the event journals of several nodes, either over the network or from data directories. */
 interface Journals extends Closeable {
     /**
-     * What is new since the last call, in no order; at first all that there is.
+     * The result of one call to {@link #next}. The first batch has all existing events. Later
+     * batches from running nodes have only new events.
      *
-     * @param found events
-     * @param read how many journals were read, whether or not anything was in them
-     * @param unread those that were not
-     * @param flaws what of those read could not be
+     * @param found the events, unordered
+     * @param read the number of journals that were read, including those without new events
+     * @param unread the journals that could not be read at all
+     * @param flaws descriptions of the damaged parts of the other journals
      */
     record Look(List<NodeEvent> found, int read, List<Unread> unread, List<String> flaws) {}
 

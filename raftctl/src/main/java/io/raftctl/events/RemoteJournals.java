@@ -12,41 +12,46 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The journals of all nodes that answer: at the endpoints given, and all members. */
+/** Reads event journals over the network, from the given endpoints and from all cluster members. */
 final class RemoteJournals implements Journals {
     private final ClusterClient client;
 
-    /** How long all nodes are waited for. */
+    /** How long the next poll waits for the nodes. */
     private Duration patience;
 
-    private final Duration later;
+    private final Duration laterTimeout;
 
     private final JournalCursors bookmarks = new JournalCursors();
 
-    /** The first look takes as long as any request may. */
-    RemoteJournals(Globals globals, Duration later) {
-        this(globals, globals.timeout(Globals.REQUEST_TIMEOUT), later);
+    /** Creates a reader whose first poll uses the normal request timeout. */
+    RemoteJournals(Globals globals, Duration laterTimeout) {
+        this(globals, globals.timeout(Globals.REQUEST_TIMEOUT), laterTimeout);
     }
 
-    /** {@code first}: how long the first look waits, {@code later} any other. */
-    RemoteJournals(Globals globals, Duration first, Duration later) {
+    /** Creates a reader with one timeout for the first poll and another for later polls. */
+    RemoteJournals(Globals globals, Duration first, Duration laterTimeout) {
         this.client = globals.client();
         this.patience = first;
-        this.later = later;
+        this.laterTimeout = laterTimeout;
     }
 
-    /** What has been told before the first look is left out. */
+    /** Skips all existing events, so that {@link #next} returns only newer ones. */
     Look skip() {
-        return look(1, false);
+        return poll(1, false);
     }
 
     @Override
     public Look next() {
-        return look(0, true);
+        return poll(0, true);
     }
 
-    /** {@code maxBytes} of a page, 0 for what a node takes for one. */
-    private Look look(int maxBytes, boolean wanted) {
+    /**
+     * Polls all nodes.
+     *
+     * @param maxBytes the page size, or 0 for the node's default
+     * @param wanted false to move the cursors to the end without returning events
+     */
+    private Look poll(int maxBytes, boolean wanted) {
         List<NodeEvent> found = new ArrayList<>();
         List<Unread> unread = new ArrayList<>();
         List<String> flaws = new ArrayList<>();
@@ -67,7 +72,7 @@ final class RemoteJournals implements Journals {
                 unread.add(new Unread(name(reply), failure));
             }
         }
-        patience = later;
+        patience = laterTimeout;
         return new Look(found, read, unread, flaws);
     }
 
@@ -76,7 +81,7 @@ final class RemoteJournals implements Journals {
         return reply.node().isEmpty() ? address : reply.node() + " (" + address + ")";
     }
 
-    /** This page of a node and all further ones; returns why they can't be had, or nothing. */
+    /** Reads a node's pages from {@code first} on. Returns an error message, empty on success. */
     private String takeAll(
             Endpoint from, EventsPage first, List<NodeEvent> found, List<String> flaws) {
         EventsPage page = first;

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The journals in data directories of nodes, which may run or not. */
+/** Reads event journals directly from data directories. The nodes may be running or stopped. */
 record StoredJournals(List<Path> directories) implements Journals {
     @Override
     public Look next() {

@@ -7,7 +7,7 @@ import java.time.DateTimeException;
 import java.time.OffsetDateTime;
 import org.jspecify.annotations.Nullable;
 
-/** From when to when. */
+/** The {@code --since} and {@code --until} options, which limit events to a time range. */
 final class TimeRangeOptions {
     private @Nullable String since;
     private @Nullable String until;
@@ -24,7 +24,7 @@ final class TimeRangeOptions {
                 .takes(String.class, value -> until = value);
     }
 
-    /** A time within which something happens, both ends in it, in ms since 1970. */
+    /** A time range in ms since the epoch. Both ends are inclusive. */
     record Span(long from, long to) {
         boolean has(long timeMs) {
             return from <= timeMs && timeMs <= to;
@@ -39,7 +39,10 @@ final class TimeRangeOptions {
         return until != null;
     }
 
-    /** What is asked for, at {@code nowMs} since 1970. */
+    /**
+     * Returns the requested range. Relative times such as {@code 10m} count back from
+     * {@code nowMs}.
+     */
     Span span(long nowMs) {
         long from = since == null ? Long.MIN_VALUE : parse("--since", since, nowMs);
         long to = until == null ? Long.MAX_VALUE : parse("--until", until, nowMs);

@@ -1,4 +1,7 @@
-/** {@code raftctl elections} and {@code raftctl events}: what the nodes' journals tell. */
+/**
+ * The commands {@code raftctl events} and {@code raftctl elections}, and the code that reads the
+ * nodes' event journals over the network or from disk.
+ */
 @NullMarked
 package io.raftctl.events;
 

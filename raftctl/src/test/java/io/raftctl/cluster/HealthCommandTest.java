@@ -14,6 +14,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+/** Tests the output and exit codes of {@code raftctl health} against a fake cluster. */
 class HealthCommandTest {
     private final FakeCluster cluster = new FakeCluster();
 
@@ -31,7 +32,7 @@ class HealthCommandTest {
     }
 
     @Test
-    void aHealthyClusterExitsWith0() {
+    void healthyClusterExitsWith0() {
         Result result = cluster.cli().run("health");
         assertThat(result.exit()).isZero();
         assertThat(result.out())
@@ -42,7 +43,7 @@ class HealthCommandTest {
     }
 
     @Test
-    void withAMemberDownItIsDegraded() {
+    void degradedWhenMemberIsDown() {
         cluster.node(2).close();
         Result result = cluster.cli().run("health");
         assertThat(result.exit()).isEqualTo(5);
@@ -51,7 +52,7 @@ class HealthCommandTest {
     }
 
     @Test
-    void withoutAQuorumItIsUnavailable() {
+    void unavailableWithoutQuorum() {
         cluster.node(2).close();
         cluster.node(3).close();
         Result result = cluster.cli().run("health", "-o", "json");
@@ -61,7 +62,7 @@ class HealthCommandTest {
     }
 
     @Test
-    void aLeaderThatServesNoReadsIsNotEnough() {
+    void unavailableWhenLeaderServesNoReads() {
         cluster.on(
                 OpCase.BARRIER,
                 (node, request, body) -> Answer.failed(ErrorCode.NO_QUORUM, "no quorum confirmed"));
@@ -81,7 +82,7 @@ class HealthCommandTest {
     }
 
     @Test
-    void aStateThatComesNearItsLimitIsAWarning() {
+    void warnsWhenStateNearsItsLimit() {
         stateOf(79, 100);
         assertThat(cluster.cli().run("health").exit()).isZero();
         stateOf(80, 100);
@@ -96,7 +97,7 @@ class HealthCommandTest {
     }
 
     @Test
-    void aMemberMayLagOnlySoMuch() {
+    void degradedWhenLagExceedsMaxLag() {
         change("n1", status -> {
             status.getPeersBuilder(1).setMatchIndex(100);
             return status;
@@ -109,7 +110,7 @@ class HealthCommandTest {
     }
 
     @Test
-    void divergenceHasACodeOfItsOwn() {
+    void divergenceExitsWith9() {
         change("n3", status -> status.setStateDigest(1));
         Result result = cluster.cli().run("health");
         assertThat(result.exit()).isEqualTo(9);
@@ -117,7 +118,7 @@ class HealthCommandTest {
     }
 
     @Test
-    void locallyOnlyTheAddressedNodeCounts() {
+    void localChecksOnlyTheAddressedNode() {
         cluster.node(2).close();
         cluster.node(3).close();
         String n1 = cluster.node(1).address();
@@ -131,7 +132,7 @@ class HealthCommandTest {
     }
 
     @Test
-    void nagiosGetsOneLineAndItsOwnCodes() {
+    void nagiosModePrintsOneLineAndUsesNagiosExitCodes() {
         Result ok = cluster.cli().run("health", "--nagios");
         assertThat(ok.exit()).isZero();
         assertThat(ok.out())
@@ -150,7 +151,7 @@ class HealthCommandTest {
     }
 
     @Test
-    void toNagiosAnyFailureIsUnknown() {
+    void nagiosModeReportsFailuresAsUnknown() {
         cluster.on(
                 OpCase.STATUS,
                 (node, request, body) -> Answer.failed(ErrorCode.FAILED, "no status today"));
@@ -160,7 +161,7 @@ class HealthCommandTest {
     }
 
     @Test
-    void nothingAnsweringIsUnreachable() {
+    void exitsWith3WhenNoNodeAnswers() {
         String endpoints = cluster.endpoints();
         cluster.close();
         assertThat(new Cli()
@@ -170,7 +171,7 @@ class HealthCommandTest {
     }
 
     @Test
-    void aBadLagIsRefused() {
+    void rejectsInvalidMaxLag() {
         assertThat(cluster.cli().run("health", "--max-lag", "many").exit()).isEqualTo(2);
         Result negative = cluster.cli().run("health", "--max-lag", "-1");
         assertThat(negative.exit()).isEqualTo(2);

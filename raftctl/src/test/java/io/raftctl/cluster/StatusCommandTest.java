@@ -16,6 +16,7 @@ import io.raftd.protocol.wire.Response;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+/** Tests the table and JSON output of {@code raftctl status} against a fake cluster. */
 class StatusCommandTest {
     private final FakeCluster cluster = new FakeCluster();
 
@@ -25,7 +26,7 @@ class StatusCommandTest {
     }
 
     @Test
-    void theTableIsNarrowAndHasARowANode() {
+    void tableFits80ColumnsWithOneRowPerNode() {
         Result result = cluster.cli().run("status");
         assertThat(result.exit()).isZero();
         assertThat(result.err()).isEmpty();
@@ -40,19 +41,19 @@ class StatusCommandTest {
     }
 
     @Test
-    void withoutHeadersThereAreOnlyTheRows() {
+    void noHeadersPrintsOnlyRows() {
         Result result = cluster.cli().run("status", "--no-headers");
         assertThat(result.out().lines()).hasSize(3).allMatch(line -> line.startsWith("n"));
     }
 
     @Test
-    void wideHasMoreColumns() {
+    void wideOutputHasMoreColumns() {
         assertThat(cluster.cli().run("status", "-o", "wide").out())
                 .contains("DISK-FREE", "1.0GiB", "FORCE-P99", "1500us", "000000000000feed");
     }
 
     @Test
-    void theDocumentHasEveryKeyInOrder() {
+    void jsonHasAllKeysInOrder() {
         JsonObject status = cluster.cli().run("status", "-o", "json").json();
         assertThat(status.keySet())
                 .containsExactly(
@@ -89,7 +90,7 @@ class StatusCommandTest {
     }
 
     @Test
-    void theStateIsToldWithItsLimitWhereThereIsOne() {
+    void showsStateSizeOnlyIfLimitIsSet() {
         assertThat(cluster.cli().run("status").out()).doesNotContain("\nstate ");
         cluster.on(
                 OpCase.STATUS,
@@ -112,7 +113,7 @@ class StatusCommandTest {
     }
 
     @Test
-    void aLeaseIsToldWhereThereIsOne() {
+    void showsReadLeaseOnlyIfEnabled() {
         assertThat(cluster.cli().run("status", "-o", "json").json().get("lease").isJsonNull())
                 .isTrue();
         assertThat(cluster.cli().run("status").out()).doesNotContain("lease");
@@ -134,7 +135,7 @@ class StatusCommandTest {
     }
 
     @Test
-    void theFeatureLevelIsShownWithTheMembersThatHoldItBack() {
+    void showsFeatureLevelAndMembersHoldingItBack() {
         JsonObject unknown = cluster.cli().run("status", "-o", "json").json();
         assertThat(unknown.get("featureLevel").isJsonNull()).isTrue();
         assertThat(unknown.get("heldBackBy")).hasToString("[]");
@@ -159,7 +160,7 @@ class StatusCommandTest {
     }
 
     @Test
-    void aMemberThatIsTooOldForTheClusterIsNamed() {
+    void namesMemberThatIsTooOldForCluster() {
         cluster.on(OpCase.STATUS, (node, request, body) -> {
             var status = node.status().setFeatureLevel(2).setMaxFeatureLevel(2);
             status.addHeldBackByBuilder().setNode("n2").setFeatureLevel(1);
@@ -173,7 +174,7 @@ class StatusCommandTest {
     }
 
     @Test
-    void snapshotsAndTheirTransferAreToldWhereThereAreAny() {
+    void showsSnapshotsAndTransferProgress() {
         cluster.on(OpCase.STATUS, (node, request, body) -> {
             var status = node.status();
             if (node.id().equals("n1")) {
@@ -208,7 +209,7 @@ class StatusCommandTest {
     }
 
     @Test
-    void ofANodeThatDoesNotAnswerTheNumbersAreNull() {
+    void unreachableNodeHasNullValues() {
         cluster.node(3).close();
         Result result = cluster.cli().run("status", "-o", "json");
         assertThat(result.exit()).isZero();
@@ -223,7 +224,7 @@ class StatusCommandTest {
     }
 
     @Test
-    void aNodeThatAnswersWithAnErrorIsNotReachable() {
+    void nodeThatReturnsErrorCountsAsUnreachable() {
         cluster.on(
                 Request.OpCase.STATUS,
                 (node, request, body) -> node.id().equals("n2")
@@ -234,7 +235,7 @@ class StatusCommandTest {
     }
 
     @Test
-    void whenNothingAnswersEachEndpointHasItsCause() {
+    void reportsErrorPerEndpointWhenNoNodeAnswers() {
         String endpoints = cluster.endpoints();
         cluster.close();
         Result text = new Cli().run("status", "-e", endpoints, "--timeout", "1s");
@@ -251,20 +252,20 @@ class StatusCommandTest {
     }
 
     @Test
-    void anEndlessStreamIsNoDocument() {
+    void watchRejectsJsonOutput() {
         Result result = cluster.cli().run("status", "--watch", "-o", "json");
         assertThat(result.exit()).isEqualTo(2);
         assertThat(result.error().get("message").getAsString()).contains("use -o jsonl");
     }
 
     @Test
-    void aBadIntervalIsRefused() {
+    void rejectsInvalidInterval() {
         assertThat(cluster.cli().run("status", "--watch", "--interval", "often").exit())
                 .isEqualTo(2);
     }
 
     @Test
-    void coloursAreWhereTheyAreWanted() {
+    void colourDependsOnFlagTerminalAndNoColor() {
         assertThat(cluster.cli().run("status").out()).doesNotContain("\033");
         assertThat(cluster.cli().run("status", "--color", "always").out())
                 .contains("\033[32mhealthy\033[0m");

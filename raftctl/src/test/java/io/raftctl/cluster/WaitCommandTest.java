@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Tests the conditions and timeouts of {@code raftctl wait} against a fake cluster. */
 class WaitCommandTest {
     private final FakeCluster cluster = new FakeCluster();
 
@@ -24,7 +25,7 @@ class WaitCommandTest {
     }
 
     @Test
-    void whatHoldsNeedsNoWaiting() {
+    void succeedsWhenConditionsAlreadyHold() {
         Result result = cluster.cli()
                 .run(
                         "wait",
@@ -40,7 +41,7 @@ class WaitCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"voter=n9", "member-count=4", "applied=121", "caught-up=n9"})
-    void whatDoesNotComeTrueTimesOut(String condition) {
+    void timesOutOnUnmetCondition(String condition) {
         Result result = cluster.cli().run("wait", "leader", condition, "--timeout", "1s");
         assertThat(result.exit()).isEqualTo(5);
         assertThat(result.err()).contains("did not come true in time: " + condition);
@@ -60,19 +61,19 @@ class WaitCommandTest {
                 "applied",
                 "applied=99999999999999999999"
             })
-    void badConditionsAreRefused(String condition) {
+    void rejectsInvalidConditions(String condition) {
         Result result = cluster.cli().run("wait", condition);
         assertThat(result.exit()).isEqualTo(2);
         assertThat(result.err()).contains("condition '" + condition + "'");
     }
 
     @Test
-    void aConditionIsNeeded() {
+    void requiresCondition() {
         assertThat(cluster.cli().run("wait").exit()).isEqualTo(2);
     }
 
     @Test
-    void oneNodeOrAllButNotBoth() {
+    void rejectsNodeTogetherWithAll() {
         assertThat(cluster.cli()
                         .run("wait", "applied=1", "--all", "--node", "n1")
                         .exit())
@@ -80,7 +81,7 @@ class WaitCommandTest {
     }
 
     @Test
-    void itLooksAgainUntilTheLeaderIsThere() {
+    void pollsUntilLeaderAppears() {
         AtomicInteger asked = new AtomicInteger();
         cluster.on(OpCase.STATUS, (node, request, body) -> {
             Status.Builder status = node.status();
@@ -93,7 +94,7 @@ class WaitCommandTest {
     }
 
     @Test
-    void appliedIsOfTheLeaderOrANodeOrAll() {
+    void appliedChecksLeaderOneNodeOrAllNodes() {
         cluster.on(
                 OpCase.STATUS,
                 (node, request, body) -> Answer.of(Response.newBuilder()
@@ -108,21 +109,21 @@ class WaitCommandTest {
     }
 
     @Test
-    void caughtUpAimsAtWhatWasCommittedFirst() {
+    void caughtUpTargetsCommitIndexOfFirstPoll() {
         AtomicInteger looks = new AtomicInteger();
         cluster.on(OpCase.STATUS, (node, request, body) -> {
-            int look = node.id().equals("n1") ? looks.incrementAndGet() : looks.get();
-            Status.Builder status = node.status().setCommitIndex(100 + 10L * look);
+            int poll = node.id().equals("n1") ? looks.incrementAndGet() : looks.get();
+            Status.Builder status = node.status().setCommitIndex(100 + 10L * poll);
             return Answer.of(Response.newBuilder()
                     .setStatus(status.setAppliedIndex(
-                            node.id().equals("n3") ? 80 + 10L * look : 100 + 10L * look)));
+                            node.id().equals("n3") ? 80 + 10L * poll : 100 + 10L * poll)));
         });
         assertThat(cluster.cli().run("wait", "caught-up=n3", "--timeout", "10s").exit())
                 .isZero();
     }
 
     @Test
-    void aLearnerIsAMemberThatCatchesUpAndNoVoter() {
+    void learnerCountsAsMemberButNotAsVoter() {
         Cli cli = cluster.cli();
         cli.run("member", "add", "n4", cluster.start("n4").address(), "--learner");
         assertThat(cli.run("wait", "member-count=4", "caught-up=n4").exit()).isZero();
@@ -132,7 +133,7 @@ class WaitCommandTest {
     }
 
     @Test
-    void nobodyAnsweringIsWaitedFor() {
+    void waitsUntilTimeoutWhenNoNodeAnswers() {
         String endpoints = cluster.endpoints();
         cluster.close();
         Result result = new Cli().run("wait", "leader", "-e", endpoints, "--timeout", "400ms");

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The verb's options and exit codes, as far as they need no terminal. */
+/** Tests the options and exit codes of {@code raftctl dashboard} without a real terminal. */
 class DashboardCommandTest {
     private final FakeCluster cluster = new FakeCluster();
 
@@ -59,7 +59,7 @@ class DashboardCommandTest {
     }
 
     @Test
-    void oneLookNeedsNoTerminal() {
+    void onceNeedsNoTerminal() {
         Result result = cli().with("COLUMNS", "90").with("LINES", "30").run("dashboard", "--once");
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(result.out()).doesNotContain("\033");
@@ -71,7 +71,7 @@ class DashboardCommandTest {
     }
 
     @Test
-    void withoutAnAnswerTheExitCodeSaysSo() {
+    void onceExitsWith3WhenNoNodeAnswers() {
         cluster.close();
         Result result = cli().run("dashboard", "--once");
         assertThat(result.exit()).isEqualTo(3);
@@ -79,7 +79,7 @@ class DashboardCommandTest {
     }
 
     @Test
-    void withoutATerminalItSaysWhatElseThereIs() {
+    void suggestsAlternativesWithoutUsableTerminal() {
         Result result = cli().with("RAFTCTL_STDIN_TTY", "1").run("dashboard");
         assertThat(result.exit()).isEqualTo(2);
         assertThat(result.err()).contains("raftctl status --watch -o jsonl");
@@ -106,7 +106,7 @@ class DashboardCommandTest {
                 "--replay f -e h:1 | --replay and --record or --endpoints exclude each other",
                 "--once --record f | --once and --record exclude each other"
             })
-    void whatCannotBeIsAUsageError(String options, String message) {
+    void rejectsInvalidOptions(String options, String message) {
         List<String> words = Arrays.asList(("dashboard " + options).split(" "));
         Result result = terminal().run(words.toArray(String[]::new));
         assertThat(result.exit()).isEqualTo(2);
@@ -114,7 +114,7 @@ class DashboardCommandTest {
     }
 
     @Test
-    void aRecordingGoesToANewFile() throws IOException {
+    void recordRequiresNewFileInExistingDirectory() throws IOException {
         Path file = Files.writeString(directory.resolve("there"), "mine");
         Result result = terminal().run("dashboard", "--record", file.toString());
         assertThat(result.exit()).isEqualTo(6);
@@ -126,7 +126,7 @@ class DashboardCommandTest {
     }
 
     @Test
-    void aRecordingIsShownWithoutACluster() throws IOException {
+    void replayNeedsNoCluster() throws IOException {
         Path file = recording();
         Result result = new Cli().run("dashboard", "--once", "--replay", file.toString());
         assertThat(result.exit()).as(result.err()).isZero();
@@ -145,7 +145,7 @@ class DashboardCommandTest {
     }
 
     @Test
-    void aLocaleWithoutUtf8HasAsciiOnly() {
+    void detectsUtf8FromLocale() {
         assertThat(new TerminalEnvironment(Map.of("LANG", "de_DE.UTF-8")).isUtf8())
                 .isTrue();
         assertThat(new TerminalEnvironment(Map.of("LANG", "de_DE.utf8", "LC_ALL", "")).isUtf8())
@@ -161,7 +161,7 @@ class DashboardCommandTest {
     }
 
     @Test
-    void theSizeIsThatOfTheEnvironment() {
+    void readsScreenSizeFromEnvironment() {
         assertThat(new TerminalEnvironment(Map.of("COLUMNS", "132")).columns()).isEqualTo(132);
         assertThat(new TerminalEnvironment(Map.of("COLUMNS", "x", "LINES", "-3")).columns())
                 .isEqualTo(80);

@@ -21,10 +21,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Looks at a cluster go on, whatever becomes of it. */
+/**
+ * Tests that the dashboard's {@link Poller} keeps polling through node failures and records its
+ * polls.
+ */
 class PollerTest {
     private static final Duration REFRESH = Duration.ofMillis(50);
-    private static final int MOST_LOOKS = 600;
+    private static final int MAX_POLLS = 600;
 
     private final FakeCluster cluster = new FakeCluster();
     private final UiEventQueue occasions = new UiEventQueue();
@@ -46,7 +49,7 @@ class PollerTest {
     }
 
     private Poll await(Predicate<Poll> wanted) throws InterruptedException {
-        for (int looks = 0; looks < MOST_LOOKS; looks++) {
+        for (int looks = 0; looks < MAX_POLLS; looks++) {
             for (UiEvent next : occasions.next(10_000)) {
                 Poll glimpse = ((UiEvent.Looked) next).glimpse();
                 if (wanted.test(glimpse)) {
@@ -62,7 +65,7 @@ class PollerTest {
     }
 
     @Test
-    void looksGoOnWhenNodesDie() throws InterruptedException {
+    void keepsPollingWhenNodesDie() throws InterruptedException {
         try (Poller poller = poller()) {
             poller.start(occasions);
             Poll whole = await(glimpse -> glimpse.readUs() != null);
@@ -80,7 +83,7 @@ class PollerTest {
     }
 
     @Test
-    void aReadThatIsNotServedIsComplainedOf() throws InterruptedException {
+    void reportsFailedReadAsHealthProblem() throws InterruptedException {
         cluster.on(
                 OpCase.BARRIER,
                 (node, request, body) -> Answer.failed(ErrorCode.FAILED, "the disk is stalled"));
@@ -95,7 +98,7 @@ class PollerTest {
     }
 
     @Test
-    void nodesWithoutJournalAndLogAreSeenAllTheSame() throws InterruptedException {
+    void reportsStatusWhenJournalAndLogAreUnavailable() throws InterruptedException {
         cluster.on(
                 OpCase.EVENTS_READ,
                 (node, request, body) -> Answer.failed(ErrorCode.FAILED, "no journal"));
@@ -108,7 +111,7 @@ class PollerTest {
     }
 
     @Test
-    void whatIsSeenIsRecorded() throws InterruptedException {
+    void recordsPolls() throws InterruptedException {
         Path file = directory.resolve("recording");
         Poll glimpse;
         try (RecordingWriter recorder = RecordingWriter.create(file, REFRESH);
@@ -118,12 +121,12 @@ class PollerTest {
         }
         assertThat(Files.exists(file)).isTrue();
         try (RecordingReader recording = RecordingReader.open(file)) {
-            Poll seen = recording.next();
-            while (seen != null && seen.timeMs() < glimpse.timeMs()) {
-                seen = recording.next();
+            Poll recorded = recording.next();
+            while (recorded != null && recorded.timeMs() < glimpse.timeMs()) {
+                recorded = recording.next();
             }
-            assertThat(seen).isNotNull();
-            assertThat(seen).isEqualTo(glimpse);
+            assertThat(recorded).isNotNull();
+            assertThat(recorded).isEqualTo(glimpse);
         }
     }
 }

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A recording is played at its own pace. */
+/** Tests that {@link RecordingPlayer} replays a dashboard recording at its original pace. */
 class RecordingPlayerTest {
     private static final long FIRST = 1_700_000_000_000L;
 
@@ -44,7 +44,7 @@ class RecordingPlayerTest {
     }
 
     @Test
-    void looksComeAsFarApartAsTheyWereTaken() throws InterruptedException {
+    void replaysPollsAtRecordedIntervals() throws InterruptedException {
         try (RecordingReader recording = recording(0, 120, 100, 250);
                 RecordingPlayer player = new RecordingPlayer(recording)) {
             long begin = System.nanoTime();
@@ -60,7 +60,7 @@ class RecordingPlayerTest {
     }
 
     @Test
-    void aRecordingWithoutALookEndsAtOnce() throws InterruptedException {
+    void emptyRecordingEndsAtOnce() throws InterruptedException {
         try (RecordingReader recording = recording();
                 RecordingPlayer player = new RecordingPlayer(recording)) {
             assertThat(play(player)).containsExactly(new UiEvent.Ended());
@@ -68,7 +68,7 @@ class RecordingPlayerTest {
     }
 
     @Test
-    void itEndsInTheMiddleOfAPause() throws InterruptedException {
+    void closeInterruptsPause() throws InterruptedException {
         try (RecordingReader recording = recording(0, 50_000)) {
             RecordingPlayer player = new RecordingPlayer(recording);
             UiEventQueue occasions = new UiEventQueue();

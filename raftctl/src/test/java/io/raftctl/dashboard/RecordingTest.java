@@ -29,11 +29,11 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What was recorded is played as it was, as far as it goes. */
+/** Tests writing and reading dashboard recordings, including truncated files and a full disk. */
 class RecordingTest {
     private static final Duration REFRESH = Duration.ofMillis(250);
 
-    private static final List<Poll> LOOKS = List.of(
+    private static final List<Poll> POLLS = List.of(
             look(1, Map.of(), null),
             look(2, Map.of("n1", tail(1, 3, 0), "n2", tail(1, 2, 0)), null),
             look(3, Map.of("n1", tail(1, 5, 0)), "no quorum"),
@@ -66,7 +66,7 @@ class RecordingTest {
                 readError);
     }
 
-    /** {@code salt}: of its entries, which differ from those of another. */
+    /** Returns a log tail. Different values of {@code salt} give different checksums. */
     private static LogTail tail(long from, long to, int salt) {
         return new LogTail(
                 to - 1,
@@ -79,7 +79,7 @@ class RecordingTest {
     private Path recorded() {
         Path file = directory.resolve("recording");
         try (RecordingWriter recorder = RecordingWriter.create(file, REFRESH)) {
-            LOOKS.forEach(recorder::add);
+            POLLS.forEach(recorder::add);
             assertThat(recorder.trouble()).isNull();
         }
         return file;
@@ -94,20 +94,20 @@ class RecordingTest {
     }
 
     @Test
-    void whatIsRecordedIsPlayed() throws IOException {
+    void readsBackWhatWasWritten() throws IOException {
         Path file = recorded();
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
         try (RecordingReader recording = RecordingReader.open(file)) {
             assertThat(recording.refreshMs()).isEqualTo(250);
-            assertThat(all(recording)).isEqualTo(LOOKS);
+            assertThat(all(recording)).isEqualTo(POLLS);
             assertThat(recording.cut()).isNull();
             assertThat(recording.flaw()).isNull();
         }
     }
 
     @Test
-    void ofALogOnlyWhatIsNewIsWritten() throws IOException {
+    void writesOnlyNewLogEntries() throws IOException {
         List<String> lines = Files.readAllLines(recorded());
         assertThat(lines).hasSize(6);
         assertThat(lines.get(3)).contains("\"index\":4", "\"index\":5");
@@ -115,7 +115,7 @@ class RecordingTest {
     }
 
     @Test
-    void aRecordingThatIsCutAnywhereIsPlayedUpToThere() throws IOException {
+    void readsAllCompleteLinesOfTruncatedFile() throws IOException {
         byte[] whole = Files.readAllBytes(recorded());
         int header = lineEnds(whole, whole.length).get(0);
         Path cut = directory.resolve("cut");
@@ -131,7 +131,7 @@ class RecordingTest {
             }
             List<Integer> ends = lineEnds(bytes, length);
             try (RecordingReader recording = RecordingReader.open(cut)) {
-                assertThat(all(recording)).isEqualTo(LOOKS.subList(0, ends.size() - 1));
+                assertThat(all(recording)).isEqualTo(POLLS.subList(0, ends.size() - 1));
                 assertThat(recording.flaw()).isNull();
                 boolean between = ends.get(ends.size() - 1) == length;
                 assertThat(recording.cut() == null).as("%d", length).isEqualTo(between);
@@ -139,7 +139,7 @@ class RecordingTest {
         }
     }
 
-    /** Behind each line's end. */
+    /** Returns the offset after each newline. */
     private static List<Integer> lineEnds(byte[] bytes, int length) {
         List<Integer> ends = new ArrayList<>();
         for (int i = 0; i < length; i++) {
@@ -151,13 +151,13 @@ class RecordingTest {
     }
 
     @Test
-    void aLineThatIsNoLookEndsItAsDamage() throws IOException {
+    void reportsInvalidLineAsCorruption() throws IOException {
         List<String> lines = new ArrayList<>(Files.readAllLines(recorded()));
         for (String bad : List.of("{}", "no", lines.get(2).replace("\"logs\":[", "\"logs\":[3,"))) {
             lines.set(2, bad);
             Path file = Files.write(directory.resolve("bad"), lines);
             try (RecordingReader recording = RecordingReader.open(file)) {
-                assertThat(all(recording)).isEqualTo(LOOKS.subList(0, 1));
+                assertThat(all(recording)).isEqualTo(POLLS.subList(0, 1));
                 Failure flaw = recording.flaw();
                 assertThat(flaw).isNotNull();
                 assertThat(flaw).hasMessageStartingWith(file + ":3: no look: ");
@@ -174,7 +174,7 @@ class RecordingTest {
     }
 
     @Test
-    void otherFilesAreRefused() throws IOException {
+    void rejectsForeignNewerAndExistingFiles() throws IOException {
         for (String text : List.of("hello\n", "{}\n", "{\"recording\":\"of birds\"}\n")) {
             Path file = Files.writeString(directory.resolve("other"), text);
             assertThatThrownBy(() -> RecordingReader.open(file))
@@ -192,7 +192,7 @@ class RecordingTest {
                 .hasMessageEndingWith("newer exists");
     }
 
-    /** A disk that has room for so many bytes. */
+    /** A file whose writes fail after a given number of bytes. */
     private static final class FullDisk extends RandomAccessFile {
         private long room;
 
@@ -213,18 +213,18 @@ class RecordingTest {
     }
 
     @Test
-    void aFullDiskEndsTheRecordingBehindAWholeLine() throws IOException {
+    void fullDiskStopsRecordingAfterLastCompleteLine() throws IOException {
         long whole = Files.size(recorded());
         Path file = directory.resolve("full");
         try (RecordingWriter recorder =
                 new RecordingWriter(new FullDisk(file.toFile(), whole - 100))) {
             recorder.begin(REFRESH);
-            LOOKS.forEach(recorder::add);
+            POLLS.forEach(recorder::add);
             assertThat(recorder.trouble()).isEqualTo("No space left on device");
-            recorder.add(LOOKS.get(0));
+            recorder.add(POLLS.get(0));
         }
         try (RecordingReader recording = RecordingReader.open(file)) {
-            assertThat(all(recording)).isEqualTo(LOOKS.subList(0, 4));
+            assertThat(all(recording)).isEqualTo(POLLS.subList(0, 4));
             assertThat(recording.cut()).isNull();
         }
     }

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Deeds as the verbs that do them. */
+/** Tests that dashboard actions run as the right raftctl commands against a fake cluster. */
 class VerbActionRunnerTest {
     private final FakeCluster cluster = new FakeCluster();
     private final UiEventQueue answers = new UiEventQueue();
@@ -58,7 +58,7 @@ class VerbActionRunnerTest {
     }
 
     @Test
-    void aPlanIsADryRun() throws InterruptedException {
+    void planIsDryRun() throws InterruptedException {
         Action transfer = new Action.Transfer("n2");
         try (VerbActionRunner deeds = deeds(Duration.ofMinutes(1))) {
             deeds.plan(transfer);
@@ -79,7 +79,7 @@ class VerbActionRunnerTest {
     }
 
     @Test
-    void aDeedIsDoneWithoutAQuestion() throws InterruptedException {
+    void performsActionWithoutPrompt() throws InterruptedException {
         cluster.on(
                 OpCase.TRANSFER,
                 (node, request, body) -> Answer.of(Response.newBuilder()
@@ -97,7 +97,7 @@ class VerbActionRunnerTest {
     }
 
     @Test
-    void oneThatTakesTooLongIsInterrupted() throws InterruptedException {
+    void interruptsActionAfterTimeout() throws InterruptedException {
         holdTransfers();
         try (VerbActionRunner deeds = deeds(Duration.ofMillis(300))) {
             deeds.perform(new Action.Transfer("n2"));
@@ -108,7 +108,7 @@ class VerbActionRunnerTest {
     }
 
     @Test
-    void whatIsUnderWayWhenTheDashboardEndsIsTold() throws InterruptedException {
+    void closePrintsOutputOfRunningAction() throws InterruptedException {
         holdTransfers();
         try (VerbActionRunner deeds = deeds(Duration.ofMinutes(1))) {
             deeds.perform(new Action.Transfer("n2"));
@@ -118,7 +118,7 @@ class VerbActionRunnerTest {
     }
 
     @Test
-    void deedsAreVerbsAsTheyAreTyped() {
+    void mapsActionsToCommandLines() {
         assertThat(line(new Action.Transfer(null), true)).isEqualTo("leader transfer --dry-run");
         assertThat(line(new Action.Transfer("n2"), false)).isEqualTo("leader transfer --yes -- n2");
         assertThat(line(new Action.TakeSnapshot(null), false))

@@ -14,9 +14,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Writes one key after another in the background, each until it is acknowledged, and remembers
- * which were. It is told the addresses that are there when it begins, and learns others by itself.
- * A write that fails for all its retries ends it, and fails what is asked of it next.
+ * Writes keys one by one in the background, so that a test can check that no acknowledged write is
+ * lost.
+ *
+ * <p>The client starts with the cluster's current endpoints and discovers later members by itself.
+ * If a write fails despite retries, the writer stops and its next method call throws.
  */
 final class BackgroundWriter implements AutoCloseable {
     private final ProcessCluster cluster;
@@ -54,7 +56,7 @@ final class BackgroundWriter implements AutoCloseable {
         });
     }
 
-    /** Ends the writing. Every acknowledged write is there. */
+    /** Stops writing and asserts that every acknowledged key exists. */
     void check() {
         close();
         String found = cluster.succeed("kv", "scan", "key-", "--no-headers").out();

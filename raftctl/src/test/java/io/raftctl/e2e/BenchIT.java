@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Loads on real processes, which do what they acknowledge. */
+/** Runs {@code raftctl bench} against real raftd processes and checks its reports. */
 class BenchIT {
     @TempDir
     private Path temp;
@@ -55,7 +55,7 @@ class BenchIT {
     }
 
     @Test
-    void aLeaderIsKilledOnAClusterThatIsGoneAfterwards() throws Exception {
+    void failoverBenchmarkLosesNoWritesAndRemovesItsCluster() throws Exception {
         ProcessCluster none = () -> "127.0.0.1:1";
         JsonObject json = none.json("bench", "W7", "--trials", "1", "--dir", temp.toString());
         assertThat(json.getAsJsonArray("trialsMs")).as("%s", json).hasSize(1);

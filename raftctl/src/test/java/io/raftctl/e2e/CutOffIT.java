@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A leader that hears nobody: it steps down, and never says "done". */
+/** Pauses both followers of a real cluster. The leader must step down and acknowledge no write. */
 class CutOffIT {
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(1);
 
@@ -27,7 +27,8 @@ class CutOffIT {
     void aLeaderWithoutFollowersStepsDownAndAcknowledgesNothing() {
         try (RealCluster cluster = new RealCluster(temp.resolve("playground"));
                 ClusterClient client = cluster.client(Duration.ofSeconds(4))) {
-            // So the write to come is there long before the leader steps down.
+            // This write connects the client, so the next write arrives well before the leader
+            // steps down.
             assertThat(put(client, "before").ok()).isTrue();
             String leader = cluster.awaitLeader();
             List<String> followers = RealCluster.othersThan(leader);
@@ -57,7 +58,10 @@ class CutOffIT {
         return client.put(ByteString.copyFromUtf8(key), ByteString.copyFromUtf8("1"));
     }
 
-    /** What the node says of itself; taken for the leader as long as it does not answer. */
+    /**
+     * Returns the role that the node reports. Returns "leader" if the node does not answer, so that
+     * the caller keeps waiting.
+     */
     private static String role(RealCluster cluster, String node) {
         Ended ended = cluster.inside("status", "-o", "json", "--timeout", "300ms");
         if (ended.exit() != 0) {

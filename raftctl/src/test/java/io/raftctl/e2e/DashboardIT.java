@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The dashboard in a real terminal, of real processes. */
+/** Runs {@code raftctl dashboard} in a real terminal (tmux) against real raftd processes. */
 class DashboardIT {
     private static final Pattern LEADER = Pattern.compile("leader (n[123])\\b");
 
@@ -37,7 +37,9 @@ class DashboardIT {
         return new Tmux(dir, Map.of("RAFTCTL_ENDPOINTS", endpoints));
     }
 
-    /** Types it, with what tells afterwards how it went. */
+    /**
+     * Starts the dashboard. The shell saves the exit code, and the terminal modes before and after.
+     */
     private static void dashboard(Tmux tmux, String options) {
         tmux.line("modes() { stty -a | sed 's/rows .* columns [0-9]*;//'; }");
         tmux.line("clear; modes >before; " + Launchers.ROOT + "/raftctl/bin/raftctl dashboard "
@@ -57,14 +59,14 @@ class DashboardIT {
     }
 
     @Test
-    void itShowsAClusterWhateverBecomesOfIt() throws IOException {
+    void tracksClusterThroughFailoverOutageAndRestart() throws IOException {
         try (RealCluster cluster = new RealCluster(dir.resolve("playground"));
                 Tmux tmux = tmux(cluster.endpoints())) {
             dashboard(tmux, "--refresh 200ms --record recording");
             String first = leader(tmux.await(screen -> !leader(screen).isEmpty()));
             assertThat(tmux.state()).isEqualTo("alternate 1 cursor 0");
             checkKeys(tmux);
-            first = handOver(tmux, first);
+            first = transferLeadership(tmux, first);
             cluster.signal("kill", first);
             List<String> others = RealCluster.othersThan(first);
             tmux.await(screen -> others.contains(leader(screen)));
@@ -105,8 +107,8 @@ class DashboardIT {
         tmux.await(screen -> screen.contains("2 of 3 nodes"));
     }
 
-    /** By the dialog; returns the next leader. */
-    private static String handOver(Tmux tmux, String leader) {
+    /** Transfers leadership through the dialog and returns the new leader. */
+    private static String transferLeadership(Tmux tmux, String leader) {
         tmux.press("T");
         tmux.await(screen -> screen.contains("would go from " + leader));
         tmux.press("Right");
@@ -122,7 +124,7 @@ class DashboardIT {
 
     @ParameterizedTest
     @CsvSource({"q, , 0", "C-c, , 130", ", INT, 130", ", TERM, 143", ", HUP, 129"})
-    void everyWayOutLeavesTheTerminalAsItWas(String key, String signal, int exit) throws Exception {
+    void restoresTerminalOnEveryKindOfExit(String key, String signal, int exit) throws Exception {
         try (Tmux tmux = tmux("127.0.0.1:1")) {
             dashboard(tmux, "--refresh 200ms");
             tmux.await(screen -> screen.contains("127.0.0.1:1 does not answer"));
@@ -138,7 +140,7 @@ class DashboardIT {
     }
 
     @Test
-    void itGoesWithItsTerminal() throws Exception {
+    void exitsWhenTerminalCloses() throws Exception {
         ProcessHandle program;
         try (Tmux tmux = tmux("127.0.0.1:1")) {
             dashboard(tmux, "--refresh 200ms");

@@ -13,19 +13,19 @@ import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A doctor at real nodes: what is done to them is what it finds. */
+/** Injects faults into a real cluster and checks that {@code raftctl doctor} reports them. */
 class DoctorIT {
     @TempDir
     Path temp;
 
-    /** A code, and whom it is about, with commas. */
+    /** A finding's code and its comma-separated node ids. */
     private record Found(String code, String nodes) {}
 
     @Test
-    void whatIsDoneToNodesIsFound() {
+    void reportsKilledNodeAndSlowDisk() {
         try (RealCluster cluster = new RealCluster(temp.resolve("playground"))) {
             cluster.awaitHealthy();
-            awaitNothing(cluster);
+            awaitNoProblems(cluster);
             String leader = cluster.awaitLeader();
             String one = RealCluster.othersThan(leader).get(0);
             cluster.signal("kill", one);
@@ -34,7 +34,7 @@ class DoctorIT {
             assertThat(findings(down)).contains(new Found("UNREACHABLE", one));
             cluster.signal("start", one);
             cluster.awaitAll("caught-up=" + one, "healthy");
-            awaitNothing(cluster);
+            awaitNoProblems(cluster);
             slowDisk(cluster, one);
         }
     }
@@ -54,8 +54,11 @@ class DoctorIT {
                         new Found("FAULT_INJECTION", "n1,n2,n3"));
     }
 
-    /** A machine that is busy with other tests may have a slow disk. */
-    private static void awaitNothing(RealCluster cluster) {
+    /**
+     * Waits until doctor finds no problem. Ignores slow disks, which are normal on a busy test
+     * machine.
+     */
+    private static void awaitNoProblems(RealCluster cluster) {
         await().atMost(ProcessCluster.BOUND).untilAsserted(() -> {
             Ended ended = cluster.ctl("doctor", "-o", "json");
             List<Found> found = findings(ended);

@@ -13,7 +13,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two leaders in real processes, and faults put into these by hand. */
+/**
+ * Runs the split-brain drill on real processes, then injects faults with {@code raftctl
+ * playground}.
+ */
 class DrillIT {
     @TempDir
     private Path temp;
@@ -25,7 +28,7 @@ class DrillIT {
                 Stream.concat(Stream.of(words), Stream.of("--dir", dir)).toList());
     }
 
-    /** What the playground shows of each node's faults. */
+    /** Returns each node's injected faults, as {@code playground status} reports them. */
     private List<JsonElement> faults() {
         String status = run("playground", "status", "-o", "json").out();
         return JsonParser.parseString(status)
@@ -42,7 +45,7 @@ class DrillIT {
     }
 
     @Test
-    void splitBrainBearsEveryClaimOutAndItsClusterTakesFaults() {
+    void splitBrainDrillPassesAndKeptClusterAcceptsFaults() {
         try {
             Ended drill = run("drill", "split-brain", "--keep", "-o", "jsonl");
             assertThat(drill.exit()).as("%s", drill).isZero();

@@ -15,33 +15,36 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Leaders of a real cluster change in every way, and its journals tell why. */
+/**
+ * Causes several kinds of leader change in a real cluster, and checks that {@code raftctl elections
+ * history} reports the right cause for each.
+ */
 class ElectionsIT {
     private static final List<String> NODES = List.of("n1", "n2", "n3");
 
     @RegisterExtension
     private final LaunchedDaemons daemons = new LaunchedDaemons();
 
-    /** The leaders as they were seen, the first one being of the first election. */
-    private final List<Led> seen = new ArrayList<>();
+    /** The leaders that the test has observed, starting with the first election. */
+    private final List<Election> seen = new ArrayList<>();
 
-    /** Who leads, and why there was an election; empty: it may not be known. */
-    private record Led(long term, String leader, String cause) {}
+    /** A term's leader and the cause of its election. An empty cause is not checked. */
+    private record Election(long term, String leader, String cause) {}
 
-    /** Lets something happen to the leader, and waits for the next one. */
+    /** Applies an action to the leader and waits for a new leader. */
     private void change(String cause, Consumer<String> deed) {
         String before = newest().leader;
         deed.accept(before);
         seen.add(await().atMost(ProcessCluster.BOUND)
-                .until(() -> led(before, cause), Objects::nonNull));
+                .until(() -> election(before, cause), Objects::nonNull));
     }
 
-    private Led newest() {
+    private Election newest() {
         return seen.get(seen.size() - 1);
     }
 
-    /** Who leads but {@code before}; null: nobody. */
-    private @Nullable Led led(String before, String cause) {
+    /** Returns the current leader, or null if there is none or it is still {@code before}. */
+    private @Nullable Election election(String before, String cause) {
         Ended ended = daemons.inside("status", "-o", "json", "--timeout", "300ms");
         if (ended.exit() != 0) {
             return null;
@@ -52,7 +55,7 @@ class ElectionsIT {
                 : status.get("leader").getAsString();
         return leader.equals(before)
                 ? null
-                : new Led(status.get("term").getAsLong(), leader, cause);
+                : new Election(status.get("term").getAsLong(), leader, cause);
     }
 
     private void signal(String name, String node) {
@@ -70,10 +73,10 @@ class ElectionsIT {
     }
 
     @Test
-    void everyChangeIsExplainedInOrderByWhoIsLeft() {
+    void explainsEveryLeaderChangeFromAvailableJournals() {
         daemons.bootstrap(3);
         seen.add(await().atMost(ProcessCluster.BOUND)
-                .until(() -> led("", "first_election"), Objects::nonNull));
+                .until(() -> election("", "first_election"), Objects::nonNull));
         change("transfer", leader -> daemons.succeed("leader", "transfer"));
         change("leader_gone", leader -> daemons.get(leader).kill());
         daemons.get(seen.get(1).leader).start();
@@ -81,69 +84,70 @@ class ElectionsIT {
         change("leader_silent", leader -> signal("STOP", leader));
         signal("CONT", seen.get(2).leader);
         daemons.awaitHealthy();
-        // That it was stopped, its own journal tells, which nobody reads before the end.
+        // Only the stopped node's journal records this cause. The test reads it from disk at the
+        // end.
         change("", leader -> daemons.get(leader).stop());
 
         List<JsonObject> history = history();
         checkExplained(history);
-        String left = newest().leader;
+        String survivor = newest().leader;
         NODES.stream()
-                .filter(node -> !node.equals(left))
+                .filter(node -> !node.equals(survivor))
                 .forEach(n -> daemons.get(n).kill());
-        checkOf(left);
+        checkHistoryOf(survivor);
         List<String> directories = new ArrayList<>();
         for (String node : NODES) {
             directories.add("--data-dir");
             directories.add(daemons.get(node).data().toString());
         }
-        List<Led> stored = history(directories.toArray(String[]::new)).stream()
-                .map(ElectionsIT::told)
+        List<Election> stored = history(directories.toArray(String[]::new)).stream()
+                .map(ElectionsIT::reported)
                 .toList();
         assertThat(stored)
-                .contains(new Led(newest().term, left, "leader_stopped"))
+                .contains(new Election(newest().term, survivor, "leader_stopped"))
                 .hasSizeGreaterThanOrEqualTo(history.size());
     }
 
     private void checkExplained(List<JsonObject> history) {
-        List<Led> told = history.stream().map(ElectionsIT::told).toList();
+        List<Election> reported = history.stream().map(ElectionsIT::reported).toList();
         for (int i = 0; i < seen.size(); i++) {
-            Led led = seen.get(i);
-            // Where nobody led in between, unseen, the cause is what was done.
+            Election election = seen.get(i);
+            // The cause is certain only if the test missed no term in between.
             long before = i == 0 ? 0 : seen.get(i - 1).term;
-            boolean known = led.term == before + 1 && !led.cause.isEmpty();
-            assertThat(told).as("of %s", history).anySatisfy(t -> {
-                assertThat(t.term).isEqualTo(led.term);
-                assertThat(t.leader).isEqualTo(led.leader);
+            boolean known = election.term == before + 1 && !election.cause.isEmpty();
+            assertThat(reported).as("of %s", history).anySatisfy(t -> {
+                assertThat(t.term).isEqualTo(election.term);
+                assertThat(t.leader).isEqualTo(election.leader);
                 if (known) {
-                    assertThat(t.cause).isEqualTo(led.cause);
+                    assertThat(t.cause).isEqualTo(election.cause);
                 }
             });
         }
-        assertThat(told).extracting(Led::term).doesNotHaveDuplicates().isSorted();
+        assertThat(reported).extracting(Election::term).doesNotHaveDuplicates().isSorted();
     }
 
-    /** What the only node that is left can tell. */
-    private void checkOf(String left) {
+    /** Checks the history that the last running node reports on its own. */
+    private void checkHistoryOf(String survivor) {
         Ended ended = daemons.ctl("elections", "history", "-o", "json");
         assertThat(ended.exit()).isZero();
         assertThat(ended.err()).contains("not read: the journal of");
         JsonArray changes =
                 JsonParser.parseString(ended.out()).getAsJsonObject().getAsJsonArray("changes");
-        List<Led> told = changes.asList().stream()
-                .map(change -> told(change.getAsJsonObject()))
+        List<Election> reported = changes.asList().stream()
+                .map(change -> reported(change.getAsJsonObject()))
                 .toList();
-        assertThat(told)
+        assertThat(reported)
                 .hasSizeGreaterThanOrEqualTo(seen.size())
-                .anySatisfy(led -> {
-                    assertThat(led.term).isEqualTo(newest().term);
-                    assertThat(led.leader).isEqualTo(left);
+                .anySatisfy(election -> {
+                    assertThat(election.term).isEqualTo(newest().term);
+                    assertThat(election.leader).isEqualTo(survivor);
                 })
-                .extracting(Led::term)
+                .extracting(Election::term)
                 .isSorted();
     }
 
-    private static Led told(JsonObject change) {
-        return new Led(
+    private static Election reported(JsonObject change) {
+        return new Election(
                 change.get("term").getAsLong(),
                 change.get("leader").getAsString(),
                 change.get("cause").getAsString());

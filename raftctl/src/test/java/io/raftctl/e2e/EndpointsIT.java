@@ -14,13 +14,16 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Any one node's address is enough for every verb; a dead one among several costs nothing. */
+/**
+ * Tests how raftctl uses its endpoints on a real cluster. Any single node's address must be enough,
+ * and a dead endpoint may delay a command by at most the dial timeout.
+ */
 class EndpointsIT {
     @TempDir
     Path temp;
 
     @Test
-    void anyNodeAloneIsEnough() {
+    void commandsWorkThroughAnySingleNode() {
         try (RealCluster cluster = new RealCluster(temp.resolve("playground"))) {
             for (String node : List.of("n1", "n2", "n3")) {
                 String address = cluster.address(node);
@@ -38,7 +41,7 @@ class EndpointsIT {
                         "log show",
                         "log stats",
                         "log verify")) {
-                    // Once a program for each verb, and then in this process.
+                    // Use the real launcher for n1 only. Running in this JVM is faster.
                     Ended ended = node.equals("n1") ? at(address, verb) : inside(address, verb);
                     assertThat(ended.exit())
                             .as("%s at %s: %s", verb, node, ended)
@@ -51,7 +54,7 @@ class EndpointsIT {
     }
 
     @Test
-    void aDeadFirstEndpointCostsAtMostTheDialTimeout() throws IOException {
+    void deadFirstEndpointCostsAtMostDialTimeout() throws IOException {
         try (RealCluster cluster = new RealCluster(temp.resolve("playground"));
                 SilentPort dead = new SilentPort()) {
             long begin = System.nanoTime();
@@ -65,7 +68,7 @@ class EndpointsIT {
     }
 
     @Test
-    void anIpv6AddressIsUnreachableWhereThereIsNoIpv6() {
+    void ipv6AddressIsUnreachableWithoutIpv6() {
         Ended ended = Launchers.raftctl(
                 Map.of("RAFTCTL_JAVA_OPTS", "-Djava.net.preferIPv4Stack=true"),
                 List.of("kv", "get", "k", "-e", "[::1]:7001", "--timeout", "1s"));
@@ -73,7 +76,7 @@ class EndpointsIT {
         assertThat(ended.err()).contains("[::1]:7001", "there is no IPv6 here");
     }
 
-    /** A port that answers a dial with nothing at all: its queue of connections is full. */
+    /** A port on which connection attempts hang, because its accept queue is full. */
     private static final class SilentPort implements AutoCloseable {
         private final ServerSocket server =
                 new ServerSocket(0, 1, InetAddress.getLoopbackAddress());

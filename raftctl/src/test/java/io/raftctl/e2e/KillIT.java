@@ -5,16 +5,19 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** kill -9 under load: writes resume by themselves, and no acknowledged write is lost. */
+/**
+ * Kills real nodes with SIGKILL under load. Writes must resume, and no acknowledged write may be
+ * lost.
+ */
 class KillIT {
-    /** How many times each test kills; {@code -Dkills=20} for the long run. */
+    /** The number of kill rounds per test. Use {@code -Dkills=20} for a long run. */
     private static final int KILLS = Integer.getInteger("kills", 3);
 
     @TempDir
     Path temp;
 
     @Test
-    void theLeaderIsKilledAgainAndAgain() throws Exception {
+    void survivesRepeatedLeaderKills() throws Exception {
         try (RealCluster cluster = new RealCluster(temp.resolve("playground"));
                 BackgroundWriter writer = new BackgroundWriter(cluster)) {
             for (int i = 0; i < KILLS; i++) {
@@ -30,7 +33,7 @@ class KillIT {
     }
 
     @Test
-    void allThreeAreKilledAtOnce() throws Exception {
+    void survivesKillingAllNodesAtOnce() throws Exception {
         try (RealCluster cluster = new RealCluster(temp.resolve("playground"));
                 BackgroundWriter writer = new BackgroundWriter(cluster)) {
             for (int i = 0; i < KILLS; i++) {

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One raftd, started by its launcher as a service of the system would be: always with the same
- * arguments. Its process comes and goes; its address and its directory stay.
+ * A real raftd process that a test can start, stop and kill. Like a system service, it always
+ * restarts with the same arguments, address and data directory.
  */
 public final class LaunchedDaemon {
     private final String id;
@@ -26,7 +26,7 @@ public final class LaunchedDaemon {
     private Path checkout = Launchers.ROOT;
     private @Nullable Process process;
 
-    /** {@code directory}: for its data and what it writes. */
+    /** Creates a stopped daemon that keeps its data, stdout and stderr in {@code directory}. */
     LaunchedDaemon(String id, String address, Path directory, List<String> options) {
         this.id = id;
         this.address = address;
@@ -37,7 +37,7 @@ public final class LaunchedDaemon {
         arguments.addAll(options);
     }
 
-    /** With the same directory and options, at another address. */
+    /** Returns a daemon with the same directory and options but a different address. */
     LaunchedDaemon at(String other) {
         return new LaunchedDaemon(id, other, directory, options);
     }
@@ -62,7 +62,7 @@ public final class LaunchedDaemon {
         return directory.resolve("err");
     }
 
-    /** What it has said on stderr, in all its lives. */
+    /** Returns the daemon's stderr output across all restarts. */
     String said() {
         return read(err());
     }
@@ -75,12 +75,12 @@ public final class LaunchedDaemon {
         }
     }
 
-    /** From its next start on it runs the raftd of another checkout. */
+    /** Uses the raftd of another checkout from the next start on. */
     public void use(Path other) {
         checkout = other;
     }
 
-    /** It need not be ready on return. */
+    /** Starts the process without waiting until it is ready. */
     void launch() {
         if (isAlive()) {
             throw new IllegalStateException(id + " runs already");
@@ -112,7 +112,7 @@ public final class LaunchedDaemon {
         return process != null && process.isAlive();
     }
 
-    /** {@code STOP} or {@code CONT}, say. */
+    /** Sends a signal such as {@code STOP} or {@code CONT}. */
     void signal(String name) {
         if (process == null) {
             throw new IllegalStateException(id + " does not run");
@@ -129,14 +129,14 @@ public final class LaunchedDaemon {
         }
     }
 
-    /** As {@code kill -9} does; gone on return. */
+    /** Sends SIGKILL and waits for the process to exit. */
     public void kill() {
         if (process != null) {
             process.destroyForcibly().onExit().join();
         }
     }
 
-    /** As an operator does. */
+    /** Sends SIGTERM and asserts a clean exit. */
     public void stop() {
         if (process != null) {
             process.destroy();
@@ -144,7 +144,7 @@ public final class LaunchedDaemon {
         awaitEnd(0);
     }
 
-    /** It ends by itself, or has ended, with this exit code. */
+    /** Waits for the process to exit and asserts its exit code. */
     public void awaitEnd(int exitCode) {
         Process ending = process;
         if (ending == null) {

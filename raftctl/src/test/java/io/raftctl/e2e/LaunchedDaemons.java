@@ -19,15 +19,18 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * The daemons of one test, each with a free port and a directory of its own. After the test none
- * runs and nothing of them is left; but what they said on stderr is shown when the test has failed.
+ * A JUnit extension that runs real raftd processes, each with its own port and directory. After
+ * each test it kills the processes and deletes their files. If the test failed, it first prints
+ * their stderr.
  */
 public final class LaunchedDaemons
         implements ProcessCluster, BeforeEachCallback, AfterEachCallback {
-    /** The most that a test has. */
-    private static final int MOST = 5;
+    private static final int MAX_DAEMONS = 5;
 
-    /** With {@code -Dcluster.port=N} daemons take the ports from there on; else any free ones. */
+    /**
+     * The first port to use, set with {@code -Dcluster.port=N}. By default, any free ports are
+     * used.
+     */
     private static final @Nullable Integer PORT = Integer.getInteger("cluster.port");
 
     private static final AtomicInteger TAKEN = new AtomicInteger();
@@ -38,12 +41,12 @@ public final class LaunchedDaemons
     private List<Integer> ports = List.of();
     private @Nullable Path directory;
 
-    /** {@code options}: for every daemon. */
+    /** Passes {@code options} to every daemon. */
     public LaunchedDaemons(String... options) {
         this(Launchers.ROOT, options);
     }
 
-    /** The daemons run the raftd of another checkout until they are told to {@code use} one. */
+    /** Runs the raftd of another checkout. {@link LaunchedDaemon#use} overrides this per daemon. */
     public LaunchedDaemons(Path checkout, String... options) {
         this.checkout = checkout;
         this.options = List.of(options);
@@ -52,15 +55,15 @@ public final class LaunchedDaemons
     @Override
     public void beforeEach(ExtensionContext context) throws IOException {
         directory = Files.createTempDirectory("daemons");
-        ports = PORT == null ? LoopbackPorts.free(MOST) : next(PORT);
+        ports = PORT == null ? LoopbackPorts.free(MAX_DAEMONS) : next(PORT);
     }
 
     private static List<Integer> next(int first) {
-        int port = first + TAKEN.getAndAdd(MOST);
-        return IntStream.range(port, port + MOST).boxed().toList();
+        int port = first + TAKEN.getAndAdd(MAX_DAEMONS);
+        return IntStream.range(port, port + MAX_DAEMONS).boxed().toList();
     }
 
-    /** Daemons n1, n2 and so on, all of one new cluster, ready on return. */
+    /** Bootstraps a cluster of n1, n2 and so on, and waits until every daemon is ready. */
     public void bootstrap(int count) {
         String list = ports.subList(0, count).stream()
                 .map(port -> "n" + (1 + ports.indexOf(port)) + "=127.0.0.1:" + port)
@@ -71,12 +74,12 @@ public final class LaunchedDaemons
         all.values().forEach(LaunchedDaemon::awaitReady);
     }
 
-    /** One more, which waits to be admitted. */
+    /** Starts a joining node, which waits to be added to the cluster. */
     LaunchedDaemon join(String id) {
         return join(id, checkout);
     }
 
-    /** The same, with the raftd of another checkout. */
+    /** Starts a joining node with the raftd of another checkout. */
     public LaunchedDaemon join(String id, Path other) {
         LaunchedDaemon joined = add(id, "--join", endpoints());
         joined.use(other);
@@ -84,19 +87,21 @@ public final class LaunchedDaemons
         return joined;
     }
 
-    /** The same, stopped, that is to start at another address: the port of that number, from 1. */
+    /**
+     * Gives a stopped daemon a new address. {@code port} selects a reserved port, counting from 1.
+     */
     LaunchedDaemon move(String id, int port) {
         LaunchedDaemon moved = get(id).at("127.0.0.1:" + ports.get(port - 1));
         all.put(id, moved);
         return moved;
     }
 
-    private LaunchedDaemon add(String id, String... birth) {
+    private LaunchedDaemon add(String id, String... clusterOptions) {
         if (directory == null) {
             throw new IllegalStateException("no test runs");
         }
         String address = "127.0.0.1:" + ports.get(Integer.parseInt(id.substring(1)) - 1);
-        List<String> arguments = new ArrayList<>(List.of(birth));
+        List<String> arguments = new ArrayList<>(List.of(clusterOptions));
         arguments.addAll(options);
         LaunchedDaemon daemon = new LaunchedDaemon(id, address, directory.resolve(id), arguments);
         daemon.use(checkout);
@@ -112,7 +117,7 @@ public final class LaunchedDaemons
         return daemon;
     }
 
-    /** Of those that run. */
+    /** Returns the addresses of the running daemons. */
     @Override
     public String endpoints() {
         return all.values().stream()
@@ -132,7 +137,7 @@ public final class LaunchedDaemons
         }
     }
 
-    /** A directory and all that is in it. */
+    /** Deletes a directory recursively. */
     static void delete(Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

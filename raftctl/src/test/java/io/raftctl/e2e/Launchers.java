@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** raftctl, started by its launcher as a shell would. */
+/** Runs raftctl for end-to-end tests, either through its launcher script or inside the test JVM. */
 public final class Launchers {
     public static final Path ROOT = root();
 
     private Launchers() {}
 
-    /** How a program ended, and what it said. */
+    /** The exit code and output of a finished command. */
     public record Ended(int exit, String out, String err) {}
 
     private static Path root() {
@@ -29,7 +29,7 @@ public final class Launchers {
         throw new IllegalStateException("no checkout around " + here);
     }
 
-    /** Runs raftctl to its end, which comes within a minute. */
+    /** Runs raftctl as a subprocess. Fails if it does not exit within a minute. */
     static Ended raftctl(Map<String, String> environment, List<String> words) {
         return raftctl(ROOT, environment, words);
     }
@@ -59,7 +59,7 @@ public final class Launchers {
         }
     }
 
-    /** Runs a command line as raftctl would, but in this process. */
+    /** Runs a raftctl command inside this JVM. */
     static Ended inside(Map<String, String> environment, List<String> words) {
         Cli cli = new Cli();
         environment.forEach(cli::with);

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * A cluster whose members come, go and are replaced, while a client writes: it notices nothing of
- * it but that some writes take longer.
+ * Adds, removes, replaces and restarts the members of a real cluster while a client writes. Writes
+ * may slow down, but none may fail or be lost.
  */
 class MembershipIT {
     private static final int REMOVED = 68;
@@ -23,7 +23,7 @@ class MembershipIT {
     final LaunchedDaemons daemons = new LaunchedDaemons();
 
     @Test
-    void aClusterGrowsShrinksAndRenewsItselfUnderLoad() throws IOException {
+    void membershipChangesUnderLoadLoseNoWrites() throws IOException {
         daemons.bootstrap(1);
         try (BackgroundWriter writer = new BackgroundWriter(daemons)) {
             writer.awaitMore(5);
@@ -34,11 +34,11 @@ class MembershipIT {
             add(writer, "n5");
             checkMembers("n1", "n2", "n3", "n4", "n5");
             removeTheLeader(writer, "n1");
-            removeWhoIsDown(writer, "n5");
+            removeDeadNode(writer, "n5");
             checkMembers("n2", "n3", "n4");
-            replaceWhoLostItsDisk(writer, "n3");
+            replaceWipedNode(writer, "n3");
             checkMembers("n2", "n3", "n4");
-            readOnALease(writer);
+            readWithLease(writer);
             for (String id : List.of("n2", "n3", "n4")) {
                 restart(writer, id);
             }
@@ -68,7 +68,7 @@ class MembershipIT {
         writer.awaitMore(5);
     }
 
-    /** Its process ends, and none comes up again on its directory. */
+    /** Removes the leader. Its process must exit and refuse to restart on the same directory. */
     private void removeTheLeader(BackgroundWriter writer, String id) {
         daemons.succeed("leader", "transfer", id);
         Ended removed = daemons.succeed("member", "remove", id, "--yes");
@@ -81,8 +81,10 @@ class MembershipIT {
         assertThat(leader.said()).contains("identity: offset 0: ", "raftctl member add");
     }
 
-    /** It learns of it from those that it still takes for its fellow members. */
-    private void removeWhoIsDown(BackgroundWriter writer, String id) {
+    /**
+     * Removes a node that is down. On restart, it must learn this from its former peers and exit.
+     */
+    private void removeDeadNode(BackgroundWriter writer, String id) {
         LaunchedDaemon down = daemons.get(id);
         down.kill();
         daemons.succeed("member", "remove", id, "--yes");
@@ -94,7 +96,7 @@ class MembershipIT {
         writer.awaitMore(5);
     }
 
-    private void replaceWhoLostItsDisk(BackgroundWriter writer, String id) throws IOException {
+    private void replaceWipedNode(BackgroundWriter writer, String id) throws IOException {
         String disk = diskOf(id);
         LaunchedDaemon lost = daemons.get(id);
         lost.kill();
@@ -109,8 +111,11 @@ class MembershipIT {
         writer.awaitMore(5);
     }
 
-    /** What was written last is what every node's client reads, also when the leader has died. */
-    private void readOnALease(BackgroundWriter writer) {
+    /**
+     * Enables the read lease. Reads through any node must see the latest write, even after the
+     * leader dies.
+     */
+    private void readWithLease(BackgroundWriter writer) {
         Ended on = daemons.succeed("lease", "on");
         assertThat(on.out()).contains("the leader counts on 990ms of it");
         assertThat(daemons.succeed("lease", "on").out()).isEqualTo("unchanged\n");
@@ -162,7 +167,7 @@ class MembershipIT {
         return daemons.status(id).get("diskId").getAsString();
     }
 
-    /** As the manual has it: one after the other, each once the one before has caught up. */
+    /** Performs one step of a rolling restart: restarts a node and waits until it has caught up. */
     private void restart(BackgroundWriter writer, String id) {
         daemons.succeed("member", "can-stop", id);
         LaunchedDaemon daemon = daemons.get(id);
@@ -178,7 +183,7 @@ class MembershipIT {
         writer.awaitMore(5);
     }
 
-    /** These vote, there is no other member, and all is well. */
+    /** Asserts that the cluster is healthy and consists of exactly these voters. */
     private void checkMembers(String... ids) {
         daemons.awaitHealthy();
         JsonObject list = daemons.json("member", "list");

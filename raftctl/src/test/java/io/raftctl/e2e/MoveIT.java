@@ -7,14 +7,19 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A cluster that moves to another network: every node keeps its disk, and has a new address. */
+/**
+ * Tests moving a real cluster to another network. Every node keeps its disk but gets a new address.
+ */
 class MoveIT {
     @RegisterExtension
     final LaunchedDaemons daemons = new LaunchedDaemons();
 
     private final NumberedKeys keys = new NumberedKeys(daemons, "key-", 100);
 
-    /** They start with the options that they always had, --bootstrap with the old addresses too. */
+    /**
+     * The nodes restart with unchanged options, so {@code --bootstrap} still lists the old
+     * addresses.
+     */
     @Test
     void allMembersFindEachOtherAtTheirNewAddresses() {
         daemons.bootstrap(2);
@@ -25,8 +30,8 @@ class MoveIT {
         LaunchedDaemon n2 = daemons.move("n2", 5);
         List.of(n1, n2).forEach(LaunchedDaemon::start);
 
-        Ended ill = daemons.ctl("doctor");
-        assertThat(ill.out()).contains("member update n1 " + n1.address());
+        Ended diagnosis = daemons.ctl("doctor");
+        assertThat(diagnosis.out()).contains("member update n1 " + n1.address());
         Ended first = daemons.succeed("member", "update", "n1", n1.address(), "--timeout", "60s");
         assertThat(first.err()).contains("raftctl member update n2 " + n2.address());
         daemons.succeed("member", "update", "n2", n2.address(), "--timeout", "60s");

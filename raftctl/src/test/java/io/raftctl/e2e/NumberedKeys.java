@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 
 /**
- * Keys that are numbered from 0, and whose values their numbers tell: written, and later found
- * again, many at a time. The numbers go on where the last writing ended.
+ * Writes test data to a real cluster and verifies it later, with many requests in flight. Keys are
+ * numbered consecutively from 0, and each value is derived from its key's number.
  */
 public final class NumberedKeys {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -23,19 +23,19 @@ public final class NumberedKeys {
     private final int bytes;
     private int written;
 
-    /** {@code prefix}: of the keys; {@code bytes}: of each value. */
+    /** Uses keys that start with {@code prefix} and values that are {@code bytes} long. */
     public NumberedKeys(ProcessCluster cluster, String prefix, int bytes) {
         this.cluster = cluster;
         this.prefix = prefix;
         this.bytes = bytes;
     }
 
-    /** One request about the key of a number. */
+    /** Sends one request for the key with the given number. */
     private interface Request {
         void send(LoadClient client, int connection, int number, LoadClient.Completion completion);
     }
 
-    /** Writes so many more, all acknowledged on return. */
+    /** Writes the next {@code count} keys and waits until all are acknowledged. */
     public void write(int count) {
         each(
                 written,
@@ -45,7 +45,7 @@ public final class NumberedKeys {
         written += count;
     }
 
-    /** Reads all of them. */
+    /** Reads every key written so far and asserts its value. */
     public void check() {
         each(
                 0,

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A playground's promises about processes, kept by real ones. */
+/** Tests how {@code raftctl playground} starts, stops and cleans up real raftd processes. */
 class PlaygroundIT {
     private static final Duration BOUND = Duration.ofSeconds(60);
 
@@ -48,7 +48,7 @@ class PlaygroundIT {
         return line;
     }
 
-    /** The state of each node. */
+    /** Returns the state of each node. */
     private List<String> states() {
         return nodes().map(node -> node.get("state").getAsString()).toList();
     }
@@ -63,7 +63,7 @@ class PlaygroundIT {
                 .map(JsonElement::getAsJsonObject);
     }
 
-    /** A playground in the foreground, once a leader serves. */
+    /** Starts a playground in the foreground and waits until it has a leader. */
     private Process foreground() throws IOException {
         Process process = new ProcessBuilder(
                         Launchers.ROOT.resolve("raftctl/bin/raftctl").toString(),
@@ -81,7 +81,7 @@ class PlaygroundIT {
     }
 
     @Test
-    void aSignalStopsTheNodesInOrderAndKeepsTheData() throws Exception {
+    void sigtermStopsNodesInOrderAndKeepsData() throws Exception {
         Process raftctl = foreground();
         assertThat(states()).containsExactly("running", "running", "running");
         raftctl.destroy();
@@ -94,7 +94,7 @@ class PlaygroundIT {
     }
 
     @Test
-    void nodesEndWithARaftctlThatIsKilled() throws Exception {
+    void nodesExitWhenRaftctlIsKilled() throws Exception {
         Process raftctl = foreground();
         assertThat(playground("kill", "n2").exit()).isZero();
         assertThat(playground("start", "n2").exit()).isZero();
@@ -103,7 +103,7 @@ class PlaygroundIT {
     }
 
     @Test
-    void whoeverTakesItDownEndsTheForegroundToo() throws Exception {
+    void downAlsoStopsForegroundProcess() throws Exception {
         Process raftctl = foreground();
         assertThat(playground("down").out()).isEqualTo("stopped\n");
         assertThat(raftctl.waitFor(60, TimeUnit.SECONDS)).isTrue();
@@ -112,7 +112,7 @@ class PlaygroundIT {
     }
 
     @Test
-    void upAgainIsUnchangedAndAnotherShapeIsRefused() {
+    void repeatedUpChangesNothingAndRejectsDifferentLayout() {
         assertThat(playground("up", "--detach", "--base-port", "auto").exit()).isZero();
         List<String> pids = nodes().map(node -> node.get("pid").getAsString()).toList();
         Ended again = playground("up", "--detach", "--base-port", "auto");
@@ -130,7 +130,7 @@ class PlaygroundIT {
     }
 
     @Test
-    void whatIsNotSaidIsTakenFromTheDirectory() {
+    void omittedOptionsComeFromExistingDirectory() {
         assertThat(playground("up", "--detach", "--base-port", "auto", "--nodes", "1")
                         .exit())
                 .isZero();
@@ -144,7 +144,7 @@ class PlaygroundIT {
     }
 
     @Test
-    void aBusyPortIsRefusedAndNothingIsStarted() throws IOException {
+    void busyPortIsRefusedAndNothingStarts() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             int port = taken.getLocalPort();
             Ended ended = playground("up", "--detach", "--nodes", "1", "--base-port", "" + port);

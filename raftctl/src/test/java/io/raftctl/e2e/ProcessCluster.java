@@ -15,11 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Real processes that are a cluster, as operators and clients reach it. */
+/**
+ * A cluster of real raftd processes, with methods that let tests run raftctl and clients against
+ * it.
+ */
 public interface ProcessCluster {
     Duration BOUND = Duration.ofSeconds(60);
 
-    /** The addresses of nodes, as {@code --endpoints} takes them. */
+    /** Returns the node addresses in the format of {@code --endpoints}. */
     String endpoints();
 
     default Ended ctl(String... words) {
@@ -37,7 +40,7 @@ public interface ProcessCluster {
         return ended;
     }
 
-    /** The one JSON document that the verb prints, which succeeds. */
+    /** Runs a command with {@code -o json}, asserts success and returns the parsed output. */
     default JsonObject json(String... words) {
         return document(succeed(more(words, "-o", "json")));
     }
@@ -59,25 +62,25 @@ public interface ProcessCluster {
     }
 
     /**
-     * As {@link #ctl}, but in this process, which costs a small part of one of its own: for what a
-     * test needs to know, or to come about, on its way to what it proves.
+     * Runs a command like {@link #ctl}, but inside this JVM, which is much faster. Use it for
+     * set-up and queries that are not the subject of the test.
      */
     default Ended inside(String... words) {
         return Launchers.inside(Map.of("RAFTCTL_ENDPOINTS", endpoints()), List.of(words));
     }
 
-    /** As {@link #json}, but {@link #inside}. */
+    /** Runs a command like {@link #json}, but inside this JVM. */
     default JsonObject look(String... words) {
         String[] all = more(words, "-o", "json");
         return document(succeeded(inside(all), all));
     }
 
-    /** Whatever the exit code; nodes that do not answer are in it as such. */
+    /** Returns the JSON output of {@code raftctl status}, ignoring the exit code. */
     default JsonObject status() {
         return document(inside("status", "-o", "json"));
     }
 
-    /** What {@code status} says of a node. */
+    /** Returns one node's entry in the output of {@code raftctl status}. */
     default JsonObject status(String node) {
         JsonObject status = status();
         for (JsonElement n : status.getAsJsonArray("nodes")) {
@@ -95,7 +98,7 @@ public interface ProcessCluster {
                 .getAsString();
     }
 
-    /** Until all of these hold, as {@code raftctl wait} takes them. */
+    /** Waits until all the given {@code raftctl wait} conditions hold. */
     default void awaitAll(String... conditions) {
         String[] wait = {"wait", "--timeout", BOUND.toSeconds() + "s"};
         String[] words = more(wait, conditions);

@@ -11,7 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Three daemons under a playground of their own, on free ports; gone without a trace when closed.
+ * A test cluster of three raftd processes on free ports, managed through {@code raftctl
+ * playground}. Closing it stops the processes and deletes their data.
  */
 final class RealCluster implements ProcessCluster, AutoCloseable {
     final Path dir;
@@ -25,7 +26,9 @@ final class RealCluster implements ProcessCluster, AutoCloseable {
         }
     }
 
-    /** Done by this process, which is the parent of what it starts. */
+    /**
+     * Runs a playground command inside this JVM, which becomes the parent of any process it starts.
+     */
     private void playground(String... words) {
         List<String> all = new ArrayList<>(List.of("playground"));
         all.addAll(List.of(words));
@@ -43,7 +46,7 @@ final class RealCluster implements ProcessCluster, AutoCloseable {
         return String.join(",", addresses);
     }
 
-    /** The address of n1, n2 or n3. */
+    /** Returns the address of n1, n2 or n3. */
     String address(String node) {
         return addresses.get(Integer.parseInt(node.substring(1)) - 1);
     }
@@ -58,7 +61,7 @@ final class RealCluster implements ProcessCluster, AutoCloseable {
         throw new AssertionError("no node " + node);
     }
 
-    /** kill, start, pause or resume. */
+    /** Runs the playground command {@code kill}, {@code start}, {@code pause} or {@code resume}. */
     void signal(String verb, String node) {
         playground(verb, node);
     }

@@ -12,7 +12,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A node with a damaged log refuses to start, and gets its log back from the others. */
+/**
+ * Tests {@code raftctl log rebuild} on a real cluster. A node with a damaged log or snapshot must
+ * refuse to start. After the rebuild, it must get its data back from the other nodes.
+ */
 class RebuildIT {
     private static final int CORRUPT = 65;
     private static final String OLDEST = "log/00000000000000000001.log";
@@ -22,7 +25,7 @@ class RebuildIT {
 
     private String leader = "";
 
-    /** A follower that has stopped. */
+    /** Stops a follower and returns it. */
     private LaunchedDaemon stoppedFollower() {
         leader = daemons.awaitLeader();
         LaunchedDaemon follower = daemons.get(followers().get(0));
@@ -61,7 +64,7 @@ class RebuildIT {
     }
 
     @Test
-    void aFlippedBitInTheLogCostsNothingButTheWayBack() throws IOException {
+    void rebuildRecoversFromFlippedBitInLog() throws IOException {
         daemons.bootstrap(3);
         daemons.awaitHealthy();
         new NumberedKeys(daemons, "large-", 4 << 10).write(100);
@@ -94,7 +97,7 @@ class RebuildIT {
     }
 
     @Test
-    void aFlippedBitInASnapshotToo() throws IOException {
+    void rebuildRecoversFromFlippedBitInSnapshot() throws IOException {
         daemons.bootstrap(3);
         NumberedKeys keys = new NumberedKeys(daemons, "key-", 1 << 10);
         keys.write(200);

@@ -16,9 +16,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A new cluster from what is left of another one: from a survivor, or from a saved snapshot. */
+/**
+ * Tests disaster recovery with real processes: creating a new cluster from a surviving node or from
+ * a saved snapshot.
+ */
 class RecoverIT {
-    /** Two snapshots, and entries behind the newer one. */
+    /** Enough entries for two snapshots, plus some entries after the second. */
     private static final int ENTRIES = 1300;
 
     private static final int BYTES = 300;
@@ -54,7 +57,7 @@ class RecoverIT {
     }
 
     @Test
-    void oneSurvivorOfThreeBecomesAClusterWithAllThatItHad() throws IOException {
+    void recoversAllDataFromOneSurvivorOfThree() throws IOException {
         daemons.bootstrap(3);
         daemons.awaitHealthy();
         keys.write(ENTRIES);
@@ -101,7 +104,7 @@ class RecoverIT {
                         daemons.succeed("kv", "put", "last", "after").out().strip()))
                 .isEqualTo(Long.parseLong(revision) + 1);
 
-        comesBack(n1, n3, stale);
+        checkOldMemberIsRejected(n1, n3, stale);
         grow("n2", "n3");
         n1.stop();
         daemons.awaitLeader();
@@ -109,8 +112,11 @@ class RecoverIT {
         keys.check();
     }
 
-    /** A disk that was thought to be lost turns up, at the address that it had. */
-    private void comesBack(LaunchedDaemon n1, LaunchedDaemon n3, Path stale) throws IOException {
+    /**
+     * Starts an old member from a disk that was presumed lost. It must not affect the new cluster.
+     */
+    private void checkOldMemberIsRejected(LaunchedDaemon n1, LaunchedDaemon n3, Path stale)
+            throws IOException {
         JsonObject before = node(n1);
         Files.move(stale, n3.data());
         n3.start();
@@ -130,7 +136,7 @@ class RecoverIT {
         return Launchers.raftctl(Map.of("RAFTCTL_ENDPOINTS", daemon.address()), List.of(words));
     }
 
-    /** What status says of the one node that is asked. */
+    /** Returns the status of the only member of the recovered cluster. */
     private static JsonObject node(LaunchedDaemon daemon) {
         return JsonParser.parseString(at(daemon, "status", "-o", "json").out())
                 .getAsJsonObject()
@@ -150,9 +156,11 @@ class RecoverIT {
         keys.check();
     }
 
-    /** The one that was down for a while has less, and joins with an empty directory. */
+    /**
+     * The survivor that stopped earlier has a shorter log, so it rejoins with an empty directory.
+     */
     @Test
-    void ofTwoSurvivorsOfFiveTheBetterOneIsChosen() throws IOException {
+    void choosesSurvivorWithNewestLog() throws IOException {
         daemons.bootstrap(5);
         daemons.awaitHealthy();
         keys.write(100);
@@ -185,7 +193,7 @@ class RecoverIT {
     }
 
     @Test
-    void aSavedSnapshotBecomesACluster() throws IOException {
+    void createsClusterFromSavedSnapshot() throws IOException {
         daemons.bootstrap(1);
         daemons.awaitHealthy();
         keys.write(ENTRIES);

@@ -19,12 +19,15 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A running cluster goes back to what was saved of it, on every node, and stays there. */
+/**
+ * Tests {@code raftctl snapshot restore} on a running cluster. Every node must return to the saved
+ * state and keep it across restarts.
+ */
 class RestoreIT {
-    /** So many that they come in several batches. */
+    /** Enough keys that the restore needs several batches. */
     private static final int KEYS = 600;
 
-    /** More than lie between two digests of a node. */
+    /** Enough writes that every node computes a new state digest. */
     private static final int MORE = 300;
 
     private static final String VALUE = "x".repeat(1000);
@@ -59,7 +62,7 @@ class RestoreIT {
         return values;
     }
 
-    /** All three nodes have the same digest at the same index, behind {@code index}. */
+    /** Waits until all nodes report the same digest at the same index, later than {@code index}. */
     private static void awaitEqual(RealCluster cluster, long index) {
         await().atMost(RealCluster.BOUND).until(() -> {
             Set<List<String>> digests = new HashSet<>();
@@ -78,7 +81,7 @@ class RestoreIT {
     }
 
     @Test
-    void aClusterGoesBackToWhatWasSaved() throws IOException {
+    void restoresSavedStateOnEveryNode() throws IOException {
         try (RealCluster cluster = new RealCluster(temp.resolve("playground"))) {
             put(cluster, "key-", KEYS, VALUE);
             Map<String, String> saved = values(scan(cluster));
@@ -124,7 +127,9 @@ class RestoreIT {
                 .isEqualTo(7);
     }
 
-    /** One starts from the log, one from a snapshot; both have what the third has. */
+    /**
+     * Restarts n2 from its log and n3 from a snapshot. Both must end up with the same state as n1.
+     */
     private static void restart(RealCluster cluster, long index) {
         Map<String, String> all = values(scan(cluster));
         cluster.signal("kill", "n2");

@@ -17,20 +17,23 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Snapshots that nodes take by themselves, send to each other, and start from. */
+/**
+ * Tests that real nodes take snapshots automatically, send them to each other and restart from
+ * them.
+ */
 class SnapshotIT {
-    /** How many times the node that is alone is killed; {@code -Dkills=20} for the long run. */
+    /** How often the single-node test kills its node. Use {@code -Dkills=20} for a long run. */
     private static final int KILLS = Integer.getInteger("kills", 3);
 
     private static final int CORRUPT = 65;
 
-    /** A few more entries than the log keeps behind a snapshot. */
+    /** Slightly more entries than the log retains when it is compacted. */
     private static final int MORE_THAN_KEPT = 11_000;
 
     private static final int SMALL = 100;
     private static final int LARGE = 512 << 10;
 
-    /** So many large values that a transfer of them takes a while. */
+    /** Enough large values that a snapshot transfer takes a while. */
     private static final int MANY = 64;
 
     private static final long STATE = (long) LARGE * MANY;
@@ -43,27 +46,27 @@ class SnapshotIT {
     private final NumberedKeys large = new NumberedKeys(daemons, "large-", LARGE);
 
     @Test
-    void whoLacksWhatTheLogNoLongerHoldsIsSentASnapshot() throws IOException {
+    void nodeThatNeedsCompactedEntriesReceivesSnapshot() throws IOException {
         daemons.bootstrap(3);
         small.write(MORE_THAN_KEPT);
         for (String id : List.of("n1", "n2", "n3")) {
-            awaitLogBehind(1, id);
+            awaitLogStartsAfter(1, id);
             assertThat(files(daemons.get(id), ".snap"))
                     .as("snapshots of %s", id)
                     .isNotEmpty();
             assertThat(snapshotIndex(id)).isPositive();
         }
-        LaunchedDaemon behind = daemons.get("n3");
-        long last = goOnWithout(behind);
-        long part = killInTheMiddleOfTheTransfer(behind);
-        resumeTheTransfer(behind, part);
+        LaunchedDaemon lagging = daemons.get("n3");
+        long last = goOnWithout(lagging);
+        long part = killInTheMiddleOfTheTransfer(lagging);
+        resumeTheTransfer(lagging, part);
         daemons.awaitAll("caught-up=n3", "healthy");
-        awaitLogBehind(last, "n3");
+        awaitLogStartsAfter(last, "n3");
         assertThat(snapshotIndex("n3")).isGreaterThan(last);
 
         LaunchedDaemon joined = daemons.join("n4");
         daemons.succeed("member", "add", "n4", joined.address());
-        awaitLogBehind(1, "n4");
+        awaitLogStartsAfter(1, "n4");
         assertThat(snapshotIndex("n4")).isGreaterThan(last);
 
         restartAll();
@@ -72,7 +75,10 @@ class SnapshotIT {
         flipABitOfTheNewestSnapshot(joined);
     }
 
-    /** Stops it until the others' logs begin behind its last entry, whose index is returned. */
+    /**
+     * Kills a node, then writes until the other nodes have compacted the entries it needs. Returns
+     * the killed node's last index.
+     */
     private long goOnWithout(LaunchedDaemon node) {
         node.kill();
         String data = node.data().toString();
@@ -86,22 +92,22 @@ class SnapshotIT {
         return last;
     }
 
-    /** Returns how many bytes of the snapshot it has then. */
+    /** Returns how many bytes of the snapshot the node had received when it was killed. */
     private static long killInTheMiddleOfTheTransfer(LaunchedDaemon node) {
         node.launch();
-        closely().until(() -> partBytes(node) > STATE / 8);
+        awaitEveryMs().until(() -> partBytes(node) > STATE / 8);
         node.kill();
         long part = partBytes(node);
         assertThat(part).as("of the snapshot that comes in").isBetween(STATE / 8, STATE);
         return part;
     }
 
-    /** It goes on with what is there: the file only grows until it is a snapshot, a newer one. */
+    /** Restarts the node. The partial file must only grow until it becomes the newest snapshot. */
     private static void resumeTheTransfer(LaunchedDaemon node, long part) {
         Path newest = newestSnapshot(node);
         List<Long> sizes = new ArrayList<>(List.of(part));
         node.launch();
-        closely().until(() -> {
+        awaitEveryMs().until(() -> {
             long size = partBytes(node);
             if (size != sizes.get(sizes.size() - 1)) {
                 sizes.add(size);
@@ -138,7 +144,7 @@ class SnapshotIT {
     }
 
     @Test
-    void aNodeThatIsKilledWhileItTakesSnapshotsLosesNothing() {
+    void killDuringSnapshotLosesNoData() {
         daemons.bootstrap(1);
         large.write(MANY / 2);
         LaunchedDaemon alone = daemons.get("n1");
@@ -146,7 +152,7 @@ class SnapshotIT {
         try (BackgroundWriter writer = new BackgroundWriter(daemons)) {
             for (int i = 0; i < KILLS; i++) {
                 writer.awaitMore(5);
-                closely().until(() -> !files(alone, ".tmp").isEmpty());
+                awaitEveryMs().until(() -> !files(alone, ".tmp").isEmpty());
                 alone.kill();
                 cutShort += files(alone, ".tmp").size();
                 alone.start();
@@ -159,13 +165,13 @@ class SnapshotIT {
         daemons.succeed("log", "verify");
     }
 
-    private static ConditionFactory closely() {
+    private static ConditionFactory awaitEveryMs() {
         return await().pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(1))
                 .atMost(ProcessCluster.BOUND);
     }
 
-    /** Of the snapshot that comes in, 0 when none does. */
+    /** Returns the size of the partly received snapshot, or 0 if there is none. */
     private static long partBytes(LaunchedDaemon node) {
         try {
             List<Path> parts = files(node, ".part");
@@ -182,16 +188,16 @@ class SnapshotIT {
         return snapshots.get(snapshots.size() - 1);
     }
 
-    /** In the directory of snapshots, in the order of their indexes. */
-    private static List<Path> files(LaunchedDaemon node, String ending) {
+    /** Lists the files with this suffix in the snapshot directory, in index order. */
+    private static List<Path> files(LaunchedDaemon node, String suffix) {
         try (Stream<Path> all = Files.list(node.data().resolve("snapshots"))) {
-            return all.filter(file -> file.toString().endsWith(ending)).sorted().toList();
+            return all.filter(file -> file.toString().endsWith(suffix)).sorted().toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private void awaitLogBehind(long index, String id) {
+    private void awaitLogStartsAfter(long index, String id) {
         await().atMost(ProcessCluster.BOUND).until(() -> firstIndex(id) > index);
     }
 
@@ -203,7 +209,7 @@ class SnapshotIT {
         return number(daemons.status(id).get("snapshotIndex"));
     }
 
-    /** 0 for null. */
+    /** Returns the number, or 0 for a JSON null. */
     private static long number(JsonElement element) {
         return element.isJsonNull() ? 0 : element.getAsLong();
     }

@@ -12,7 +12,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Snapshots of real nodes: equal on all of them, saved to a file, verified there. */
+/**
+ * Runs the {@code raftctl snapshot} commands against a real cluster. All nodes must take identical
+ * snapshots, and damage to a saved file must be detected.
+ */
 class SnapshotVerbsIT {
     @TempDir
     Path temp;
@@ -22,7 +25,7 @@ class SnapshotVerbsIT {
     }
 
     @Test
-    void theWayOfASnapshot() throws IOException {
+    void takesSavesInspectsAndVerifiesSnapshot() throws IOException {
         try (RealCluster cluster = new RealCluster(temp.resolve("playground"))) {
             for (int i = 0; i < 5; i++) {
                 cluster.succeed("kv", "put", "key-" + i, "x".repeat(1000));

@@ -13,12 +13,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.awaitility.Awaitility;
 
-/** A terminal with a shell in it, and an operator who types, looks, and resizes the window. */
+/**
+ * A shell in a private tmux session. Tests use it to type into a real terminal, read the screen and
+ * resize the window.
+ */
 final class Tmux implements AutoCloseable {
     private final Path socket;
     private final Map<String, String> environment;
 
-    /** 80 columns, 24 rows; its shell starts in {@code directory}. */
+    /** Starts a shell in {@code directory}, in a window of 80 columns and 24 rows. */
     Tmux(Path directory, Map<String, String> environment) {
         this.socket = directory.resolve("tmux");
         this.environment = environment;
@@ -35,9 +38,9 @@ final class Tmux implements AutoCloseable {
             builder.environment().putAll(environment);
             builder.environment().putAll(Map.of("LC_ALL", "C.UTF-8", "PS1", "$ "));
             Process tmux = builder.start();
-            byte[] said = tmux.getInputStream().readAllBytes();
+            byte[] output = tmux.getInputStream().readAllBytes();
             assertThat(tmux.waitFor(60, TimeUnit.SECONDS)).isTrue();
-            String text = new String(said, StandardCharsets.UTF_8);
+            String text = new String(output, StandardCharsets.UTF_8);
             assertThat(tmux.exitValue()).as("%s: %s", command, text).isZero();
             return text;
         } catch (IOException e) {
@@ -52,7 +55,7 @@ final class Tmux implements AutoCloseable {
         press("Enter");
     }
 
-    /** A key as tmux names it, such as {@code C-c}. */
+    /** Presses a key, given by its tmux name such as {@code C-c}. */
     void press(String key) {
         run("send-keys", key);
     }
@@ -65,18 +68,18 @@ final class Tmux implements AutoCloseable {
         return run("capture-pane", "-p");
     }
 
-    /** The screen as soon as it is as wanted. */
+    /** Waits until the screen matches, and returns it. */
     String await(Predicate<String> wanted) {
         return Awaitility.await().atMost(ProcessCluster.BOUND).until(this::screen, wanted);
     }
 
-    /** Whether a program has the alternate screen, and whether the cursor can be seen. */
+    /** Reports whether the alternate screen is active and whether the cursor is visible. */
     String state() {
         return run("display-message", "-p", "alternate #{alternate_on} cursor #{cursor_flag}")
                 .strip();
     }
 
-    /** The one program that the shell runs. */
+    /** Returns the process that the shell is running. */
     ProcessHandle program() {
         long shell = Long.parseLong(run("display-message", "-p", "#{pane_pid}").strip());
         return ProcessHandle.of(shell).orElseThrow().children().findFirst().orElseThrow();

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node whose directory was deleted is not the voter that it was. */
+/** Tests that a real node no longer counts as a voter after its data directory is deleted. */
 class WipedIT {
     @TempDir
     Path temp;

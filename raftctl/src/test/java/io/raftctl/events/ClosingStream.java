@@ -7,7 +7,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** Standard output whose reader goes away after some lines. */
+/**
+ * A fake standard output that fails with "Broken pipe" after a number of lines, like a pipe into
+ * {@code head}. Tests use it to stop commands that would run forever.
+ */
 final class ClosingStream extends OutputStream {
     private final ByteArrayOutputStream taken = new ByteArrayOutputStream();
     private int left;
@@ -16,7 +19,7 @@ final class ClosingStream extends OutputStream {
         left = lines;
     }
 
-    /** Runs a command line before that reader. */
+    /** Runs a command with this stream as its standard output. */
     Cli.Result run(Cli cli, String... words) {
         Cli.Result result = cli.run(this, words);
         return new Cli.Result(

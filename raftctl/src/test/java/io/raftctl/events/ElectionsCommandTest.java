@@ -24,7 +24,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code elections} and {@code events}, of nodes that run and of directories. */
+/**
+ * Tests {@code raftctl elections} and {@code raftctl events}, with journals from a fake cluster and
+ * from data directories.
+ */
 class ElectionsCommandTest {
     private final FakeCluster cluster = new FakeCluster();
     private final FakeJournals journals = new FakeJournals(cluster).election();
@@ -63,7 +66,7 @@ class ElectionsCommandTest {
     }
 
     @Test
-    void historyIsASentenceAChange() {
+    void historyPrintsOneSentencePerChange() {
         Result result = succeed("elections", "history");
         assertThat(result.err()).isEmpty();
         assertThat(result.out().lines())
@@ -81,7 +84,7 @@ class ElectionsCommandTest {
     }
 
     @Test
-    void historyForScripts() {
+    void historySupportsJsonAndSince() {
         List<JsonObject> changes = objects(succeed("elections", "history", "-o", "jsonl"));
         assertThat(changes).hasSize(2);
         assertThat(changes.get(1).keySet())
@@ -108,7 +111,7 @@ class ElectionsCommandTest {
     }
 
     @Test
-    void eventsAreOneTimeline() {
+    void mergesEventsIntoOneTimeline() {
         Result result = succeed("events", "-o", "jsonl");
         assertThat(types(result))
                 .containsExactly(
@@ -134,7 +137,7 @@ class ElectionsCommandTest {
     }
 
     @Test
-    void eventsAreChosenByTypeAndTime() {
+    void filtersEventsByTypeAndTime() {
         assertThat(types(succeed(
                         "events", "-o", "jsonl", "--type", "leader_elected,config_changed")))
                 .containsExactly("leader_elected", "leader_elected", "config_changed");
@@ -172,7 +175,7 @@ class ElectionsCommandTest {
     }
 
     @Test
-    void aJournalThatCannotBeReadIsNamed() {
+    void namesUnreadableJournal() {
         cluster.node(1).close();
         Result result = succeed("elections", "history");
         assertThat(result.err())
@@ -184,7 +187,7 @@ class ElectionsCommandTest {
     }
 
     @Test
-    void withoutAnyJournalThereIsAnErrorOfItsOwn() {
+    void exitsWith3WhenNoJournalIsReadable() {
         cluster.on(
                 Request.OpCase.EVENTS_READ,
                 (node, request, body) -> Answer.failed(ErrorCode.INVALID, "a request of a kind"));
@@ -196,14 +199,14 @@ class ElectionsCommandTest {
         assertThat(stored.err()).contains("none holds no journal of events");
     }
 
-    /** The stream ends when its reader goes away, quietly. */
+    /** Runs a streaming command, and stops it by closing its output after this many lines. */
     private Result follow(int lines, String... words) {
         ClosingStream out = new ClosingStream(lines);
         return out.run(cli(), words);
     }
 
     @Test
-    void aWatchShowsWhatHappensFromNowOn() {
+    void watchShowsOnlyNewElectionEvents() {
         AtomicInteger looks = new AtomicInteger();
         journals.asked = node -> {
             if (node.id().equals("n3") && looks.incrementAndGet() > 1) {
@@ -221,7 +224,7 @@ class ElectionsCommandTest {
     }
 
     @Test
-    void followingGoesOnFromAllThatWas() {
+    void followPrintsPastEventsThenNewOnes() {
         AtomicInteger looks = new AtomicInteger();
         journals.asked = node -> {
             if (node.id().equals("n3") && looks.incrementAndGet() > 3) {
@@ -245,7 +248,7 @@ class ElectionsCommandTest {
     }
 
     @Test
-    void directoriesAreReadWithTheirNodesRunningOrNot() throws IOException {
+    void readsDirectoriesOfRunningAndStoppedNodes() throws IOException {
         Path n1 = stored(
                 "n1", journals.tell("n1", 7, 1, "leader_elected", "leader=n1", "votes=n1,n2"));
         Path n2 = stored(
@@ -279,7 +282,7 @@ class ElectionsCommandTest {
     }
 
     @Test
-    void damageIsSaidAndTheRestShown() throws IOException {
+    void reportsDamageAndShowsIntactEvents() throws IOException {
         Path n1 = stored(
                 "n1",
                 journals.tell("n1", 7, 1, "snapshot_taken", "index=4"),

@@ -16,21 +16,24 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/** The journals of the nodes of a fake cluster, two events a page. */
+/** Gives the nodes of a fake cluster event journals, served in pages of two events. */
 final class FakeJournals {
     static final long START = 1_700_000_000_000L;
     private static final int PAGE = 2;
 
     private final Map<String, List<JournalEvent>> journals = new ConcurrentHashMap<>();
 
-    /** Hears of each request; may tell more events before it is answered. */
+    /** Runs before each request is answered, and may add events. */
     volatile Consumer<FakeNode> asked = node -> {};
 
     FakeJournals(FakeCluster cluster) {
         cluster.on(Request.OpCase.EVENTS_READ, this::answer);
     }
 
-    /** Fields as {@code name=value}; a value with commas is a list, and digits are a number. */
+    /**
+     * Adds an event. Each field is {@code name=value}. A value with commas becomes a list, and a
+     * value of digits becomes a number.
+     */
     JournalEvent tell(String node, long timeMs, long term, String type, String... fields) {
         JournalEvent.Builder event = JournalEvent.newBuilder()
                 .setNode(node)
@@ -82,7 +85,7 @@ final class FakeJournals {
                         .setLastSeq(all.size())));
     }
 
-    /** n1 leads term 1, is silent, and n2 wins term 2 of n3's vote. */
+    /** Adds an election: n1 leads term 1 and falls silent, then n2 wins term 2 with n3's vote. */
     FakeJournals election() {
         tell("n1", 0, 0, "started", "version=1");
         tell("n1", 10, 1, "leader_elected", "leader=n1", "votes=n1,n2", "electionMs=4");

@@ -12,12 +12,15 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What is new in journals, of which a page has two events. */
+/**
+ * Tests that {@link JournalTail} returns each new journal event once. The fake nodes send two
+ * events per page.
+ */
 class JournalTailTest {
     private final FakeCluster cluster = new FakeCluster();
     private final FakeJournals journals = new FakeJournals(cluster);
     private final ClusterClient client = cluster.cli().globals().client();
-    private final JournalTail news = new JournalTail(client, Duration.ofSeconds(30));
+    private final JournalTail tail = new JournalTail(client, Duration.ofSeconds(30));
     private final List<String> addresses = List.of(
             cluster.node(1).address(),
             cluster.node(2).address(),
@@ -34,11 +37,11 @@ class JournalTailTest {
     }
 
     private List<String> next(List<String> of) {
-        return news.next(of).stream().map(each -> each.node() + each.seq()).toList();
+        return tail.next(of).stream().map(each -> each.node() + each.seq()).toList();
     }
 
     @Test
-    void eachEventIsToldOnceAndInOrder() {
+    void returnsEachEventOnceInOrder() {
         journals.election();
         assertThat(next())
                 .containsExactly(
@@ -49,24 +52,24 @@ class JournalTailTest {
     }
 
     @Test
-    void ofALongJournalTheLatestAreToldAFewPagesAtATime() {
+    void startsNearEndOfLongJournalAndLimitsPagesPerCall() {
         for (int i = 0; i < 300; i++) {
             journals.tell("n1", i, 1, "snapshot_taken", "index=" + i);
         }
-        List<Long> told = new ArrayList<>();
-        List<NodeEvent> found = news.next(addresses);
+        List<Long> seqs = new ArrayList<>();
+        List<NodeEvent> found = tail.next(addresses);
         assertThat(found).hasSize(8);
         while (!found.isEmpty()) {
-            found.forEach(each -> told.add(each.seq()));
-            found = news.next(addresses);
+            found.forEach(each -> seqs.add(each.seq()));
+            found = tail.next(addresses);
         }
-        assertThat(told)
+        assertThat(seqs)
                 .containsExactlyElementsOf(
                         LongStream.rangeClosed(101, 300).boxed().toList());
     }
 
     @Test
-    void aNodeThatIsGoneHasNoNewsUntilItIsBack() {
+    void skipsAbsentNodeAndCatchesUpLater() {
         journals.election();
         List<String> others = addresses.subList(0, 2);
         assertThat(next(others)).doesNotContain("n31");
@@ -79,9 +82,9 @@ class JournalTailTest {
     }
 
     @Test
-    void anEventIsReadAsItWasWritten() {
+    void eventsSurviveSerialization() {
         journals.election();
-        List<NodeEvent> found = news.next(addresses);
+        List<NodeEvent> found = tail.next(addresses);
         assertThat(found)
                 .extracting(each -> EventDecoder.read(EventDecoder.bytes(each)))
                 .isEqualTo(found);

@@ -3,13 +3,13 @@ package io.raftctl.dashboard.canvas;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Numbers as bars that are several rows high. */
+/** Draws a series of numbers as vertical bars that span several terminal rows. */
 public final class BarChart {
     private BarChart() {}
 
     /**
-     * Fills the canvas with as many bars as it has columns for, the latest at the right end of
-     * them, in proportion to the greatest; what is unknown has none.
+     * Draws the latest values that fit, one per column, with the newest on the right. Bars are
+     * scaled to the largest value shown. A null value leaves its column blank.
      */
     public static void draw(Canvas canvas, List<@Nullable Double> values, CellStyle tone) {
         int columns = Math.min(canvas.columns(), values.size());
@@ -27,7 +27,7 @@ public final class BarChart {
         }
     }
 
-    /** 0 to {@code full}. */
+    /** Returns the height of a bar, from 0 to {@code full}. */
     private static int height(@Nullable Double value, double most, int full) {
         if (value == null || !(value > 0) || !(most > 0)) {
             return 0;

@@ -4,14 +4,16 @@ import com.googlecode.lanterna.TextCharacter;
 import com.googlecode.lanterna.graphics.TextGraphics;
 import java.util.List;
 
-/** A rectangle of a screen; nothing that is put on it goes beyond it. */
+/**
+ * A rectangular area of the terminal screen to draw text on. All drawing is clipped to the area.
+ */
 public final class Canvas {
     private final TextGraphics graphics;
     private final boolean ascii;
     private final boolean color;
     private final Area area;
 
-    /** Columns and rows from the upper left corner of the screen on. */
+    /** A rectangle in screen coordinates, which start at the top left corner. */
     private record Area(int left, int top, int columns, int rows) {}
 
     private Canvas(TextGraphics graphics, boolean ascii, boolean color, Area area) {
@@ -21,7 +23,7 @@ public final class Canvas {
         this.area = area;
     }
 
-    /** The whole screen. */
+    /** Returns a canvas that covers the whole screen. */
     public static Canvas of(TextGraphics graphics, boolean ascii, boolean color) {
         var size = graphics.getSize();
         return new Canvas(
@@ -36,7 +38,7 @@ public final class Canvas {
         return area.rows;
     }
 
-    /** What of such a rectangle is on this one. */
+    /** Returns a canvas for the given rectangle, clipped to this canvas. */
     public Canvas part(int left, int top, int columns, int rows) {
         int l = Math.min(Math.max(0, left), area.columns);
         int t = Math.min(Math.max(0, top), area.rows);
@@ -51,12 +53,12 @@ public final class Canvas {
                         Math.max(0, Math.min(rows, area.rows - t))));
     }
 
-    /** Without the first rows. */
+    /** Returns this canvas without its first {@code rows} rows. */
     public Canvas below(int rows) {
         return part(0, rows, area.columns, area.rows - rows);
     }
 
-    /** In the middle, with so many columns and rows at most. */
+    /** Returns a centred canvas of at most the given size. */
     public Canvas middle(int columns, int rows) {
         return part(
                 (area.columns - Math.min(columns, area.columns)) / 2,
@@ -69,27 +71,27 @@ public final class Canvas {
         return glyph.of(ascii);
     }
 
-    /** The columns that a text takes. */
+    /** Returns the number of columns that the text occupies. */
     public int width(String text) {
         return TextWidth.width(TextWidth.clean(text, ascii));
     }
 
-    /** The text in lines of so many columns. */
+    /** Wraps the text to the given width. */
     public List<String> wrap(String text, int columns) {
         return TextWidth.wrap(TextWidth.clean(text, ascii), columns);
     }
 
-    /** The text in lines of so many columns of whatever canvas. */
+    /** Wraps the text like {@link #wrap}, for callers that have no canvas yet. */
     public static List<String> lines(String text, int columns) {
         return TextWidth.wrap(TextWidth.clean(text, false), columns);
     }
 
-    /** The text up to the right end, and cut there. */
+    /** Draws text, truncated at the right edge. */
     public void put(int column, int row, String text, CellStyle tone) {
         put(column, row, area.columns - column, text, tone);
     }
 
-    /** The text in so many columns at most. */
+    /** Draws text, truncated to {@code columns}. */
     public void put(int column, int row, int columns, String text, CellStyle tone) {
         int room = Math.min(columns, area.columns - column);
         if (row < 0 || row >= area.rows || column < 0 || room <= 0) {
@@ -115,29 +117,28 @@ public final class Canvas {
                         sample.getModifiers())[0];
     }
 
-    /** The text with its end at the right end, and cut at the left of {@code column}. */
+    /** Draws right-aligned text that starts no further left than {@code column}. */
     public void putRight(int column, int row, String text, CellStyle tone) {
         put(Math.max(column, area.columns - width(text)), row, text, tone);
     }
 
-    /** Makes a row of one tone, with nothing on it. */
+    /** Fills a row with spaces in the given style. */
     public void blank(int row, CellStyle tone) {
         put(0, row, " ".repeat(area.columns), tone);
     }
 
-    /** Makes all of it blank. */
     public void clear() {
         for (int row = 0; row < area.rows; row++) {
             blank(row, CellStyle.PLAIN);
         }
     }
 
-    /** A line from side to side. */
+    /** Draws a horizontal line across the canvas. */
     public void rule(int row, CellStyle tone) {
         put(0, row, glyph(Glyph.HORIZONTAL).repeat(area.columns), tone);
     }
 
-    /** Draws a frame around all of it, blank inside, and returns the inside. */
+    /** Clears the canvas, draws a border with a title, and returns the area inside the border. */
     public Canvas box(String title, CellStyle tone) {
         int last = area.rows - 1;
         String line = glyph(Glyph.HORIZONTAL).repeat(Math.max(0, area.columns - 2));

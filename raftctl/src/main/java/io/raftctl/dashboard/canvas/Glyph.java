@@ -1,6 +1,9 @@
 package io.raftctl.dashboard.canvas;
 
-/** A sign that stands beside a word, or is part of a drawing; one column wide but for the dots. */
+/**
+ * A symbol that the dashboard draws, with a fallback for ASCII terminals. Each symbol is one column
+ * wide, except {@link #RAMP} and the ASCII form of {@link #DOTS}.
+ */
 public enum Glyph {
     LEADER("★", "*"),
     UP("●", "o"),
@@ -8,13 +11,13 @@ public enum Glyph {
     WARNING("▲", "!"),
     UNKNOWN("?", "?"),
     SELECTED("▸", ">"),
-    /** In a log: there, and known to be committed. */
+    /** A log entry that is known to be committed. */
     COMMITTED("✓", "+"),
-    /** In a log: there, and no more is known. */
+    /** A log entry that is present but not known to be committed. */
     HELD("·", "."),
     DIFFERS("≠", "#"),
     NONE("-", "-"),
-    /** The end of a text that was cut. */
+    /** The ellipsis after truncated text. */
     DOTS("…", "..."),
     WON("═", "="),
     HORIZONTAL("─", "-"),
@@ -23,7 +26,7 @@ public enum Glyph {
     TOP_RIGHT("┐", "+"),
     BOTTOM_LEFT("└", "+"),
     BOTTOM_RIGHT("┘", "+"),
-    /** From nothing to the most. */
+    /** The bar characters for charts, from lowest to highest. */
     RAMP("▁▂▃▄▅▆▇█", " .:-=+*#");
 
     private final String sign;

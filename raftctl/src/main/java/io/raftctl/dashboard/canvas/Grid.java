@@ -5,12 +5,15 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Rows in columns below their headers, of which one is selected and always to be seen. */
+/**
+ * Draws a table on a canvas. The table scrolls to keep the selected row visible, and drops less
+ * important columns if the canvas is too narrow.
+ */
 public final class Grid<T> {
     private static final int GAP = 2;
     private static final int MARK = 2;
-    private static final int LEAST_REST = 16;
-    private static final int LEAST_MOST = 8;
+    private static final int MIN_REST_WIDTH = 16;
+    private static final int MIN_WIDTH_LIMIT = 8;
 
     private final List<GridColumn<T>> columns;
 
@@ -19,15 +22,15 @@ public final class Grid<T> {
     }
 
     /**
-     * Draws the headers and what there is room for.
+     * Draws the header and as many rows as fit.
      *
-     * @param selected index of a row; < 0: none
-     * @return the rows of the canvas that were used
+     * @param selected the index of the selected row, or a negative number for none
+     * @return the number of canvas rows used
      */
     public int draw(Canvas canvas, List<T> rows, int selected) {
         List<GridColumn<T>> shown = new ArrayList<>(columns);
-        int most = Math.max(LEAST_MOST, canvas.columns() / 4);
-        List<Integer> widths = fit(canvas, shown, rows, most);
+        int maxWidth = Math.max(MIN_WIDTH_LIMIT, canvas.columns() / 4);
+        List<Integer> widths = fit(canvas, shown, rows, maxWidth);
         int column = MARK;
         for (int c = 0; c < shown.size(); c++) {
             GridColumn<T> col = shown.get(c);
@@ -66,26 +69,27 @@ public final class Grid<T> {
         }
     }
 
-    /** The first row to be shown, so that the selected one is in the middle if that is possible. */
+    /** Returns the index of the first visible row, centring the selected row if possible. */
     static int first(int rows, int selected, int room) {
         return Math.max(0, Math.min(selected - room / 2, rows - room));
     }
 
-    /** Takes away columns until there is room, and returns the widths of those that stay. */
-    private List<Integer> fit(Canvas canvas, List<GridColumn<T>> shown, List<T> rows, int most) {
+    /** Removes columns from {@code shown} until the rest fit, and returns their widths. */
+    private List<Integer> fit(
+            Canvas canvas, List<GridColumn<T>> shown, List<T> rows, int maxWidth) {
         List<Integer> widths = new ArrayList<>();
         for (GridColumn<T> col : shown) {
-            widths.add(measure(canvas, col, rows, most));
+            widths.add(measure(canvas, col, rows, maxWidth));
         }
         while (sum(widths) > canvas.columns()) {
-            GridColumn<T> least = shown.stream()
+            GridColumn<T> dropped = shown.stream()
                     .max(Comparator.comparingInt(GridColumn::rank))
                     .orElse(null);
-            if (least == null || least.rank() == 0) {
+            if (dropped == null || dropped.rank() == 0) {
                 break;
             }
-            widths.remove(shown.indexOf(least));
-            shown.remove(least);
+            widths.remove(shown.indexOf(dropped));
+            shown.remove(dropped);
         }
         return widths;
     }
@@ -95,15 +99,16 @@ public final class Grid<T> {
         return MARK + gaps + widths.stream().mapToInt(Integer::intValue).sum();
     }
 
-    private static <T> int measure(Canvas canvas, GridColumn<T> column, List<T> rows, int most) {
+    private static <T> int measure(
+            Canvas canvas, GridColumn<T> column, List<T> rows, int maxWidth) {
         if (column.align() == Align.REST) {
-            return LEAST_REST;
+            return MIN_REST_WIDTH;
         }
         int width = canvas.width(column.header());
         for (T row : rows) {
             width = Math.max(width, canvas.width(column.text().apply(row)));
         }
-        return Math.min(width, most);
+        return Math.min(width, maxWidth);
     }
 
     private static int width(Canvas canvas, int at, GridColumn<?> column, int measured) {

@@ -3,9 +3,11 @@ package io.raftctl.dashboard.canvas;
 import java.util.function.Function;
 
 /**
- * A column of a grid.
+ * A column of a dashboard table: its header, its alignment, and how to get each row's text and
+ * style.
  *
- * @param rank columns of the highest rank go first where there is no room for all; 0: stays
+ * @param rank the drop order on a narrow screen. The highest rank is dropped first, and rank 0 is
+ *     never dropped.
  */
 public record GridColumn<T>(
         String header,
@@ -13,11 +15,11 @@ public record GridColumn<T>(
         int rank,
         Function<T, String> text,
         Function<T, CellStyle> tone) {
-    /** Where in its columns a text is. */
+    /** The alignment of text within a column. */
     public enum Align {
         LEFT,
         RIGHT,
-        /** From here to the end of the row; of the last column only. */
+        /** Left-aligned, using all the remaining width. Valid only for the last column. */
         REST
     }
 
@@ -33,7 +35,7 @@ public record GridColumn<T>(
         return new GridColumn<>(header, Align.REST, 0, text, row -> CellStyle.PLAIN);
     }
 
-    /** The same in other tones. */
+    /** Returns a copy of this column with a different style function. */
     public GridColumn<T> toned(Function<T, CellStyle> newTone) {
         return new GridColumn<>(header, align, rank, text, newTone);
     }

@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A row of numbers as a line of bars. */
+/** Renders a series of numbers as a one-line bar chart. */
 public final class Sparkline {
     private Sparkline() {}
 
     /**
-     * The latest so many of the values, in proportion to the greatest of them; a value that is
-     * unknown leaves its place blank.
+     * Renders the last {@code columns} values, scaled to the largest of them. A null value becomes
+     * a space.
      *
-     * @param ramp from nothing to the most, a character each
+     * @param ramp the bar characters, from lowest to highest
      */
     public static String of(List<@Nullable Double> values, int columns, String ramp) {
         List<@Nullable Double> shown =
@@ -32,7 +32,7 @@ public final class Sparkline {
         return (int) Math.max(1, Math.min(levels - 1, Math.round(value / most * (levels - 1))));
     }
 
-    /** The greatest value; 0 of none. */
+    /** Returns the largest finite value, or 0 if there is none. */
     public static double most(List<@Nullable Double> values) {
         return values.stream()
                 .filter(Objects::nonNull)

@@ -7,17 +7,20 @@ import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Text in the columns of a terminal. */
+/**
+ * Measures, truncates and wraps text by terminal columns. Pass text through {@link #clean} before
+ * calling the other methods.
+ */
 final class TextWidth {
-    private static final int FIRST_PICTURE = 0x1f300;
-    private static final int LAST_PICTURE = 0x1faff;
+    private static final int FIRST_EMOJI = 0x1f300;
+    private static final int LAST_EMOJI = 0x1faff;
 
     private TextWidth() {}
 
     /**
-     * The text on one line: control and combining characters as {@code \xNN}, and {@code ?} for
-     * what a terminal may show in an unforeseen width, or what is beyond ASCII where only that is
-     * asked for.
+     * Makes text safe to draw on one line. Control and format characters are escaped as
+     * {@code \xNN}. Characters of unpredictable width become {@code ?}. If {@code ascii} is set,
+     * other non-ASCII characters also become {@code ?}.
      */
     static String clean(String text, boolean ascii) {
         if (isPlain(text)) {
@@ -36,7 +39,7 @@ final class TextWidth {
         return line.toString();
     }
 
-    /** Whether it is of characters of ASCII that take a column each: so are most. */
+    /** Returns true if the text is all printable ASCII, which is the common case. */
     private static boolean isPlain(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) < ' ' || text.charAt(i) >= 0x7f) {
@@ -52,7 +55,7 @@ final class TextWidth {
 
     private static boolean isOfKnownWidth(int c) {
         if (Character.isSupplementaryCodePoint(c)) {
-            return Character.isIdeographic(c) || c >= FIRST_PICTURE && c <= LAST_PICTURE;
+            return Character.isIdeographic(c) || c >= FIRST_EMOJI && c <= LAST_EMOJI;
         }
         return switch (Character.getType(c)) {
             case Character.NON_SPACING_MARK,
@@ -67,14 +70,14 @@ final class TextWidth {
         };
     }
 
-    /** Of a clean text. */
+    /** Returns the number of columns that the text occupies. */
     static int width(String text) {
         return isPlain(text)
                 ? text.length()
                 : text.codePoints().map(TextWidth::width).sum();
     }
 
-    /** 1 or 2. */
+    /** Returns the width of a code point, which is 1 or 2 columns. */
     static int width(int c) {
         return Character.isSupplementaryCodePoint(c)
                         || TerminalTextUtils.isCharDoubleWidth((char) c)
@@ -82,7 +85,7 @@ final class TextWidth {
                 : 1;
     }
 
-    /** As much of a clean text as there are columns for; {@code dots} end one that was cut. */
+    /** Truncates text to {@code columns}. Truncated text ends with {@code dots} if they fit. */
     static String fit(String text, int columns, String dots) {
         if (text.length() * 2 <= columns || width(text) <= columns) {
             return text;
@@ -91,7 +94,9 @@ final class TextWidth {
         return text.substring(0, end(text, 0, columns - end.length())) + end;
     }
 
-    /** Where the columns that begin at {@code from} end. */
+    /**
+     * Returns the end index of the longest substring at {@code from} that fits in {@code columns}.
+     */
     private static int end(String text, int from, int columns) {
         int left = columns;
         int at = from;
@@ -106,7 +111,7 @@ final class TextWidth {
         return at;
     }
 
-    /** The clean text in lines of so many columns, broken between words where that is possible. */
+    /** Wraps text to the given width, breaking between words where possible. */
     static List<String> wrap(String text, int columns) {
         int width = Math.max(2, columns);
         List<String> lines = new ArrayList<>();

@@ -1,8 +1,8 @@
 /**
- * Text on a part of a screen, by what it means: {@link io.raftctl.dashboard.canvas.Canvas} clips
- * and cuts, {@link io.raftctl.dashboard.canvas.Palette} alone knows colours, and
- * {@link io.raftctl.dashboard.canvas.Glyph} what stands for a sign where there is ASCII only.
- * Whatever a text holds takes the columns that it is measured to take.
+ * Drawing primitives for the dashboard: text, tables and charts.
+ * {@link io.raftctl.dashboard.canvas.Canvas} clips text and sanitizes it, so that no input can
+ * break the layout. {@link io.raftctl.dashboard.canvas.CellStyle} defines all colours, and
+ * {@link io.raftctl.dashboard.canvas.Glyph} defines all symbols with their ASCII fallbacks.
  */
 @NullMarked
 package io.raftctl.dashboard.canvas;

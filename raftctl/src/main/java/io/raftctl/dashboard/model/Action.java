@@ -2,17 +2,20 @@ package io.raftctl.dashboard.model;
 
 import org.jspecify.annotations.Nullable;
 
-/** What an operator may change from the dashboard; each is a verb of the command line. */
+/**
+ * A change to the cluster that the operator can request from the dashboard. Each action corresponds
+ * to a raftctl command.
+ */
 public sealed interface Action {
-    /** {@code leader transfer}; null: to the follower that suits best. */
+    /** Runs {@code leader transfer}. A null target selects the best-suited follower. */
     record Transfer(@Nullable String target) implements Action {}
 
-    /** {@code snapshot take}; null: on every node. */
+    /** Runs {@code snapshot take}. A null node selects every node. */
     record TakeSnapshot(@Nullable String node) implements Action {}
 
-    /** {@code member add}. */
+    /** Runs {@code member add}. */
     record Add(String id, String address, boolean learner) implements Action {}
 
-    /** {@code member remove}. */
+    /** Runs {@code member remove}. */
     record Remove(String id) implements Action {}
 }

@@ -3,22 +3,22 @@ package io.raftctl.dashboard.model;
 import java.util.List;
 
 /**
- * Does what the dashboard asks for, elsewhere; each call is answered by an {@link Answer}, as an
- * occasion.
+ * Runs the operator's dashboard actions asynchronously. The result of each call reaches the
+ * dashboard later as a {@link UiEvent.Answered} event.
  */
 public interface ActionRunner {
-    /** Finds out what the deed would change, and changes nothing. */
+    /** Starts a dry run, which reports what the action would change. */
     void plan(Action deed);
 
-    /** Does it; the operator has agreed. */
+    /** Starts an action that the operator has confirmed. */
     void perform(Action deed);
 
     /**
-     * How a deed went.
+     * The result of an action or of its dry run.
      *
-     * @param planned whether it was only planned
-     * @param exit of the verb; 0: done, or free to be done
-     * @param lines what the verb said
+     * @param planned true for a dry run
+     * @param exit the command's exit code; for a dry run, 0 means that the action is allowed
+     * @param lines the command's output
      */
     record Answer(Action deed, boolean planned, int exit, List<String> lines) {
         public Answer {

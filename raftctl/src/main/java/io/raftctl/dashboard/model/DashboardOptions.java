@@ -1,13 +1,13 @@
 package io.raftctl.dashboard.model;
 
 /**
- * How a dashboard is to be shown.
+ * The display settings of a dashboard.
  *
- * @param readonly no deeds
- * @param ascii no characters beyond ASCII
- * @param color whether colours may be used; state is told by words and glyphs in any case
- * @param replayed shows a recording: no deeds, and told on the screen
- * @param refreshMs between two looks
+ * @param readonly whether actions that change the cluster are disabled
+ * @param ascii whether to draw only ASCII characters
+ * @param color whether to use colours in addition to words and glyphs
+ * @param replayed whether the dashboard shows a recording, which also disables actions
+ * @param refreshMs the poll interval
  */
 public record DashboardOptions(
         boolean readonly, boolean ascii, boolean color, boolean replayed, long refreshMs) {}

@@ -14,19 +14,19 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that has been seen of a cluster, within bounds.
+ * Everything that the dashboard knows about a cluster: the latest poll and a bounded history. The
+ * state is immutable. Times are in ms since the epoch.
  *
- * @param nowMs since 1970
- * @param firstMs when the first look was taken; null: there was none
- * @param lookedMs when the last look was taken; null: there was none
- * @param answeredMs when anything answered last; null: it never has
- * @param looked the cluster at the last look; null: there was none
- * @param answered the cluster at the last look that anything answered; null: there was none
- * @param nodes in the order of the last look
- * @param events at most {@link #EVENTS}, the latest last
- * @param changes of leadership that the events tell of, in order
- * @param samples at most {@link #SAMPLES}, the latest last
- * @param logs by node id
+ * @param nowMs the current time
+ * @param polledMs the time of the latest poll, or null before the first poll
+ * @param answeredMs when a node last answered, or the time of the first poll if none ever has
+ * @param polled the view from the latest poll, or null before the first poll
+ * @param answered the view from the latest poll that any node answered, or null if none ever has
+ * @param nodes the nodes, in the order of the latest poll
+ * @param events the last {@link #EVENTS} journal events, oldest first
+ * @param changes the leader changes derived from those events, oldest first
+ * @param samples the last {@link #SAMPLES} performance samples, oldest first
+ * @param logs the log tails, by node id
  */
 public record DashboardState(
         long nowMs,
@@ -54,7 +54,7 @@ public record DashboardState(
         logs = Map.copyOf(logs);
     }
 
-    /** The same at another time. */
+    /** Returns this state with the clock set to {@code timeMs}. */
     public DashboardState at(long timeMs) {
         return new DashboardState(
                 timeMs,
@@ -69,17 +69,17 @@ public record DashboardState(
                 logs);
     }
 
-    /** With what another look shows. */
+    /** Returns the state after a new poll. */
     public DashboardState with(Poll look) {
         ClusterView cluster = look.cluster();
-        boolean speaks = cluster.isAnswered();
+        boolean anyAnswer = cluster.isAnswered();
         List<NodeEvent> all = last(events, look.events(), EVENTS);
         return new DashboardState(
                 look.timeMs(),
                 look.timeMs(),
-                speaks || looked == null ? look.timeMs() : answeredMs,
+                anyAnswer || looked == null ? look.timeMs() : answeredMs,
                 cluster,
-                speaks ? cluster : answered,
+                anyAnswer ? cluster : answered,
                 NodeState.next(nodes, cluster.nodes(), look.timeMs()),
                 all,
                 look.events().isEmpty() ? changes : ElectionHistory.of(all),
@@ -90,7 +90,7 @@ public record DashboardState(
                 logs(look));
     }
 
-    /** The last {@code most} of both. */
+    /** Concatenates the two lists and keeps the last {@code max} elements. */
     private static <T> List<T> last(List<T> before, List<T> more, int most) {
         if (more.isEmpty()) {
             return before;
@@ -100,24 +100,26 @@ public record DashboardState(
         return all.subList(Math.max(0, all.size() - most), all.size());
     }
 
-    /** A node that is not there any more has no log; one that is silent keeps the one it had. */
+    /**
+     * Updates the log tails. An unreachable node keeps its old tail until it leaves the cluster.
+     */
     private Map<String, NodeLog> logs(Poll look) {
         Map<String, NodeLog> next = new LinkedHashMap<>(logs);
         look.logs().forEach((node, tail) -> next.put(node, new NodeLog(node, tail, look.timeMs())));
         if (look.cluster().isAnswered()) {
-            Set<String> there =
+            Set<String> names =
                     look.cluster().nodes().stream().map(NodeView::name).collect(Collectors.toSet());
-            next.keySet().retainAll(there);
+            next.keySet().retainAll(names);
         }
         return next;
     }
 
-    /** Whether a look has been taken, and nothing answered it. */
+    /** Returns true if no node answered the latest poll. */
     public boolean isSilent() {
         return looked != null && !looked.isAnswered();
     }
 
-    /** For how long nothing has answered, in ms; 0 while something does. */
+    /** Returns how long the whole cluster has been unreachable, or 0 if a node answers. */
     public long silentMs() {
         return isSilent() ? Math.max(0, nowMs - answeredMs) : 0;
     }

@@ -2,5 +2,9 @@ package io.raftctl.dashboard.model;
 
 import io.raftctl.log.LogTail;
 
-/** The end of a node's log as it was at some time, in ms since 1970. */
+/**
+ * The last entries of a node's log, as the dashboard fetched them.
+ *
+ * @param seenMs the time of the fetch, in ms since the epoch
+ */
 public record NodeLog(String node, LogTail tail, long seenMs) {}

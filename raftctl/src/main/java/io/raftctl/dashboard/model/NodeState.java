@@ -9,14 +9,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node as the last look shows it, with what it said last.
+ * One node in the dashboard state. It keeps the node's last status, so that the dashboard can still
+ * show values after the node stops answering.
  *
- * @param status null when it has never answered
- * @param seenMs when it answered last, since 1970; null when it never has
+ * @param view the node according to the latest poll
+ * @param status the last status received, or null if the node has never answered
+ * @param seenMs when that status arrived, in ms since the epoch
  */
 public record NodeState(
         NodeView view, @Nullable Status status, @Nullable Long seenMs) {
-    /** Whether it answered at the last look. */
+    /** Returns true if the node answered the latest poll. */
     public boolean isLive() {
         return view.isReachable();
     }
@@ -25,7 +27,7 @@ public record NodeState(
         return view.name();
     }
 
-    /** What tells it from all others. */
+    /** Returns a key that distinguishes nodes, even two with the same id on different disks. */
     public String key() {
         return key(view);
     }
@@ -34,12 +36,14 @@ public record NodeState(
         return view.name() + "/" + (view.diskId() == null ? "" : view.diskId());
     }
 
-    /** How long ago it answered, in ms; null when it never has. */
+    /** Returns the time since the node last answered, or null if it never has. */
     public @Nullable Long ageMs(long nowMs) {
         return seenMs == null ? null : (Long) Math.max(0, nowMs - seenMs);
     }
 
-    /** The nodes after a look. While nothing answers, they stay. */
+    /**
+     * Returns the nodes after a poll. If no node answered, the known nodes are kept as unreachable.
+     */
     static List<NodeState> next(List<NodeState> before, List<NodeView> found, long timeMs) {
         boolean answered = found.stream().anyMatch(NodeView::isReachable);
         boolean known = before.stream().anyMatch(node -> node.status != null);

@@ -7,14 +7,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How fast all was at one look.
+ * The throughput and latency measured by one poll: one data point of the dashboard's charts.
  *
- * @param nodes by {@link NodeState#key}; only those that answered
- * @param readUs of a linearizable read; null when none was served
+ * @param nodes the values of the nodes that answered, by {@link NodeState#key}
+ * @param readUs the latency of a linearizable read, or null if no read was served
  */
 public record PerformanceSample(
         Map<String, Speed> nodes, @Nullable Long readUs) {
-    /** How fast a node was; {@code forceP99Us}: null when it forced nothing. */
+    /** One node's values. {@code fsyncP99Us} is null if the node reported no recent fsync. */
     public record Speed(double opsPerSecond, @Nullable Long forceP99Us) {}
 
     public PerformanceSample {

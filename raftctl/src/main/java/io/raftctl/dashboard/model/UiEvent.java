@@ -2,23 +2,23 @@ package io.raftctl.dashboard.model;
 
 import com.googlecode.lanterna.input.KeyStroke;
 
-/** Something that a dashboard has to take in. */
+/** An input to the dashboard's event loop, such as a key press or a poll result. */
 public sealed interface UiEvent {
     /** The operator pressed a key. */
     record Pressed(KeyStroke key) implements UiEvent {}
 
-    /** The cluster was looked at. */
+    /** A poll of the cluster has completed. */
     record Looked(Poll glimpse) implements UiEvent {}
 
-    /** Time has passed, so that what is shown has become older. */
+    /** The clock has advanced, so the ages on the screen need updating. */
     record Ticked(long timeMs) implements UiEvent {}
 
-    /** A deed was planned or done. */
+    /** An action or its dry run has finished. */
     record Answered(ActionRunner.Answer answer) implements UiEvent {}
 
-    /** The terminal has another size, in columns and rows. */
+    /** The terminal was resized. */
     record Resized(int columns, int rows) implements UiEvent {}
 
-    /** A recording has come to its end. */
+    /** The replay has reached the end of the recording. */
     record Ended() implements UiEvent {}
 }

@@ -1,6 +1,7 @@
 /**
- * What a dashboard has seen until now. {@link io.raftctl.dashboard.model.DashboardState} is a
- * value: each look makes another one, so that a picture that is held still is one that is kept.
+ * The dashboard's data: polls, UI events, actions and the accumulated state.
+ * {@link io.raftctl.dashboard.model.DashboardState} is immutable, and each poll produces a new
+ * instance. To pause the screen, the dashboard keeps showing an old instance.
  */
 @NullMarked
 package io.raftctl.dashboard.model;

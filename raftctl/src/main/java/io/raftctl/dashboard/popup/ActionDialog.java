@@ -13,33 +13,33 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks for what a deed needs, shows what it would change, and has it done when the operator says
- * so. Nothing is done whose plan is not shown, and whose plan says that it cannot be done.
+ * The dashboard dialog for an action that changes the cluster. It collects the inputs, shows the
+ * result of a dry run (the plan), and runs the action when the operator confirms. The operator can
+ * confirm only after the dry run has succeeded.
  */
 public final class ActionDialog implements Popup {
     private static final int WIDTH = 72;
 
-    /** How far it has come. */
-    private enum Stage {
+    private enum Phase {
         ASKING,
         PLANNING,
         PLANNED,
-        DOING,
+        RUNNING,
         DONE
     }
 
     private final ActionForm form;
     private final ActionRunner deeds;
-    private Stage stage = Stage.ASKING;
-    /** What was planned, or is done; null while that is nothing. */
+    private Phase phase = Phase.ASKING;
+    /** The action being planned or run, or null while the dialog waits for input. */
     private @Nullable Action deed;
-    /** To the last that was asked for. */
+    /** The result of the latest request, or null until it arrives. */
     private @Nullable Answer answer;
-    /** Index of what has the focus: of a control, or beyond these of a button. */
+    /** The index of the focused element. The controls come first, then the buttons. */
     private int focus;
 
     private int top;
-    private int end = Integer.MAX_VALUE;
+    private int maxTop = Integer.MAX_VALUE;
     private String hint = "";
 
     public ActionDialog(ActionForm form, ActionRunner deeds) {
@@ -51,13 +51,13 @@ public final class ActionDialog implements Popup {
         }
     }
 
-    /** Takes an answer; one to something that was asked before the last is of no use any more. */
+    /** Shows a result, unless it belongs to an outdated request. */
     public void take(Answer newAnswer) {
-        boolean wanted = stage == Stage.PLANNING && newAnswer.planned()
-                || stage == Stage.DOING && !newAnswer.planned();
+        boolean wanted = phase == Phase.PLANNING && newAnswer.planned()
+                || phase == Phase.RUNNING && !newAnswer.planned();
         if (wanted && newAnswer.deed().equals(deed)) {
             answer = newAnswer;
-            stage = newAnswer.planned() ? Stage.PLANNED : Stage.DONE;
+            phase = newAnswer.planned() ? Phase.PLANNED : Phase.DONE;
             top = 0;
             if (focus >= controls().size()) {
                 focusFirstButton();
@@ -78,7 +78,7 @@ public final class ActionDialog implements Popup {
         switch (key.getKeyType()) {
             case Tab, ArrowRight -> moveFocus(1);
             case ReverseTab, ArrowLeft -> moveFocus(-1);
-            case ArrowDown -> top = Math.min(end, top + 1);
+            case ArrowDown -> top = Math.min(maxTop, top + 1);
             case ArrowUp -> top = Math.max(0, top - 1);
             case Enter -> {
                 return enter();
@@ -88,7 +88,10 @@ public final class ActionDialog implements Popup {
         return true;
     }
 
-    /** What is typed goes into an input even when a button has the focus. */
+    /**
+     * Offers a key to the focused control. If a button has the focus, typed text goes to the first
+     * input field. Returns true if the key was consumed.
+     */
     private boolean pressControl(KeyStroke key) {
         List<FormControl> controls = controls();
         if (focus < controls.size()) {
@@ -103,13 +106,16 @@ public final class ActionDialog implements Popup {
         return false;
     }
 
-    /** Another deed needs another plan; it is made at once where nothing has to be typed. */
+    /**
+     * Discards the plan if the inputs have changed the action. A form without text fields is
+     * planned again at once.
+     */
     private void refresh() {
         Action wanted = form.deed();
         if (wanted == null || !wanted.equals(deed)) {
             boolean typed = form.controls().get(0) instanceof FormControl.Input;
             if (typed || wanted == null) {
-                stage = Stage.ASKING;
+                phase = Phase.ASKING;
                 deed = null;
                 answer = null;
             } else {
@@ -123,14 +129,14 @@ public final class ActionDialog implements Popup {
         answer = null;
         if (deed == null) {
             hint = "Something has to be filled in first.";
-            stage = Stage.ASKING;
+            phase = Phase.ASKING;
         } else {
-            stage = Stage.PLANNING;
+            phase = Phase.PLANNING;
             deeds.plan(deed);
         }
     }
 
-    /** Whether it stays open. */
+    /** Handles Enter, and returns true if the dialog stays open. */
     private boolean enter() {
         if (focus < controls().size()) {
             moveFocus(1);
@@ -140,9 +146,9 @@ public final class ActionDialog implements Popup {
         if (button == 0) {
             return false;
         }
-        if (!isFree()) {
+        if (!isAllowed()) {
             plan();
-            if (stage == Stage.PLANNING) {
+            if (phase == Phase.PLANNING) {
                 focusFirstButton();
             }
         } else if (form.isAgreed()) {
@@ -156,29 +162,29 @@ public final class ActionDialog implements Popup {
 
     private void perform() {
         if (deed != null) {
-            stage = Stage.DOING;
+            phase = Phase.RUNNING;
             answer = null;
             focus = 0;
             deeds.perform(deed);
         }
     }
 
-    /** Whether a plan is there, and says that the deed can be done. */
-    private boolean isFree() {
-        return stage == Stage.PLANNED && answer != null && answer.exit() == 0;
+    /** Returns true if the dry run has succeeded. */
+    private boolean isAllowed() {
+        return phase == Phase.PLANNED && answer != null && answer.exit() == 0;
     }
 
-    /** What can be filled in still. */
+    /** Returns the editable controls. None is editable once the action has started. */
     private List<FormControl> controls() {
-        return stage == Stage.DOING || stage == Stage.DONE ? List.of() : form.controls();
+        return phase == Phase.RUNNING || phase == Phase.DONE ? List.of() : form.controls();
     }
 
     private List<String> buttons() {
-        return switch (stage) {
+        return switch (phase) {
             case ASKING -> List.of("Cancel", "Plan");
             case PLANNING -> List.of("Cancel");
-            case PLANNED -> List.of("Cancel", isFree() ? form.action() : "Plan again");
-            case DOING, DONE -> List.of("Close");
+            case PLANNED -> List.of("Cancel", isAllowed() ? form.buttonLabel() : "Plan again");
+            case RUNNING, DONE -> List.of("Close");
         };
     }
 
@@ -204,19 +210,19 @@ public final class ActionDialog implements Popup {
         Canvas inside = box.box(form.title(), CellStyle.STRONG);
         int row = drawControls(inside);
         inside.put(0, row++, heading(), CellStyle.STRONG);
-        end = Math.max(0, lines.size() - shown);
-        top = Math.min(top, end);
+        maxTop = Math.max(0, lines.size() - shown);
+        top = Math.min(top, maxTop);
         for (int i = 0; i < shown && top + i < lines.size(); i++) {
             inside.put(2, row++, lines.get(top + i), CellStyle.PLAIN);
         }
-        if (end > 0) {
+        if (maxTop > 0) {
             inside.putRight(0, row, "up and down scroll", CellStyle.FAINT);
         }
         inside.put(0, row++, hint, CellStyle.WARNING);
         drawButtons(inside.below(row + 1));
     }
 
-    /** Returns the rows that were used. */
+    /** Draws the controls and returns the number of rows used. */
     private int drawControls(Canvas inside) {
         int row = 0;
         for (FormControl control : form.controls()) {
@@ -245,13 +251,13 @@ public final class ActionDialog implements Popup {
     }
 
     private String heading() {
-        String ending = answer == null ? "" : ExitCodeText.of(answer.exit());
-        return switch (stage) {
+        String outcome = answer == null ? "" : ExitCodeText.of(answer.exit());
+        return switch (phase) {
             case ASKING -> "Nothing is changed before you have seen the plan.";
             case PLANNING -> "Finding out what it would change...";
-            case PLANNED -> isFree() ? "What it would change:" : "It cannot be done: " + ending;
-            case DOING -> "Being done...";
-            case DONE -> "Outcome: " + ending;
+            case PLANNED -> isAllowed() ? "What it would change:" : "It cannot be done: " + outcome;
+            case RUNNING -> "Being done...";
+            case DONE -> "Outcome: " + outcome;
         };
     }
 

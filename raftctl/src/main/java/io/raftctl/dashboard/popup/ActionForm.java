@@ -9,28 +9,34 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What has to be known of a deed before it is done, and how it is asked. */
+/**
+ * The content of a dashboard action dialog: its title, its input controls, and how to build the
+ * {@link Action} from the inputs.
+ */
 public final class ActionForm {
     private final String title;
-    private final String action;
+    private final String buttonLabel;
     private final List<FormControl> controls;
     private final Supplier<@Nullable Action> deed;
-    private final BooleanSupplier agreed;
+    private final BooleanSupplier confirmed;
 
     private ActionForm(
             String title,
-            String action,
+            String buttonLabel,
             List<? extends FormControl> controls,
             Supplier<@Nullable Action> deed,
-            BooleanSupplier agreed) {
+            BooleanSupplier confirmed) {
         this.title = title;
-        this.action = action;
+        this.buttonLabel = buttonLabel;
         this.controls = List.copyOf(controls);
         this.deed = deed;
-        this.agreed = agreed;
+        this.confirmed = confirmed;
     }
 
-    /** {@code node}: whom one may choose beside the one that suits best; null: nobody. */
+    /**
+     * Creates the leadership transfer form. It offers the best-suited follower as the target, and
+     * also {@code node} if that is not null.
+     */
     public static ActionForm transfer(@Nullable String node) {
         Choice target = choice("To", "the one that suits best", node);
         return new ActionForm(
@@ -41,14 +47,17 @@ public final class ActionForm {
                 () -> true);
     }
 
-    /** {@code node}: whose snapshot one may choose beside everybody's; null: nobody's. */
+    /**
+     * Creates the snapshot form. It offers all nodes, and also {@code node} alone if that is not
+     * null.
+     */
     public static ActionForm snapshot(@Nullable String node) {
-        Choice whose = choice("On", "every node", node);
+        Choice nodes = choice("On", "every node", node);
         return new ActionForm(
                 "Take a snapshot",
                 "Take",
-                List.of(whose),
-                () -> new Action.TakeSnapshot(whose.chosen() == 0 ? null : node),
+                List.of(nodes),
+                () -> new Action.TakeSnapshot(nodes.chosen() == 0 ? null : node),
                 () -> true);
     }
 
@@ -60,7 +69,7 @@ public final class ActionForm {
         return new Choice(label, options, options.size() - 1);
     }
 
-    /** A member of an id, an address and a role that are asked for. */
+    /** Creates the form that asks for a new member's id, address and role. */
     public static ActionForm add() {
         Input id = new Input("Id");
         Input address = new Input("Address");
@@ -75,7 +84,7 @@ public final class ActionForm {
                 () -> true);
     }
 
-    /** That member, whose name has to be typed. */
+    /** Creates the form that removes a member. The operator must type the name to confirm. */
     public static ActionForm remove(String name) {
         Input typed = new Input("Type " + name + " to agree");
         return new ActionForm(
@@ -90,23 +99,23 @@ public final class ActionForm {
         return title;
     }
 
-    /** What the button that does it says. */
-    String action() {
-        return action;
+    /** Returns the label of the button that runs the action. */
+    String buttonLabel() {
+        return buttonLabel;
     }
 
     List<FormControl> controls() {
         return controls;
     }
 
-    /** What is to be done; null while something has to be filled in. */
+    /** Returns the action for the current inputs, or null if a required input is empty. */
     @Nullable
     Action deed() {
         return deed.get();
     }
 
-    /** Whether the operator has typed what is wanted as a sign that the deed is meant. */
+    /** Returns true if the operator has typed the confirmation, or the form needs none. */
     boolean isAgreed() {
-        return agreed.getAsBoolean();
+        return confirmed.getAsBoolean();
     }
 }

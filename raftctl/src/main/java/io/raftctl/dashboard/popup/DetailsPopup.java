@@ -9,26 +9,26 @@ import io.raftctl.dashboard.view.Details.Field;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Names and what belongs to each, to be read and scrolled. */
+/** A scrollable dashboard popup that lists names and values, such as the details of a node. */
 public final class DetailsPopup implements Popup {
-    private static final int WIDEST = 100;
-    private static final int WIDEST_NAME = 20;
+    private static final int MAX_WIDTH = 100;
+    private static final int MAX_NAME_WIDTH = 20;
     private static final int PAGE = 10;
 
     private Details content;
     private int top;
 
-    /** The greatest that {@link #top} may be, as was found when it was drawn last. */
-    private int end = Integer.MAX_VALUE;
+    /** The largest valid scroll offset, as computed by the latest {@link #draw}. */
+    private int maxTop = Integer.MAX_VALUE;
 
-    /** A line of one; the name is empty where a value goes on. */
+    /** One screen line. The name is empty on the continuation lines of a wrapped value. */
     private record Row(String name, String value) {}
 
     public DetailsPopup(Details content) {
         this.content = content;
     }
 
-    /** Shows this from now on. */
+    /** Replaces the content and keeps the scroll position. */
     public void show(Details newContent) {
         content = newContent;
     }
@@ -44,7 +44,7 @@ public final class DetailsPopup implements Popup {
             case PageDown -> scroll(PAGE);
             case PageUp -> scroll(-PAGE);
             case Home -> top = 0;
-            case End -> top = end;
+            case End -> top = maxTop;
             default -> letter(key);
         }
         return true;
@@ -56,34 +56,34 @@ public final class DetailsPopup implements Popup {
             case 'j' -> scroll(1);
             case 'k' -> scroll(-1);
             case 'g' -> top = 0;
-            case 'G' -> top = end;
+            case 'G' -> top = maxTop;
             default -> {}
         }
     }
 
     private void scroll(int by) {
-        top = Math.max(0, Math.min(end, top + by));
+        top = Math.max(0, Math.min(maxTop, top + by));
     }
 
     @Override
     public void draw(Canvas canvas) {
-        int width = Math.min(WIDEST, canvas.columns() - 4);
+        int width = Math.min(MAX_WIDTH, canvas.columns() - 4);
         int names = 0;
         for (Field field : content.fields()) {
             names = Math.max(names, canvas.width(field.name()));
         }
-        names = Math.min(names, WIDEST_NAME);
+        names = Math.min(names, MAX_NAME_WIDTH);
         List<Row> rows = rows(canvas, width - 4 - names - 2);
         Canvas box = canvas.middle(width, Math.min(rows.size() + 2, canvas.rows() - 2));
         Canvas inside = box.box(content.title(), CellStyle.STRONG);
-        end = Math.max(0, rows.size() - inside.rows());
-        top = Math.min(top, end);
+        maxTop = Math.max(0, rows.size() - inside.rows());
+        top = Math.min(top, maxTop);
         for (int i = 0; i < inside.rows() && top + i < rows.size(); i++) {
             Row row = rows.get(top + i);
             inside.put(0, i, names, row.name, CellStyle.FAINT);
             inside.put(names + 2, i, row.value, CellStyle.PLAIN);
         }
-        String foot = end == 0 ? " Esc closes " : " j k scroll, Esc closes ";
+        String foot = maxTop == 0 ? " Esc closes " : " j k scroll, Esc closes ";
         box.put(2, box.rows() - 1, box.columns() - 4, foot, CellStyle.FAINT);
     }
 

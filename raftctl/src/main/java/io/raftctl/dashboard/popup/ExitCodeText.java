@@ -1,10 +1,10 @@
 package io.raftctl.dashboard.popup;
 
-/** Exit codes in words. */
+/** Describes raftctl's exit codes in words, so that the dashboard can show an action's outcome. */
 public final class ExitCodeText {
     private ExitCodeText() {}
 
-    /** As in {@code refused by a safety check (6)}. */
+    /** Returns text such as {@code refused by a safety check (6)}. */
     public static String of(int exit) {
         return word(exit) + " (" + exit + ")";
     }

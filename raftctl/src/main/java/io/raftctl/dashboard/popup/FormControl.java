@@ -5,19 +5,19 @@ import com.googlecode.lanterna.input.KeyType;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Something in a dialog that the operator fills in. */
+/** An input control in a dashboard dialog: a text field or a group of radio buttons. */
 sealed interface FormControl {
     String label();
 
-    /** What is filled in, as shown. */
+    /** Returns the current value as it appears on the screen. */
     String shown();
 
-    /** Takes a key when it has the focus, and returns whether it is one for it. */
+    /** Handles a key while the control has the focus. Returns true if the key was consumed. */
     boolean press(KeyStroke key);
 
-    /** A line of text. */
+    /** A single-line text field. */
     final class Input implements FormControl {
-        private static final int LONGEST = 200;
+        private static final int MAX_LENGTH = 200;
 
         private final String label;
         private String text = "";
@@ -43,7 +43,7 @@ sealed interface FormControl {
         @Override
         public boolean press(KeyStroke key) {
             if (isText(key)) {
-                if (text.length() < LONGEST) {
+                if (text.length() < MAX_LENGTH) {
                     text += key.getCharacter();
                 }
                 return true;
@@ -56,7 +56,7 @@ sealed interface FormControl {
         }
     }
 
-    /** One of several; never none. */
+    /** A group of radio buttons. Exactly one option is selected at all times. */
     final class Choice implements FormControl {
         private final String label;
         private final List<String> options;
@@ -86,7 +86,7 @@ sealed interface FormControl {
             return String.join("  ", shown);
         }
 
-        /** Space and Enter take the next one. */
+        /** Selects the next option on Space or Enter. */
         @Override
         public boolean press(KeyStroke key) {
             boolean next = key.getKeyType() == KeyType.Enter
@@ -98,7 +98,7 @@ sealed interface FormControl {
         }
     }
 
-    /** Whether a key is a character that may be typed, but for a blank. */
+    /** Returns true if the key is a printable character other than a space. */
     static boolean isText(KeyStroke key) {
         return key.getKeyType() == KeyType.Character
                 && !key.isCtrlDown()

@@ -8,7 +8,10 @@ import io.raftctl.dashboard.view.Details;
 import io.raftctl.dashboard.view.Details.Field;
 import java.util.List;
 
-/** What each key does, in two columns; in one to be scrolled where these do not fit. */
+/**
+ * The popup that lists the dashboard's key bindings. It uses two columns, or one scrollable column
+ * on a small screen.
+ */
 public final class HelpPopup implements Popup {
     private static final int WIDTH = 78;
     private static final int KEYS = 12;
@@ -16,7 +19,7 @@ public final class HelpPopup implements Popup {
     private final List<Field> keys;
     private final DetailsPopup list;
 
-    /** {@code keys}: the key, and what it does. */
+    /** Creates the popup from pairs of a key name and its description. */
     public HelpPopup(List<Field> keys) {
         this.keys = List.copyOf(keys);
         list = new DetailsPopup(new Details("Keys", this.keys));

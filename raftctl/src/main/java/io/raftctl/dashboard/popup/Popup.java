@@ -3,11 +3,13 @@ package io.raftctl.dashboard.popup;
 import com.googlecode.lanterna.input.KeyStroke;
 import io.raftctl.dashboard.canvas.Canvas;
 
-/** Something above a view, which takes the keys while it is there. */
+/**
+ * A window drawn over the dashboard's current view. It receives the key presses while it is open.
+ */
 public interface Popup {
-    /** Takes a key, and returns whether it is still open. */
+    /** Handles a key, and returns true if the popup stays open. */
     boolean press(KeyStroke key);
 
-    /** Draws itself in the middle. */
+    /** Draws the popup in the centre of the canvas. */
     void draw(Canvas canvas);
 }

@@ -1,7 +1,7 @@
 /**
- * What stands above a view and takes the keys until it is closed: sheets to be read, and
- * {@link io.raftctl.dashboard.popup.ActionDialog}, which shows what a deed would do before it is
- * done.
+ * The dashboard's popups: help, the details of an item, and
+ * {@link io.raftctl.dashboard.popup.ActionDialog}, which shows a dry run before it changes the
+ * cluster. A popup covers the current view and receives the key presses until it closes.
  */
 @NullMarked
 package io.raftctl.dashboard.popup;

@@ -25,27 +25,28 @@ import org.jline.terminal.Terminal;
 import org.jline.terminal.Terminal.Signal;
 
 /**
- * A terminal that is all the dashboard's while this is open: the alternate screen, without a
- * cursor, and every key comes in, Ctrl-C among them. Whichever way the process ends, by signals
- * too, the terminal is as it was before; only where it is killed or the terminal is gone, it is
- * not.
+ * Takes over the terminal and runs the dashboard's event loop on it. While this object is open, the
+ * terminal shows the alternate screen, hides the cursor and delivers every key, including Ctrl-C.
+ *
+ * <p>Closing restores the terminal. A shutdown hook does the same if the process exits on a signal
+ * other than SIGKILL.
  */
 public final class DashboardTerminal implements Closeable {
-    /** Why a play came to its end. */
+    /** The reason why the event loop stopped. */
     public enum End {
-        /** The operator left the dashboard. */
+        /** The operator quit. */
         LEFT,
-        /** By Ctrl-C, or the signal that it stands for elsewhere. */
+        /** The operator pressed Ctrl-C, or the process received SIGINT. */
         INTERRUPTED,
-        /** The terminal has no more keys: it is gone. */
+        /** The terminal's input was closed. */
         CUT_OFF
     }
 
-    /** Plain text, a cursor, and the screen that was there before. */
+    /** Escape sequences that reset the style, show the cursor and leave the alternate screen. */
     private static final byte[] RESTORE =
             "\033[0m\033[?25h\033[?1049l".getBytes(StandardCharsets.US_ASCII);
 
-    private static final long PATIENCE_MS = 1000;
+    private static final long RESTORE_TIMEOUT_MS = 1000;
 
     private final Terminal system;
     private final Attributes before;
@@ -58,9 +59,7 @@ public final class DashboardTerminal implements Closeable {
     private volatile boolean interrupted;
     private volatile boolean resumed;
 
-    /**
-     * Takes over a terminal, whose keys come from {@code in} and whose picture goes to {@code out}.
-     */
+    /** Wraps a terminal, reading keys from {@code in} and drawing to {@code out}. */
     DashboardTerminal(Terminal system, InputStream in, OutputStream out, UiEventQueue occasions)
             throws IOException {
         this.system = system;
@@ -73,10 +72,10 @@ public final class DashboardTerminal implements Closeable {
     }
 
     /**
-     * Takes over the terminal of the process.
+     * Takes over the terminal of this process.
      *
-     * @param occasions get what is pressed
-     * @throws IOException when there is none that can be used
+     * @param queue receives the key presses
+     * @throws IOException if the process has no usable terminal
      */
     public static DashboardTerminal open(InputStream in, OutputStream out, UiEventQueue occasions)
             throws IOException {
@@ -95,7 +94,7 @@ public final class DashboardTerminal implements Closeable {
         system.handle(Signal.INT, signal -> interrupt());
         system.handle(Signal.WINCH, signal -> resize());
         system.handle(Signal.CONT, signal -> resume());
-        takeKeys();
+        enterRawMode();
         screen.startScreen();
         Thread reader = new Thread(this::read, "keys");
         reader.setDaemon(true);
@@ -103,10 +102,11 @@ public final class DashboardTerminal implements Closeable {
     }
 
     /**
-     * Each key by itself and at once, whatever it means to a shell; a read waits for one. Enter
-     * comes in as a line's end, which lanterna takes for it; a carriage return alone it does not.
+     * Switches to raw mode, where each key arrives at once and control keys have no special
+     * meaning. ICRNL stays on because lanterna recognizes a line feed as Enter, but not a lone
+     * carriage return.
      */
-    private void takeKeys() {
+    private void enterRawMode() {
         Attributes raw = new Attributes(before);
         raw.setLocalFlag(LocalFlag.ICANON, false);
         raw.setLocalFlag(LocalFlag.ECHO, false);
@@ -149,25 +149,27 @@ public final class DashboardTerminal implements Closeable {
         try {
             terminal.resized();
         } catch (IOException e) {
-            // The next frame shows that it is gone.
+            // The terminal is gone. Drawing the next frame will report that.
             return;
         } finally {
             occasions.wake();
         }
     }
 
-    /** What has held the terminal since has left its own mode and picture there. */
+    /**
+     * Handles SIGCONT. The shell may have changed the mode and the screen while we were stopped.
+     */
     private void resume() {
-        takeKeys();
+        enterRawMode();
         resumed = true;
         resize();
     }
 
     /**
-     * Lets the dashboard take in what comes, and draws it anew behind that, until it is over.
+     * Passes events to the dashboard and redraws after each batch, until the dashboard exits.
      *
-     * @param clock the time that the dashboard shows things for, in ms since 1970
-     * @param tickMs so often it hears of the time when nothing else comes
+     * @param clock supplies the dashboard's current time, in ms since the epoch
+     * @param tickMs how often to update that time when no events arrive
      */
     public End play(Dashboard dashboard, LongSupplier clock, long tickMs)
             throws IOException, InterruptedException {
@@ -214,13 +216,13 @@ public final class DashboardTerminal implements Closeable {
             return;
         }
         try {
-            frames.end(RESTORE, PATIENCE_MS);
+            frames.end(RESTORE, RESTORE_TIMEOUT_MS);
             system.setAttributes(before);
         } catch (IOException gone) {
-            // There is nothing to be restored.
+            // The terminal is gone, so there is nothing to restore.
             return;
         } catch (IllegalStateException closed) {
-            // The process is ending, and JLine was first to give its modes back.
+            // The JVM is shutting down, and JLine has already restored the mode.
             return;
         } catch (InterruptedException e) {
             system.setAttributes(before);
@@ -235,10 +237,10 @@ public final class DashboardTerminal implements Closeable {
             Runtime.getRuntime().removeShutdownHook(atExit);
             system.close();
         } catch (IOException e) {
-            // It is restored, and of no more use.
+            // The terminal is already restored, so a failed close is harmless.
             return;
         } catch (IllegalStateException ending) {
-            // The process is ending, and the hook is at work.
+            // The JVM is shutting down, so the hook can no longer be removed.
             return;
         }
     }

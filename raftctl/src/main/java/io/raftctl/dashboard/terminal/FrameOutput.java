@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * What goes to a terminal: all that is written up to a flush as one piece, so that whoever has the
- * last word never cuts one in two. Written and flushed by one thread.
+ * Buffers terminal output and writes one whole frame on each flush. Another thread can thus restore
+ * the terminal through {@link #end} without splitting a frame. Only one thread may write and flush.
  */
 final class FrameOutput extends OutputStream {
     private final OutputStream out;
@@ -45,8 +45,9 @@ final class FrameOutput extends OutputStream {
     }
 
     /**
-     * Writes a last piece, from any thread; what is written later goes nowhere. One that is under
-     * way is waited for, but no longer than so: a terminal may have stopped to take anything.
+     * Writes the final bytes and discards all later output. Any thread may call this. It gives up
+     * if a flush in progress takes longer than {@code timeoutMs}, because the terminal may be
+     * blocked.
      */
     void end(byte[] last, long patienceMs) throws IOException, InterruptedException {
         if (lock.tryLock(patienceMs, TimeUnit.MILLISECONDS)) {

@@ -9,7 +9,7 @@ import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.dashboard.ui.Dashboard;
 import java.nio.charset.StandardCharsets;
 
-/** A dashboard drawn once, as lines of text. */
+/** Renders one dashboard screen to a string, for {@code raftctl dashboard --once}. */
 public final class TextRenderer {
     private static final String PLAIN = "";
 
@@ -21,7 +21,7 @@ public final class TextRenderer {
         this.color = color;
     }
 
-    /** {@code color}: with escape sequences for colours and weights; else there are none. */
+    /** Renders the screen. The result contains escape sequences only if {@code color} is set. */
     public static String of(Dashboard dashboard, int columns, int rows, boolean color) {
         dashboard.on(new UiEvent.Resized(columns, rows));
         TextImage image = new BasicTextImage(new TerminalSize(columns, rows));
@@ -55,7 +55,7 @@ public final class TextRenderer {
         }
     }
 
-    /** Behind the last character of a line that can be seen. */
+    /** Returns the column after the last visible character of a row. */
     private int end(int row) {
         int end = image.getSize().getColumns();
         while (end > 0 && isBlank(image.getCharacterAt(end - 1, row))) {
@@ -68,7 +68,10 @@ public final class TextRenderer {
         return character.is(' ') && (!color || style(character).equals(PLAIN));
     }
 
-    /** Further parameters of the sequence that begins it. */
+    /**
+     * Returns the ANSI SGR parameters for a character, each preceded by a semicolon. The dashboard
+     * uses only bold, reverse video and foreground colours.
+     */
     private static String style(TextCharacter character) {
         String style = (character.isBold() ? ";1" : "") + (character.isReversed() ? ";7" : "");
         TextColor foreground = character.getForegroundColor();

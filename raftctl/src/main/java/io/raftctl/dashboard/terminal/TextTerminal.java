@@ -9,10 +9,10 @@ import java.nio.charset.StandardCharsets;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 
-/** A terminal as lanterna writes to it and reads keys from it; how large it is, JLine tells. */
+/** A lanterna terminal that reads and writes plain streams and gets its size from JLine. */
 final class TextTerminal extends ANSITerminal {
-    /** Of a terminal that does not say. */
-    private static final TerminalSize USUAL = new TerminalSize(80, 24);
+    /** The size to assume if the terminal reports none. */
+    private static final TerminalSize DEFAULT_SIZE = new TerminalSize(80, 24);
 
     private final Terminal system;
     private volatile TerminalSize size;
@@ -23,15 +23,17 @@ final class TextTerminal extends ANSITerminal {
         size = measure(system);
     }
 
-    /** To ask for it may take a process. */
+    /**
+     * Asks JLine for the size. The result is cached because JLine may start a subprocess for this.
+     */
     private static TerminalSize measure(Terminal system) {
         Size size = system.getSize();
         return size.getColumns() < 1 || size.getRows() < 1
-                ? USUAL
+                ? DEFAULT_SIZE
                 : new TerminalSize(size.getColumns(), size.getRows());
     }
 
-    /** It may have another size now. */
+    /** Measures the terminal again and notifies lanterna's resize listeners. */
     void resized() throws IOException {
         size = measure(system);
         getTerminalSize();

@@ -8,38 +8,39 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** What a dashboard has yet to take in, in order; from any thread to the dashboard's. */
+/** A bounded FIFO queue that carries events from any thread to the dashboard's UI thread. */
 public final class UiEventQueue {
-    private static final int ROOM = 256;
-    private static final UiEvent NOTHING = new UiEvent.Ticked(0);
+    private static final int CAPACITY = 256;
+    private static final UiEvent WAKE_UP = new UiEvent.Ticked(0);
 
-    private final BlockingQueue<UiEvent> waiting = new ArrayBlockingQueue<>(ROOM);
+    private final BlockingQueue<UiEvent> waiting = new ArrayBlockingQueue<>(CAPACITY);
     private volatile @Nullable RuntimeException failure;
 
-    /** Waits while there is no room; when interrupted meanwhile, the occasion is lost. */
+    /** Adds an event, blocking while the queue is full. */
     public void put(UiEvent occasion) throws InterruptedException {
         waiting.put(occasion);
     }
 
-    /** Never waits; false where there is no room. */
+    /** Adds an event without blocking. Returns false if the queue is full. */
     public boolean offer(UiEvent occasion) {
         return waiting.offer(occasion);
     }
 
-    /** Has the dashboard look; where there is no room, it is about to anyway. */
+    /** Wakes the UI thread. If the queue is full, the thread is about to wake anyway. */
     void wake() {
-        waiting.offer(NOTHING);
+        waiting.offer(WAKE_UP);
     }
 
-    /** Ends the dashboard by that failure, before long. */
+    /** Stops the dashboard by making {@link #next} throw {@code cause}. */
     public void fail(RuntimeException cause) {
         failure = cause;
     }
 
     /**
-     * All that wait; none when none comes in time, or the dashboard is only to look.
+     * Waits for an event and returns all queued events. The list can be empty after a timeout or a
+     * call to {@link #wake}.
      *
-     * @throws RuntimeException what {@link #fail} was called with
+     * @throws RuntimeException the exception passed to {@link #fail}
      */
     public List<UiEvent> next(long patienceMs) throws InterruptedException {
         List<UiEvent> next = new ArrayList<>();
@@ -52,7 +53,7 @@ public final class UiEventQueue {
             next.add(first);
             waiting.drainTo(next);
         }
-        next.removeIf(occasion -> occasion == NOTHING);
+        next.removeIf(occasion -> occasion == WAKE_UP);
         return next;
     }
 }

@@ -1,6 +1,6 @@
 /**
- * The dashboard on a terminal: keys and new sizes come in as occasions, and what it draws goes out,
- * by lanterna, of which nothing is known elsewhere but here and in what draws.
+ * Connects the dashboard to a terminal. Key presses and resizes become UI events, and lanterna
+ * writes the drawn screen to the terminal.
  */
 @NullMarked
 package io.raftctl.dashboard.terminal;

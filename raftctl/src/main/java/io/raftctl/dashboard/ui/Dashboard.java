@@ -25,75 +25,78 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What an operator sees of a cluster, and does about it; for one thread. */
+/**
+ * The dashboard's user interface. It handles key presses and poll results, tracks the current view
+ * and popup, and draws the screen. It is not thread-safe.
+ */
 public final class Dashboard {
     private static final int PAGE = ScreenFrame.ROWS - 10;
-    private static final int LONGEST_FILTER = 60;
-    private static final int SHOWN_DISK = 8;
+    private static final int MAX_FILTER_LENGTH = 60;
+    private static final int SHORT_DISK_ID_LENGTH = 8;
 
     private final DashboardOptions manner;
     private final ActionRunner deeds;
     private final List<Pane<?>> panes = Pane.all();
-    /** All that is known. */
+    /** The state including the latest poll. */
     private DashboardState latest = DashboardState.NOTHING;
-    /** What is shown: the latest, or what was when the picture was held. */
+    /** The state on the screen. It differs from {@link #latest} only while paused. */
     private DashboardState shown = DashboardState.NOTHING;
 
     private int current;
     private boolean paused;
     private boolean typing;
-    private boolean ended;
-    private boolean over;
+    private boolean replayEnded;
+    private boolean quit;
     private int columns = ScreenFrame.COLUMNS;
     private int rows = ScreenFrame.ROWS;
     private String message = "";
     private @Nullable Popup popup;
-    /** What the popup tells all of; null when it is another popup, or there is none. */
-    private @Nullable ViewItem told;
-    /** A deed that was begun, and has not been answered yet. */
-    private @Nullable Action underWay;
+    /** The item in the details popup, or null if that popup is not open. */
+    private @Nullable ViewItem detailsItem;
+    /** The action in progress, or null if there is none. */
+    private @Nullable Action runningAction;
 
     public Dashboard(DashboardOptions manner, ActionRunner deeds) {
         this.manner = manner;
         this.deeds = deeds;
     }
 
-    /** Takes something in. */
+    /** Handles one event. */
     public void on(UiEvent occasion) {
         if (occasion instanceof UiEvent.Pressed pressed) {
             press(pressed.key());
         } else if (occasion instanceof UiEvent.Looked looked) {
-            see(latest.with(looked.glimpse()));
+            update(latest.with(looked.glimpse()));
         } else if (occasion instanceof UiEvent.Ticked ticked) {
-            see(latest.at(ticked.timeMs()));
+            update(latest.at(ticked.timeMs()));
         } else if (occasion instanceof UiEvent.Answered answered) {
             take(answered.answer());
         } else if (occasion instanceof UiEvent.Resized resized) {
             columns = resized.columns();
             rows = resized.rows();
         } else if (occasion instanceof UiEvent.Ended) {
-            ended = true;
+            replayEnded = true;
         }
     }
 
-    /** Whether the operator has left. */
+    /** Returns true once the operator has quit. */
     public boolean isOver() {
-        return over;
+        return quit;
     }
 
-    private void see(DashboardState seen) {
+    private void update(DashboardState seen) {
         latest = seen;
         if (!paused) {
             shown = seen;
-            if (told != null && popup instanceof DetailsPopup sheet) {
-                sheet.show(pane().updated(told, shown, columns).details());
+            if (detailsItem != null && popup instanceof DetailsPopup detailsPopup) {
+                detailsPopup.show(pane().updated(detailsItem, shown, columns).details());
             }
         }
     }
 
     private void take(ActionRunner.Answer answer) {
         if (!answer.planned()) {
-            underWay = null;
+            runningAction = null;
         }
         if (popup instanceof ActionDialog dialog) {
             dialog.take(answer);
@@ -123,13 +126,15 @@ public final class Dashboard {
         return columns >= ScreenFrame.COLUMNS && rows >= ScreenFrame.ROWS;
     }
 
-    /** On a screen that is too small to show what they would do, keys only leave. */
+    /**
+     * Handles a key. On a screen too small to show their effect, all keys except quit are ignored.
+     */
     private void press(KeyStroke key) {
         KeyMap.Binding binding = KeyMap.of(key);
         if (KeyMap.isQuit(key)) {
-            over = true;
+            quit = true;
         } else if (!fits()) {
-            over = binding != null && binding.strokes().contains("q");
+            quit = binding != null && binding.strokes().contains("q");
         } else if (popup != null) {
             pressPopup(popup, key);
         } else if (typing) {
@@ -147,13 +152,13 @@ public final class Dashboard {
     }
 
     private void pressPopup(Popup open, KeyStroke key) {
-        boolean leaves = !(open instanceof ActionDialog) && KeyMap.name(key).equals("q");
-        if (leaves) {
-            over = true;
+        boolean quits = !(open instanceof ActionDialog) && KeyMap.name(key).equals("q");
+        if (quits) {
+            quit = true;
         } else if (!open.press(key)) {
             popup = null;
-            told = null;
-            message = underWay == null ? "" : name(underWay) + " is under way";
+            detailsItem = null;
+            message = runningAction == null ? "" : name(runningAction) + " is under way";
         }
     }
 
@@ -165,7 +170,7 @@ public final class Dashboard {
             case Backspace -> pane().filter(text.substring(0, Math.max(0, text.length() - 1)));
             case Character -> {
                 boolean typed = !key.isCtrlDown() && !key.isAltDown();
-                if (typed && text.length() < LONGEST_FILTER) {
+                if (typed && text.length() < MAX_FILTER_LENGTH) {
                     pane().filter(text + key.getCharacter());
                 }
             }
@@ -182,7 +187,7 @@ public final class Dashboard {
         current = view;
     }
 
-    /** So many views on, round and round. */
+    /** Moves forward or back by a number of views, wrapping around at the ends. */
     void turn(int by) {
         current = Math.floorMod(current + by, panes.size());
     }
@@ -201,8 +206,8 @@ public final class Dashboard {
                 .toList());
     }
 
-    /** From now on what is typed is the filter. */
-    void type() {
+    /** Sends the following keys to the filter. */
+    void editFilter() {
         typing = true;
     }
 
@@ -212,21 +217,21 @@ public final class Dashboard {
     }
 
     void details() {
-        told = pane().selected(shown, columns);
-        if (told != null) {
-            popup = new DetailsPopup(told.details());
+        detailsItem = pane().selected(shown, columns);
+        if (detailsItem != null) {
+            popup = new DetailsPopup(detailsItem.details());
         }
     }
 
     void pause() {
         paused = !paused;
         if (!paused) {
-            see(latest);
+            update(latest);
         }
     }
 
     void quit() {
-        over = true;
+        quit = true;
     }
 
     void transfer() {
@@ -254,8 +259,8 @@ public final class Dashboard {
     }
 
     private void open(ActionForm form) {
-        if (underWay != null) {
-            message = name(underWay) + " is under way still";
+        if (runningAction != null) {
+            message = name(runningAction) + " is under way still";
             return;
         }
         popup = new ActionDialog(form, new ActionRunner() {
@@ -266,13 +271,16 @@ public final class Dashboard {
 
             @Override
             public void perform(Action deed) {
-                underWay = deed;
+                runningAction = deed;
                 deeds.perform(deed);
             }
         });
     }
 
-    /** How a verb is to call the member that the selection is about; null: there is none. */
+    /**
+     * Returns the selected member's name as a command argument, or null if no member is selected.
+     * If two members share an id, the name includes the start of the disk id.
+     */
     private @Nullable String selectedNode() {
         ViewItem selection = pane().selected(shown, columns);
         if (selection == null || selection.node() == null) {
@@ -288,14 +296,14 @@ public final class Dashboard {
         for (NodeState node : named) {
             String disk = node.view().diskId();
             boolean selected = named.size() > 1 && node.key().equals(selection.key());
-            if (selected && disk != null && disk.length() >= SHOWN_DISK) {
-                return node.name() + "/" + disk.substring(0, SHOWN_DISK);
+            if (selected && disk != null && disk.length() >= SHORT_DISK_ID_LENGTH) {
+                return node.name() + "/" + disk.substring(0, SHORT_DISK_ID_LENGTH);
             }
         }
         return named.isEmpty() ? null : selection.node();
     }
 
-    /** Draws all of the screen. */
+    /** Draws the whole screen. */
     public void draw(TextGraphics screen) {
         Canvas canvas = Canvas.of(screen, manner.ascii(), manner.color());
         columns = canvas.columns();
@@ -338,7 +346,7 @@ public final class Dashboard {
             tags.add("paused");
         }
         if (manner.replayed()) {
-            tags.add(ended ? "replay ended" : "replay");
+            tags.add(replayEnded ? "replay ended" : "replay");
         } else if (manner.readonly()) {
             tags.add("readonly");
         }

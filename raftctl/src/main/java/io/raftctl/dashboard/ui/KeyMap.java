@@ -7,16 +7,16 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Which key does what while there is no popup. */
+/** The dashboard's key bindings, which apply while no popup is open. */
 final class KeyMap {
     /**
-     * A key.
+     * A key binding.
      *
-     * @param strokes that it answers to, as {@link #name} names them
-     * @param keys as help shows them
-     * @param does what it does, in a few words
-     * @param hint for the bottom line; empty: it is not there
-     * @param changes whether it may lead to a change of the cluster
+     * @param strokes the keys that trigger it, in the notation of {@link #name}
+     * @param keys the key names for the help popup
+     * @param description the text for the help popup
+     * @param hint the text for the bottom line, or empty to omit the binding there
+     * @param changes whether the binding can change the cluster
      */
     record Binding(
             List<String> strokes,
@@ -26,10 +26,12 @@ final class KeyMap {
             boolean changes,
             Consumer<Dashboard> action) {}
 
-    /** The hint of the key that quits. */
+    /** The hint for the quit key. */
     static final String QUIT = "q quit";
 
-    /** In the order of the help; hints in the order of their need where there is little room. */
+    /**
+     * The bindings in help order. On a narrow screen, earlier hints take priority over later ones.
+     */
     static final List<Binding> ALL = List.of(
             view(1, "overview: nodes, health"),
             view(2, "elections as they happen"),
@@ -51,7 +53,7 @@ final class KeyMap {
                     "G",
                     "End"),
             bind("?", "these keys", "? help", Dashboard::help, "?"),
-            bind("/", "only what has a text", "/ filter", Dashboard::type, "/"),
+            bind("/", "only what has a text", "/ filter", Dashboard::editFilter, "/"),
             bind("Enter", "all about the selected", "Enter more", Dashboard::details, "Enter"),
             change("T", "hand leadership over", "T transfer", Dashboard::transfer),
             change("S", "take a snapshot", "S snapshot", Dashboard::snapshot),
@@ -81,7 +83,7 @@ final class KeyMap {
         return new Binding(List.of(strokes), keys, does, hint, false, action);
     }
 
-    /** What the key does, or null. */
+    /** Returns the binding for a key, or null if the key is unbound. */
     static @Nullable Binding of(KeyStroke key) {
         String name = name(key);
         for (Binding binding : ALL) {
@@ -92,7 +94,7 @@ final class KeyMap {
         return BACK.strokes.contains(name) ? BACK : null;
     }
 
-    /** A character as itself, with {@code ^} before it when Ctrl is held; else the key's type. */
+    /** Returns a key's name, such as {@code j}, {@code ^f} for Ctrl-F, or {@code PageUp}. */
     static String name(KeyStroke key) {
         if (key.getKeyType() != KeyType.Character) {
             return key.getKeyType().name();
@@ -104,7 +106,7 @@ final class KeyMap {
         return key.isCtrlDown() ? "^" + character.toLowerCase(Locale.ROOT) : character;
     }
 
-    /** Whether the key leaves, whatever is open. */
+    /** Returns true if the key quits even from a dialog or the filter. */
     static boolean isQuit(KeyStroke key) {
         return List.of("^c", "EOF").contains(name(key));
     }

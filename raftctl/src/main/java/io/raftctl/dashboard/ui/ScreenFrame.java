@@ -13,24 +13,27 @@ import io.raftd.client.view.StateSize;
 import java.util.List;
 import java.util.Locale;
 
-/** What is around every view: the cluster in a line, the views, and the keys. */
+/**
+ * Draws the parts of the dashboard that surround every view: the cluster summary, the tabs, the
+ * heading and the key hints.
+ */
 final class ScreenFrame {
     static final int COLUMNS = 60;
     static final int ROWS = 15;
 
-    /** With fewer columns the first two lines say less. */
-    private static final int USUAL = 80;
+    /** Below this width, the first two lines are abbreviated. */
+    private static final int NORMAL_WIDTH = 80;
 
-    /** From so many columns on the first line says more. */
+    /** From this width on, the first line shows extra details. */
     private static final int WIDE = 110;
 
-    private static final int SHOWN_ID = 8;
+    private static final int SHORT_ID_LENGTH = 8;
     private static final int TOP = 3;
 
     private final Canvas canvas;
     private final DashboardState seen;
 
-    /** A piece of a line. */
+    /** A styled part of a line. */
     private record Piece(String text, CellStyle tone) {}
 
     ScreenFrame(Canvas canvas, DashboardState seen) {
@@ -38,7 +41,7 @@ final class ScreenFrame {
         this.seen = seen;
     }
 
-    /** Says what size is needed. */
+    /** Draws a notice that gives the minimum screen size. */
     static void drawTooSmall(Canvas canvas) {
         String need = "needs " + COLUMNS + "x" + ROWS;
         String have = "this is " + canvas.columns() + "x" + canvas.rows();
@@ -48,7 +51,7 @@ final class ScreenFrame {
         canvas.put(column, row + 1, have, CellStyle.PLAIN);
     }
 
-    /** The first line; {@code clock}: at its right end. */
+    /** Draws the first line: the cluster summary, with the time of the latest poll on the right. */
     void drawCluster() {
         Long lookedMs = seen.lookedMs();
         String clock = lookedMs == null ? "" : clock(lookedMs);
@@ -75,7 +78,7 @@ final class ScreenFrame {
         ClusterView known = answered == null ? looked : answered;
         String id = known.clusterId() == null
                 ? "not formed"
-                : known.clusterId().toString().substring(0, SHOWN_ID);
+                : known.clusterId().toString().substring(0, SHORT_ID_LENGTH);
         if (seen.isSilent()) {
             return List.of(
                     new Piece(id, CellStyle.STRONG),
@@ -111,7 +114,7 @@ final class ScreenFrame {
     }
 
     private boolean isNarrow() {
-        return canvas.columns() < USUAL;
+        return canvas.columns() < NORMAL_WIDTH;
     }
 
     private Piece quorum(ClusterView cluster) {
@@ -137,7 +140,7 @@ final class ScreenFrame {
                 + (cluster.joint() ? "joint configuration" : "");
     }
 
-    /** The second line: the views, and at its right end what is unusual about the picture. */
+    /** Draws the second line: the tabs, with tags such as "paused" on the right. */
     void drawViews(List<Pane<?>> panes, int current, String tags) {
         Canvas left = canvas.part(0, 1, canvas.columns() - tags.length() - 1, 1);
         int column = 0;
@@ -156,13 +159,13 @@ final class ScreenFrame {
         canvas.putRight(0, 1, tags, CellStyle.WARNING);
     }
 
-    /** The third line: what is shown of the view. */
+    /** Draws the third line: the current view's heading. */
     void drawHeading(String heading) {
         canvas.rule(2, CellStyle.FAINT);
         canvas.put(2, 2, canvas.columns() - 4, " " + heading + " ", CellStyle.FAINT);
     }
 
-    /** The space for the view, below a banner when nothing answers. */
+    /** Returns the area for the view. If no node answers, draws a banner above that area first. */
     Canvas body() {
         Canvas all = canvas.part(0, TOP, canvas.columns(), canvas.rows() - TOP - 1);
         if (!seen.isSilent()) {
@@ -176,12 +179,12 @@ final class ScreenFrame {
         return all.below(2);
     }
 
-    /** The last line. */
+    /** Draws the last line. */
     void drawBottom(String text, CellStyle tone) {
         canvas.put(0, canvas.rows() - 1, text, tone);
     }
 
-    /** As many of the keys as there is room for, and always the one that quits. */
+    /** Returns as many key hints as fit on a line, always including the hint for quitting. */
     String keys(boolean changes) {
         StringBuilder line = new StringBuilder();
         int room = canvas.columns() - KeyMap.QUIT.length() - 2;

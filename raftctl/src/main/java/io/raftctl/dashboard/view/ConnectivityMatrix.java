@@ -19,11 +19,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Who thinks who leads, and who hears whom. */
+/**
+ * The dashboard's Matrix view. It shows which nodes are connected to each other, and which leader
+ * each node reports.
+ */
 final class ConnectivityMatrix implements View<NodeItem> {
     private static final int FIRST_RANK = 10;
 
-    /** What a node tells of another; the word says what the glyph does. */
+    /** One node's report on its connection to another node, as a glyph and a word. */
     private record Cell(Glyph glyph, String word, CellStyle tone) {
         static final Cell UNKNOWN = new Cell(Glyph.UNKNOWN, "", CellStyle.FAINT);
         static final Cell SELF = new Cell(Glyph.NONE, "self", CellStyle.FAINT);
@@ -85,7 +88,10 @@ final class ConnectivityMatrix implements View<NodeItem> {
         return columns;
     }
 
-    /** Whom it takes for the leader; of a silent node, since when it is silent. */
+    /**
+     * Returns the leader that the node reports. For an unreachable node, returns when it last
+     * answered.
+     */
     private static String claim(NodeItem item) {
         Status status = item.sight().status();
         if (status == null || !item.sight().isLive()) {
@@ -125,7 +131,10 @@ final class ConnectivityMatrix implements View<NodeItem> {
                 : new Cell(Glyph.DOWN, when, CellStyle.BAD);
     }
 
-    /** Who says what, and whether that many voters are a quorum. */
+    /**
+     * Returns a line per reported leader, with the nodes that report it and whether they form a
+     * quorum.
+     */
     private static List<String> claims(DashboardState seen) {
         Map<String, List<NodeState>> claims = new LinkedHashMap<>();
         for (NodeState node : seen.nodes()) {

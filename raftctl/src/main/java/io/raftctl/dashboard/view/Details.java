@@ -4,16 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** All that there is to say of something. */
+/** The content of the dashboard's details popup: a title and a list of named values. */
 public record Details(String title, List<Field> fields) {
-    /** One thing to say. */
+    /** A named value. */
     public record Field(String name, String value) {}
 
     public Details {
         fields = List.copyOf(fields);
     }
 
-    /** Puts details together. */
+    /** Collects the fields in display order. */
     static final class Builder {
         private final String title;
         private final List<Field> fields = new ArrayList<>();
@@ -22,13 +22,13 @@ public record Details(String title, List<Field> fields) {
             this.title = title;
         }
 
-        /** Shown as {@code -} when it is null or empty. */
+        /** Adds a field. A null or empty value is shown as {@code -}. */
         Builder put(String name, @Nullable Object value) {
             fields.add(new Field(name, ShortText.orNone(value)));
             return this;
         }
 
-        /** A field each; none of nothing. */
+        /** Adds one field for each value, all with the same name. */
         Builder putAll(String name, List<String> values) {
             values.forEach(value -> put(name, value));
             return this;

@@ -17,15 +17,18 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * How leaders came to lead: who stood, who voted for whom and why not, and the outcome in words.
+ * The dashboard's Elections view. It lists election events, such as timeouts and votes, and adds a
+ * sentence that explains each leader change.
  */
 final class ElectionsView implements View<EventLine> {
     private static final Set<String> TYPES = Set.copyOf(EventTypes.ELECTIONS);
 
-    /** Columns that the words of a line do not have. */
-    private static final int BESIDE = 34;
+    /** The screen width that is reserved for everything except the explanation. */
+    private static final int RESERVED_COLUMNS = 34;
 
-    /** A change is told of after the event that says of it first. */
+    /**
+     * Lists the election events. An explanation follows the event that announces the new leader.
+     */
     @Override
     public List<EventLine> items(DashboardState seen, int columns) {
         Map<Long, LeaderChange> changes = new HashMap<>();
@@ -41,19 +44,19 @@ final class ElectionsView implements View<EventLine> {
             if (TYPES.contains(e.type())) {
                 lines.add(EventLine.of(e));
                 LeaderChange change = changes.get(e.term());
-                boolean tells = e.is("leader_elected")
+                boolean announces = e.is("leader_elected")
                         || e.is("leader_changed") && !elected.contains(e.term());
-                if (tells && change != null) {
+                if (announces && change != null) {
                     changes.remove(e.term());
-                    tell(change, columns, lines);
+                    addExplanation(change, columns, lines);
                 }
             }
         }
         return lines;
     }
 
-    private static void tell(LeaderChange change, int columns, List<EventLine> lines) {
-        List<String> parts = Canvas.lines(change.sentence(), columns - BESIDE);
+    private static void addExplanation(LeaderChange change, int columns, List<EventLine> lines) {
+        List<String> parts = Canvas.lines(change.sentence(), columns - RESERVED_COLUMNS);
         for (int i = 0; i < parts.size(); i++) {
             lines.add(EventLine.of(change, i, parts.get(i)));
         }
@@ -76,7 +79,7 @@ final class ElectionsView implements View<EventLine> {
         new Grid<>(columns).draw(canvas, scene.items(), scene.selected());
     }
 
-    /** Nothing where the line goes on with the one before. */
+    /** Returns the text, or an empty string on a continuation line. */
     private static String first(EventLine line, String text) {
         return line.timeMs() == null ? "" : text;
     }

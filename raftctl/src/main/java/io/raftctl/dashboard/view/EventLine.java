@@ -10,11 +10,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A line that tells of an event, or of a change of leadership that events amount to.
+ * A row in the dashboard's Events or Elections view. It shows either a journal event or one line of
+ * the explanation of a leader change.
  *
- * @param timeMs since 1970; null in a line that goes on with the one before
- * @param said all that the line, or those that belong together, say
- * @param all made only for the one that is looked at
+ * @param timeMs the time in ms since the epoch, or null on a continuation line
+ * @param type the event type, or empty for an explanation
+ * @param words the text on this line
+ * @param fullText the text before wrapping, which the filter searches
+ * @param all builds the content of the details popup on demand
  */
 record EventLine(
         String key,
@@ -23,7 +26,7 @@ record EventLine(
         long term,
         String type,
         String words,
-        String said,
+        String fullText,
         Supplier<Details> all)
         implements ViewItem {
     private static final List<String> FAILURES = List.of(
@@ -39,7 +42,7 @@ record EventLine(
     private static final List<String> SUCCESSES =
             List.of("leader_elected", "quorum_regained", "storage_recovered");
 
-    /** An event. */
+    /** Creates the row for an event. */
     static EventLine of(NodeEvent e) {
         String words = EventText.of(e);
         return new EventLine(
@@ -65,7 +68,7 @@ record EventLine(
 
     @Override
     public String text() {
-        return String.join(" ", node, type, "term " + term, said);
+        return String.join(" ", node, type, "term " + term, fullText);
     }
 
     @Override
@@ -86,7 +89,7 @@ record EventLine(
         return all.build();
     }
 
-    /** One line of those that tell of a change; the first has its time. */
+    /** Creates line {@code number} of an explanation. Only line 0 shows the time. */
     static EventLine of(LeaderChange change, int number, String part) {
         return new EventLine(
                 "term " + change.term() + "/" + number,

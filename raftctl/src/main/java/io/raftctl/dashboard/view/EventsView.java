@@ -7,7 +7,7 @@ import io.raftctl.dashboard.canvas.GridColumn;
 import io.raftctl.dashboard.model.DashboardState;
 import java.util.List;
 
-/** Everything that the nodes' journals tell. */
+/** The dashboard's Events view: a table of the recent journal events of all nodes. */
 final class EventsView implements View<EventLine> {
 
     @Override

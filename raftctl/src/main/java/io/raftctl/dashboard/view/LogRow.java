@@ -15,21 +15,24 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An index, and what each log has there. Two entries are the same when their terms and checksums
- * are.
+ * A row in the dashboard's Log view. It compares the entries that the nodes hold at one log index.
+ * Two entries match if their terms and checksums are equal.
  *
- * @param entry the one that is known to be committed, else the leader's, else what most have
- * @param places by node, in the order of the nodes
+ * @param entry the entry to compare against. In order of preference, this is a committed entry, the
+ *     leader's entry or the most common entry.
+ * @param cells each node's entry, by node id in display order
  */
-record LogRow(long index, LogTail.Line entry, State state, Map<String, Place> places)
+record LogRow(long index, LogTail.Line entry, State state, Map<String, NodeEntry> cells)
         implements ViewItem {
-    /** What is known of all entries at an index. */
+    /** The result of comparing all entries at an index. */
     enum State {
         COMMITTED("committed", CellStyle.PLAIN),
         APPENDED("appended", CellStyle.FAINT),
-        /** Entries differ, and one at most is committed; in time it will be everywhere. */
+        /**
+         * The entries differ, but at most one version is committed. Replication will resolve this.
+         */
         CONFLICT("conflict", CellStyle.WARNING),
-        /** Entries that are committed differ, which must never be. */
+        /** Committed entries differ, which violates Raft's safety. */
         DIVERGED("DIVERGED", CellStyle.BAD);
 
         final String word;
@@ -41,48 +44,52 @@ record LogRow(long index, LogTail.Line entry, State state, Map<String, Place> pl
         }
     }
 
-    /** What a log has at an index. */
+    /** The state of one node's log at an index. */
     enum Kind {
         COMMITTED,
         HELD,
         DIFFERS,
-        /** The log ends before. */
+        /** The log ends before this index. */
         NONE,
-        /** What was looked at of the log begins behind. */
+        /** The fetched part of the log starts after this index. */
         UNKNOWN
     }
 
-    /** A log's entry; null when it has none. */
-    record Place(Kind kind, LogTail.@Nullable Line line) {}
+    /**
+     * One node's entry at this index. {@code line} is null if the entry is absent or was not
+     * fetched.
+     */
+    record NodeEntry(Kind kind, LogTail.@Nullable Line line) {}
 
-    /** Those that are the same. */
-    private record Same(long term, int crc) {
-        static Same of(LogTail.Line line) {
-            return new Same(line.term(), line.crc());
+    /** The fields that decide whether two entries match. */
+    private record EntryVersion(long term, int crc) {
+        static EntryVersion of(LogTail.Line line) {
+            return new EntryVersion(line.term(), line.crc());
         }
     }
 
-    /** In the order of the indexes. */
-    static List<LogRow> all(DashboardState seen) {
+    /** Returns a row for each fetched index, in ascending order. */
+    static List<LogRow> all(DashboardState dashboard) {
         TreeMap<Long, Map<String, LogTail.Line>> indexes = new TreeMap<>();
-        List<NodeLog> logs = logs(seen);
+        List<NodeLog> logs = logs(dashboard);
         for (NodeLog log : logs) {
             for (LogTail.Line line : log.tail().lines()) {
                 indexes.computeIfAbsent(line.index(), i -> new LinkedHashMap<>())
                         .put(log.node(), line);
             }
         }
-        String leader = seen.answered() == null ? null : seen.answered().leader();
+        String leader =
+                dashboard.answered() == null ? null : dashboard.answered().leader();
         List<LogRow> rows = new ArrayList<>();
         indexes.forEach((index, lines) -> rows.add(row(index, lines, logs, leader)));
         return rows;
     }
 
-    /** In the order of the nodes. */
-    static List<NodeLog> logs(DashboardState seen) {
+    /** Returns the log tails in the display order of their nodes. */
+    static List<NodeLog> logs(DashboardState dashboard) {
         Map<String, NodeLog> logs = new LinkedHashMap<>();
-        for (NodeState node : seen.nodes()) {
-            NodeLog log = seen.logs().get(node.name());
+        for (NodeState node : dashboard.nodes()) {
+            NodeLog log = dashboard.logs().get(node.name());
             if (log != null) {
                 logs.put(node.name(), log);
             }
@@ -95,12 +102,12 @@ record LogRow(long index, LogTail.Line entry, State state, Map<String, Place> pl
             Map<String, LogTail.Line> lines,
             List<NodeLog> logs,
             @Nullable String leader) {
-        Map<Same, Integer> counts = new LinkedHashMap<>();
+        Map<EntryVersion, Integer> counts = new LinkedHashMap<>();
         List<LogTail.Line> committed = new ArrayList<>();
         for (NodeLog log : logs) {
             LogTail.Line line = lines.get(log.node());
             if (line != null) {
-                counts.merge(Same.of(line), 1, Integer::sum);
+                counts.merge(EntryVersion.of(line), 1, Integer::sum);
                 if (index <= log.tail().commitIndex()) {
                     committed.add(line);
                 }
@@ -108,22 +115,25 @@ record LogRow(long index, LogTail.Line entry, State state, Map<String, Place> pl
         }
         LogTail.Line entry =
                 committed.isEmpty() ? leading(lines, counts, leader) : committed.get(0);
-        Map<String, Place> places = new LinkedHashMap<>();
+        Map<String, NodeEntry> cells = new LinkedHashMap<>();
         for (NodeLog log : logs) {
-            places.put(log.node(), place(index, log, lines.get(log.node()), entry));
+            cells.put(log.node(), nodeEntry(index, log, lines.get(log.node()), entry));
         }
-        long truths = committed.stream().map(Same::of).distinct().count();
-        return new LogRow(index, entry, state(truths, counts.size()), places);
+        long committedVersions =
+                committed.stream().map(EntryVersion::of).distinct().count();
+        return new LogRow(index, entry, state(committedVersions, counts.size()), cells);
     }
 
     private static LogTail.Line leading(
-            Map<String, LogTail.Line> lines, Map<Same, Integer> counts, @Nullable String leader) {
+            Map<String, LogTail.Line> lines,
+            Map<EntryVersion, Integer> counts,
+            @Nullable String leader) {
         LogTail.Line best = lines.get(leader);
         if (best == null) {
             for (LogTail.Line line : lines.values()) {
                 if (best == null
-                        || counts.getOrDefault(Same.of(line), 0)
-                                > counts.getOrDefault(Same.of(best), 0)) {
+                        || counts.getOrDefault(EntryVersion.of(line), 0)
+                                > counts.getOrDefault(EntryVersion.of(best), 0)) {
                     best = line;
                 }
             }
@@ -131,26 +141,26 @@ record LogRow(long index, LogTail.Line entry, State state, Map<String, Place> pl
         return Objects.requireNonNull(best, "no log has an entry here");
     }
 
-    private static Place place(
+    private static NodeEntry nodeEntry(
             long index, NodeLog log, LogTail.@Nullable Line line, LogTail.Line entry) {
         if (line != null) {
-            boolean same = Same.of(line).equals(Same.of(entry));
+            boolean same = EntryVersion.of(line).equals(EntryVersion.of(entry));
             boolean known = index <= log.tail().commitIndex();
-            return new Place(!same ? Kind.DIFFERS : known ? Kind.COMMITTED : Kind.HELD, line);
+            return new NodeEntry(!same ? Kind.DIFFERS : known ? Kind.COMMITTED : Kind.HELD, line);
         }
         List<LogTail.Line> all = log.tail().lines();
         boolean before = !all.isEmpty() && index < all.get(0).index();
-        return new Place(before ? Kind.UNKNOWN : Kind.NONE, null);
+        return new NodeEntry(before ? Kind.UNKNOWN : Kind.NONE, null);
     }
 
-    private static State state(long truths, int versions) {
-        if (truths > 1) {
+    private static State state(long committedVersions, int versions) {
+        if (committedVersions > 1) {
             return State.DIVERGED;
         }
         if (versions > 1) {
             return State.CONFLICT;
         }
-        return truths == 1 ? State.COMMITTED : State.APPENDED;
+        return committedVersions == 1 ? State.COMMITTED : State.APPENDED;
     }
 
     @Override
@@ -180,13 +190,13 @@ record LogRow(long index, LogTail.Line entry, State state, Map<String, Place> pl
                 .put("time", Text.time(entry.timeMs()))
                 .put("summary", entry.summary())
                 .put("checksum", "%08x".formatted(entry.crc()));
-        places.forEach((node, place) -> all.put("on " + node, words(place)));
+        cells.forEach((node, nodeEntry) -> all.put("on " + node, words(nodeEntry)));
         return all.build();
     }
 
-    private static String words(Place place) {
-        LogTail.Line line = place.line();
-        return switch (place.kind()) {
+    private static String words(NodeEntry nodeEntry) {
+        LogTail.Line line = nodeEntry.line();
+        return switch (nodeEntry.kind()) {
             case COMMITTED -> "there, known to be committed";
             case HELD -> "there, not known to be committed";
             case NONE -> "not there";

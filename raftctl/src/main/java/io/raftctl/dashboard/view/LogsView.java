@@ -8,15 +8,15 @@ import io.raftctl.dashboard.canvas.GridColumn;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.NodeLog;
 import io.raftctl.dashboard.view.LogRow.Kind;
-import io.raftctl.dashboard.view.LogRow.Place;
+import io.raftctl.dashboard.view.LogRow.NodeEntry;
 import io.raftctl.log.LogTail;
 import io.raftctl.output.Text;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The ends of the logs side by side. */
+/** The dashboard's Log view. It shows the last entries of all nodes' logs side by side. */
 final class LogsView implements View<LogRow> {
-    private static final Place NOTHING = new Place(Kind.UNKNOWN, null);
+    private static final NodeEntry NOTHING = new NodeEntry(Kind.UNKNOWN, null);
 
     @Override
     public List<LogRow> items(DashboardState seen, int columns) {
@@ -56,15 +56,17 @@ final class LogsView implements View<LogRow> {
                 .toned(row -> row.state().tone));
         for (NodeLog log : LogRow.logs(seen)) {
             columns.add(GridColumn.<LogRow>left(
-                            header(log, seen), 0, row -> cell(canvas, place(row, log)))
-                    .toned(row -> tone(place(row, log))));
+                            header(log, seen), 0, row -> cell(canvas, nodeEntry(row, log)))
+                    .toned(row -> tone(nodeEntry(row, log))));
         }
         columns.add(GridColumn.<LogRow>rest("SUMMARY", row -> row.entry().summary())
                 .toned(row -> row.state().tone));
         return columns;
     }
 
-    /** The node, and how old what is shown of it is. */
+    /**
+     * Returns the node's name, plus the age of its log tail if the latest poll did not refresh it.
+     */
     private static String header(NodeLog log, DashboardState seen) {
         Long looked = seen.lookedMs();
         return looked == null || log.seenMs() >= looked
@@ -73,14 +75,14 @@ final class LogsView implements View<LogRow> {
                         + " ago";
     }
 
-    private static Place place(LogRow row, NodeLog log) {
-        return row.places().getOrDefault(log.node(), NOTHING);
+    private static NodeEntry nodeEntry(LogRow row, NodeLog log) {
+        return row.cells().getOrDefault(log.node(), NOTHING);
     }
 
-    private static String cell(Canvas canvas, Place place) {
-        LogTail.Line line = place.line();
+    private static String cell(Canvas canvas, NodeEntry nodeEntry) {
+        LogTail.Line line = nodeEntry.line();
         String term = line == null ? "" : " " + line.term();
-        return switch (place.kind()) {
+        return switch (nodeEntry.kind()) {
             case COMMITTED -> canvas.glyph(Glyph.COMMITTED) + term;
             case HELD -> canvas.glyph(Glyph.HELD) + term;
             case DIFFERS -> canvas.glyph(Glyph.DIFFERS) + term + " differs";
@@ -89,8 +91,8 @@ final class LogsView implements View<LogRow> {
         };
     }
 
-    private static CellStyle tone(Place place) {
-        return switch (place.kind()) {
+    private static CellStyle tone(NodeEntry nodeEntry) {
+        return switch (nodeEntry.kind()) {
             case COMMITTED -> CellStyle.GOOD;
             case HELD -> CellStyle.PLAIN;
             case DIFFERS -> CellStyle.BAD;

@@ -8,10 +8,13 @@ import io.raftd.protocol.wire.Status;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Nodes side by side, each in a frame with more than a row has room for. */
+/**
+ * Draws each node as a boxed card. On wide screens, the dashboard's Overview uses these cards
+ * instead of a table because they hold more detail.
+ */
 final class NodeCards {
-    private static final int LEAST_WIDTH = 38;
-    private static final int MOST_WIDTH = 60;
+    private static final int MIN_WIDTH = 38;
+    private static final int MAX_WIDTH = 60;
     private static final int HEIGHT = 9;
     private static final int NAME = 9;
 
@@ -23,21 +26,21 @@ final class NodeCards {
     NodeCards(Canvas canvas, ViewInput<NodeItem> scene) {
         this.canvas = canvas;
         this.scene = scene;
-        int most = Math.max(1, (canvas.columns() + 1) / (LEAST_WIDTH + 1));
+        int most = Math.max(1, (canvas.columns() + 1) / (MIN_WIDTH + 1));
         this.across = Math.max(1, Math.min(most, scene.items().size()));
-        this.width = Math.min(MOST_WIDTH, (canvas.columns() + 1) / across - 1);
+        this.width = Math.min(MAX_WIDTH, (canvas.columns() + 1) / across - 1);
     }
 
     private int lines() {
         return (scene.items().size() + across - 1) / across;
     }
 
-    /** Whether there is room for all. */
+    /** Returns true if there are cards and all of them fit on the canvas. */
     boolean fit() {
         return !scene.items().isEmpty() && lines() * HEIGHT <= canvas.rows();
     }
 
-    /** Returns the rows that were used. */
+    /** Draws the cards and returns the number of rows used. */
     int draw() {
         for (int i = 0; i < scene.items().size(); i++) {
             int left = i % across * (width + 1);

@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A node, in words. */
-record NodeItem(NodeState sight, DashboardState seen) implements ViewItem {
-    static List<NodeItem> all(DashboardState seen) {
-        return seen.nodes().stream().map(node -> new NodeItem(node, seen)).toList();
+/** Formats one node of the dashboard state for table cells, cards and the details popup. */
+record NodeItem(NodeState sight, DashboardState dashboard) implements ViewItem {
+    static List<NodeItem> all(DashboardState dashboard) {
+        return dashboard.nodes().stream()
+                .map(node -> new NodeItem(node, dashboard))
+                .toList();
     }
 
     /** Returns the table column with each node's glyph and name. */
@@ -51,7 +53,7 @@ record NodeItem(NodeState sight, DashboardState seen) implements ViewItem {
         return sight.name();
     }
 
-    /** What its last status says; {@code -} without one. */
+    /** Formats a field of the node's last status, or returns {@code -} if there is none. */
     String say(Function<Status, @Nullable Object> field) {
         return sight.status() == null ? "-" : ShortText.orNone(field.apply(sight.status()));
     }
@@ -64,7 +66,7 @@ record NodeItem(NodeState sight, DashboardState seen) implements ViewItem {
         return sight.isLive() && role().equals("leader");
     }
 
-    /** Whether it answers, and the leader hears nothing of it. */
+    /** Formats a field of the node's last status, or returns {@code -} if there is none. */
     boolean isCutOff() {
         Progress progress = sight.view().progress();
         return sight.isLive() && progress != null && !progress.reachable();
@@ -73,7 +75,7 @@ record NodeItem(NodeState sight, DashboardState seen) implements ViewItem {
     String state() {
         Transfer transfer = sight.view().transfer();
         if (!sight.isLive()) {
-            return ShortText.seen(sight.ageMs(seen.nowMs()));
+            return ShortText.dashboard(sight.ageMs(dashboard.nowMs()));
         }
         if (isCutOff()) {
             return "cut off";
@@ -94,7 +96,7 @@ record NodeItem(NodeState sight, DashboardState seen) implements ViewItem {
         return isLeader() ? Glyph.LEADER : Glyph.UP;
     }
 
-    /** Of what names it. */
+    /** Returns the style for the node's name. */
     CellStyle tone() {
         return switch (glyph()) {
             case DOWN -> CellStyle.BAD;
@@ -104,7 +106,7 @@ record NodeItem(NodeState sight, DashboardState seen) implements ViewItem {
         };
     }
 
-    /** Of its numbers: those of a node that does not answer are old. */
+    /** Returns the style for the node's values. They are faint if stale. */
     CellStyle age() {
         return sight.isLive() ? CellStyle.PLAIN : CellStyle.FAINT;
     }
@@ -137,7 +139,7 @@ record NodeItem(NodeState sight, DashboardState seen) implements ViewItem {
                 status.hasForceP99Us() ? ShortText.micros((double) status.getForceP99Us()) : null);
     }
 
-    /** What is wrong with it, in a line; empty when that is nothing. */
+    /** Returns the node's most important problem in one line, or an empty string if it has none. */
     String note() {
         String error = sight.view().error();
         List<String> problems = problems();
@@ -158,7 +160,7 @@ record NodeItem(NodeState sight, DashboardState seen) implements ViewItem {
         return status == null ? List.of() : status.getAlarmsList();
     }
 
-    /** As in {@code n3: connection refused}: to whom it has no connection, and why. */
+    /** Returns the node's failed peer connections, such as {@code n3: connection refused}. */
     List<String> problems() {
         Status status = sight.view().status();
         return status == null ? List.of() : status.getProblemsList();
@@ -166,13 +168,13 @@ record NodeItem(NodeState sight, DashboardState seen) implements ViewItem {
 
     @Override
     public Details details() {
-        Long age = sight.ageMs(seen.nowMs());
+        Long age = sight.ageMs(dashboard.nowMs());
         Details.Builder all = new Details.Builder("Node " + name())
                 .put("id", sight.view().id())
                 .put("address", sight.view().address())
                 .put("disk id", sight.view().diskId())
                 .put("membership", ShortText.name(sight.view().membership()))
-                .put("answers", sight.isLive() ? "yes" : "no, " + ShortText.seen(age));
+                .put("answers", sight.isLive() ? "yes" : "no, " + ShortText.dashboard(age));
         if (sight.view().error() != null) {
             all.put(sight.isLive() ? "hint" : "error", sight.view().error());
         }

@@ -14,16 +14,19 @@ import io.raftd.protocol.wire.Status;
 import java.util.List;
 import java.util.function.Function;
 
-/** Every node at a glance, what is not as it should be, and what happened last. */
+/**
+ * The dashboard's Overview. It shows all nodes, any health problems, the last leader change and the
+ * latest events.
+ */
 final class Overview implements View<NodeItem> {
-    /** From so many columns on nodes are shown as cards. */
-    private static final int CARDS = 120;
+    /** From this width on, nodes are drawn as cards. */
+    private static final int MIN_WIDTH_FOR_CARDS = 120;
 
-    /** Rows for what is below the nodes, and on a canvas that is not as high as usual. */
+    /** The rows reserved for the sections below the nodes. */
     private static final int BELOW = 8;
 
     private static final int BELOW_ON_SMALL = 5;
-    private static final int USUAL = 20;
+    private static final int NORMAL_HEIGHT = 20;
 
     @Override
     public List<NodeItem> items(DashboardState seen, int columns) {
@@ -32,10 +35,10 @@ final class Overview implements View<NodeItem> {
 
     @Override
     public void draw(Canvas canvas, ViewInput<NodeItem> scene) {
-        int below = canvas.rows() < USUAL ? BELOW_ON_SMALL : BELOW;
+        int below = canvas.rows() < NORMAL_HEIGHT ? BELOW_ON_SMALL : BELOW;
         Canvas upper = canvas.part(0, 0, canvas.columns(), Math.max(4, canvas.rows() - below));
         NodeCards cards = new NodeCards(upper, scene);
-        int used = canvas.columns() >= CARDS && cards.fit()
+        int used = canvas.columns() >= MIN_WIDTH_FOR_CARDS && cards.fit()
                 ? cards.draw()
                 : new Grid<>(columns(canvas)).draw(upper, scene.items(), scene.selected());
         Canvas rest = canvas.below(used + 1);
@@ -70,9 +73,9 @@ final class Overview implements View<NodeItem> {
         return GridColumn.right(header, rank, text).toned(NodeItem::age);
     }
 
-    /** Why the cluster is not healthy; returns the rows that were used. */
+    /** Draws the health problems and returns the number of rows used. */
     private static int reasons(Canvas canvas, DashboardState seen) {
-        List<String> reasons = complaints(seen);
+        List<String> reasons = problems(seen);
         canvas.put(0, 0, "Health", CellStyle.STRONG);
         if (reasons.isEmpty()) {
             canvas.put(2, 1, "nothing to complain of", CellStyle.PLAIN);
@@ -90,7 +93,7 @@ final class Overview implements View<NodeItem> {
         return row + 1;
     }
 
-    private static List<String> complaints(DashboardState seen) {
+    private static List<String> problems(DashboardState seen) {
         ClusterView cluster = seen.looked();
         if (seen.isSilent()) {
             return NodeItem.all(seen).stream()

@@ -16,23 +16,26 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** How fast the nodes are, and were: a bar a look, the latest at the right. */
+/**
+ * The dashboard's Performance view. It charts read latency, and each node's throughput and fsync
+ * latency. Each bar is one poll, with the newest on the right.
+ */
 final class PerformanceView implements View<NodeItem> {
-    /** Columns that are not for bars, beside the names of nodes. */
+    /** The table width used by everything except the bars and the node names. */
     private static final int NUMBERS = 44;
 
     private static final int NAME = 17;
-    private static final int LEAST_CHART = 5;
-    private static final int MOST_CHART = 16;
+    private static final int MIN_CHART_ROWS = 5;
+    private static final int MAX_CHART_ROWS = 16;
 
-    /** The latest value, and the line of the values before. */
+    /** One value per poll, oldest first. A value is null if the poll did not measure it. */
     record Series(List<@Nullable Double> values) {
         @Nullable
         Double latest() {
             return values.isEmpty() ? null : values.get(values.size() - 1);
         }
 
-        /** The greatest of the last so many; null when none is known. */
+        /** Returns the largest of the last {@code columns} values, or null if none is positive. */
         @Nullable
         Double most(int columns) {
             List<@Nullable Double> shown =
@@ -71,13 +74,13 @@ final class PerformanceView implements View<NodeItem> {
         }
     }
 
-    /** The selected node once more, higher, where there is room. */
+    /** Draws larger charts for the selected node if they fit. */
     private static void charts(Canvas canvas, NodeItem item) {
-        if (canvas.rows() < LEAST_CHART) {
+        if (canvas.rows() < MIN_CHART_ROWS) {
             return;
         }
         int half = canvas.columns() / 2;
-        int rows = Math.min(MOST_CHART, canvas.rows());
+        int rows = Math.min(MAX_CHART_ROWS, canvas.rows());
         chart(canvas.part(0, 0, half - 2, rows), item.name() + ": operations a second", ops(item));
         chart(canvas.part(half, 0, half, rows), item.name() + ": force p99", forces(item));
     }

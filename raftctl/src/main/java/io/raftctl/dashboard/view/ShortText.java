@@ -4,7 +4,7 @@ import io.raftctl.output.Text;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Values in a few characters. */
+/** Formats times, latencies and rates compactly for the dashboard's table cells. */
 final class ShortText {
     private static final String NONE = "-";
 
@@ -15,7 +15,7 @@ final class ShortText {
         return text.isEmpty() ? NONE : text;
     }
 
-    /** As in {@code 12:03:04.123}, in UTC; with its day when that is not the day of {@code now}. */
+    /** Formats a UTC time, such as {@code 12:03:04.123}. Includes the date if it is not today's. */
     static String clock(long epochMs, long nowMs) {
         String time = Text.time(epochMs);
         int t = time.indexOf('T');
@@ -25,7 +25,7 @@ final class ShortText {
                 : time.substring(Math.max(0, t - 5), t) + " " + clock.substring(0, 8);
     }
 
-    /** When a line was; empty when it goes on with the one before. */
+    /** Formats a line's time. Returns an empty string for a continuation line. */
     static String clock(EventLine line, long nowMs) {
         Long timeMs = line.timeMs();
         return timeMs == null ? "" : clock((long) timeMs, nowMs);
@@ -36,12 +36,12 @@ final class ShortText {
         return time.substring(0, time.indexOf('T'));
     }
 
-    /** As in {@code seen 12s ago}. */
-    static String seen(@Nullable Long ageMs) {
+    /** Formats an age, such as {@code lastSeen 12s ago}. */
+    static String lastSeen(@Nullable Long ageMs) {
         return ageMs == null ? "never answered" : "seen " + Text.duration(ageMs) + " ago";
     }
 
-    /** As in {@code 840us}, {@code 2.1ms} and {@code 1.2s}. */
+    /** Formats a latency, such as {@code 840us}, {@code 2.1ms} or {@code 1.2s}. */
     static String micros(@Nullable Double us) {
         if (us == null) {
             return NONE;
@@ -54,7 +54,7 @@ final class ShortText {
                 : String.format(Locale.ROOT, "%.1fs", us / 1_000_000);
     }
 
-    /** As in {@code 1234/s}; below ten with one decimal. */
+    /** Formats a rate, such as {@code 1234/s}. Rates below 10 get one decimal. */
     static String rate(@Nullable Double perSecond) {
         if (perSecond == null) {
             return NONE;
@@ -64,7 +64,7 @@ final class ShortText {
                 : Math.round(perSecond) + "/s";
     }
 
-    /** As in {@code leader silent}. */
+    /** Formats an enum constant as lower-case words, such as {@code leader silent}. */
     static String name(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }

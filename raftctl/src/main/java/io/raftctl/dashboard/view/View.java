@@ -4,10 +4,13 @@ import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.model.DashboardState;
 import java.util.List;
 
-/** One of the pictures of a cluster; it keeps nothing. */
+/**
+ * The content of one dashboard tab. A view lists items, such as nodes or events, and draws them. It
+ * is stateless: its {@link Pane} holds the selection and the filter.
+ */
 interface View<T extends ViewItem> {
 
-    /** What it lists, in order, for a screen of so many columns. */
+    /** Returns all items in display order, for a screen of the given width. */
     List<T> items(DashboardState seen, int columns);
 
     void draw(Canvas canvas, ViewInput<T> scene);

@@ -4,9 +4,10 @@ import io.raftctl.dashboard.model.DashboardState;
 import java.util.List;
 
 /**
- * What a view has to draw.
+ * The data that a dashboard view needs to draw itself.
  *
- * @param selected index of an item; -1: there are none
- * @param refreshMs between two looks
+ * @param items the items that match the filter
+ * @param selected the index of the selected item, or -1 if there are no items
+ * @param refreshMs the poll interval
  */
 record ViewInput<T>(DashboardState seen, List<T> items, int selected, long refreshMs) {}

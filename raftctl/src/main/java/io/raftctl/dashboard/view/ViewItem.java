@@ -2,18 +2,18 @@ package io.raftctl.dashboard.view;
 
 import org.jspecify.annotations.Nullable;
 
-/** Something that a view lists. */
+/** A selectable item in a dashboard view, such as a node, an event or a log entry. */
 public interface ViewItem {
-    /** What tells it from the others, now and later. */
+    /** Returns a key that is unique within the view and stable across polls. */
     String key();
 
-    /** What a filter looks in. */
+    /** Returns the text that the filter searches. */
     String text();
 
-    /** All of it. */
+    /** Returns the content of the details popup. */
     Details details();
 
-    /** The id of the node that it is about, or null. */
+    /** Returns the id of the node that the item belongs to, or null if there is none. */
     default @Nullable String node() {
         return null;
     }

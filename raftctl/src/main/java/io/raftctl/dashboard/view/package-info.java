@@ -1,8 +1,7 @@
 /**
- * What a dashboard shows of what it has seen. A {@link io.raftctl.dashboard.view.View} lists
- * {@link io.raftctl.dashboard.view.ViewItem}s and draws them; a
- * {@link io.raftctl.dashboard.view.Pane} keeps which of them is selected, and what they are
- * filtered by.
+ * The dashboard's six views. A {@link io.raftctl.dashboard.view.View} derives items from the
+ * dashboard state and draws them. A {@link io.raftctl.dashboard.view.Pane} holds the selection and
+ * the filter for one view.
  */
 @NullMarked
 package io.raftctl.dashboard.view;

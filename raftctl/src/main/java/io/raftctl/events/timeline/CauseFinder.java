@@ -6,8 +6,10 @@ import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for why a term had to have an election: in the words of the winner, of the leader before
- * it, and of those who voted.
+ * Determines why an election took place. The evidence comes from the event journals of the winner,
+ * the former leader and the voters. Any of these journals may be missing.
+ *
+ * <p>{@link #find} tries one rule after another. Each rule returns null if it does not apply.
  */
 final class CauseFinder {
     private final NavigableMap<Long, TermEvents> terms;
@@ -16,32 +18,40 @@ final class CauseFinder {
     private final TermEvents term;
     private final String winner;
 
-    /** The winner's campaign; null when its journal does not tell. */
+    /** The winner's vote request, or null if that event is missing. */
     private final @Nullable NodeEvent campaign;
 
-    /** The winner's word on its election, which the log may have told others; null: not known. */
+    /**
+     * The winner's report of its election, or null if missing. Other nodes learn it through the
+     * log.
+     */
     private final @Nullable NodeEvent result;
 
     /**
-     * What the winner knew when it stood, or timed out last before that.
+     * A node's last contact with a leader, as recorded when it timed out, campaigned or voted.
      *
-     * @param seq of the journal of {@code node}, the winner
-     * @param leader whom it had heard last; null: nobody since it started or led itself
-     * @param gone that leader's process was no more
+     * @param seq the position of that event in the node's journal
+     * @param leader the last leader heard from, or null if there was none since the node started or
+     *     was leader itself
+     * @param gone whether that leader's process was known to have exited
      */
-    private record Standing(
+    private record LeaderContact(
             String node,
             long seq,
             @Nullable String leader,
             @Nullable Long silentMs,
             boolean gone) {
-        static Standing of(NodeEvent e) {
-            return new Standing(
+        static LeaderContact of(NodeEvent e) {
+            return new LeaderContact(
                     e.node(), e.seq(), e.text("leader"), e.number("silentMs"), e.flag("gone"));
         }
     }
 
-    /** {@code before}: the last term with a leader; null: none is known. */
+    /**
+     * Creates a finder for the election that {@code winner} won in {@code term}.
+     *
+     * @param before the latest earlier term with a known leader, or null if there is none
+     */
     CauseFinder(
             NavigableMap<Long, TermEvents> terms,
             @Nullable TermEvents before,
@@ -58,17 +68,19 @@ final class CauseFinder {
     }
 
     /**
-     * What happened elsewhere was there before this election: by the clocks, where it is known when
-     * the winner stood. Otherwise no vote that is known may have been given earlier: a node that
-     * was halted may give one late. Of what one node tells its own order counts.
+     * Returns true if the event happened before this election.
+     *
+     * <p>If the campaign's start time is known, timestamps decide. Otherwise the event must precede
+     * every known vote for the winner. One vote is not enough, because a paused node may vote late.
+     * An event and a vote from the same node are compared by sequence number.
      */
     private boolean precedes(@Nullable NodeEvent e) {
         if (e == null) {
             return false;
         }
-        Long stoodAt = stoodAt();
-        if (stoodAt != null) {
-            return e.timeMs() <= stoodAt;
+        Long campaignStartMs = campaignStartMs();
+        if (campaignStartMs != null) {
+            return e.timeMs() <= campaignStartMs;
         }
         List<NodeEvent> granted =
                 term.votes(winner).stream().filter(vote -> vote.flag("granted")).toList();
@@ -79,8 +91,8 @@ final class CauseFinder {
                                 : vote.timeMs() >= e.timeMs());
     }
 
-    /** By the winner's clock, in ms since 1970; null: not known. */
-    private @Nullable Long stoodAt() {
+    /** Returns when the campaign started according to the winner's clock, or null if unknown. */
+    private @Nullable Long campaignStartMs() {
         if (campaign != null) {
             return campaign.timeMs();
         }
@@ -89,20 +101,20 @@ final class CauseFinder {
         return electedMs == null || electionMs == null ? null : (Long) (electedMs - electionMs);
     }
 
-    ElectionCause origin() {
+    ElectionCause find() {
         ElectionCause found = transfer();
-        found = found != null ? found : ofFormer();
+        found = found != null ? found : formerLeaderStopped();
         found = found != null ? found : silence();
         found = found != null ? found : metNewerTerm();
-        found = found != null ? found : first();
-        found = found != null ? found : waited();
-        found = found != null ? found : onlyFormerTells();
+        found = found != null ? found : firstElection();
+        found = found != null ? found : noLeaderKnown();
+        found = found != null ? found : fromFormerLeaderAlone();
         return found != null
                 ? found
                 : new ElectionCause(Cause.UNKNOWN, "for a reason that is not known");
     }
 
-    /** What the former leader's journal says of its term. */
+    /** Returns the former leader's last event of this type in its own term, or null. */
     private @Nullable NodeEvent former(String type) {
         return before == null || former == null
                 ? null
@@ -122,8 +134,8 @@ final class CauseFinder {
                                 && e.says("candidate", winner)
                                 && e.flag("transfer"))
                         .isEmpty();
-        boolean told = campaign != null || result != null && result.number("silentMs") != null;
-        if (!asked && (told || !toWinner)) {
+        boolean reported = campaign != null || result != null && result.number("silentMs") != null;
+        if (!asked && (reported || !toWinner)) {
             return removed
                     ? new ElectionCause(
                             Cause.LEADER_REMOVED, "after " + former + " had left the voters")
@@ -143,7 +155,7 @@ final class CauseFinder {
         return new ElectionCause(Cause.TRANSFER, "after " + who + disk + " handed over to it");
     }
 
-    /** What was wrong with the disk of the leader that handed over. */
+    /** Returns a phrase for the disk problem that caused a transfer, or an empty string. */
     private static String disk(NodeEvent handover) {
         if (handover.flag("diskStalled")) {
             return ", its disk stalled,";
@@ -151,7 +163,7 @@ final class CauseFinder {
         return handover.flag("diskFull") ? ", its disk full," : "";
     }
 
-    private @Nullable ElectionCause ofFormer() {
+    private @Nullable ElectionCause formerLeaderStopped() {
         NodeEvent resigned = former(EventTypes.STEPPED_DOWN);
         if (resigned != null && resigned.says("reason", "quorum_lost") && precedes(resigned)) {
             NodeEvent lost = former("quorum_lost");
@@ -176,23 +188,25 @@ final class CauseFinder {
                 : null;
     }
 
-    /** How long the winner had heard nothing of that leader, if it says so. */
+    /**
+     * Returns a phrase for how long the winner had not heard from this leader, or an empty string.
+     */
     private String heard(@Nullable String leader) {
-        Standing stood = stood();
-        if (stood == null || leader == null || !leader.equals(stood.leader)) {
+        LeaderContact winnerContact = winnerContact();
+        if (winnerContact == null || leader == null || !leader.equals(winnerContact.leader)) {
             return "";
         }
-        return stood.silentMs == null
+        return winnerContact.silentMs == null
                 ? ""
-                : ", silent for " + LeaderChangeText.duration(stood.silentMs);
+                : ", silent for " + LeaderChangeText.duration(winnerContact.silentMs);
     }
 
-    private @Nullable Standing stood() {
+    private @Nullable LeaderContact winnerContact() {
         if (campaign != null && campaign.number("silentMs") != null) {
-            return Standing.of(campaign);
+            return LeaderContact.of(campaign);
         }
         if (result != null && result.number("silentMs") != null) {
-            return new Standing(
+            return new LeaderContact(
                     winner,
                     Long.MAX_VALUE,
                     result.text("heard"),
@@ -207,21 +221,24 @@ final class CauseFinder {
                     && (campaign == null || e.seq() < campaign.seq()));
             last = timeout == null ? last : timeout;
         }
-        return last == null ? null : Standing.of(last);
+        return last == null ? null : LeaderContact.of(last);
     }
 
     private @Nullable ElectionCause silence() {
-        Standing stood = stood();
-        if (stood != null && stood.leader != null && stood.silentMs != null) {
-            String again = sinceRestarted(stood.leader);
-            return stood.gone
+        LeaderContact winnerContact = winnerContact();
+        if (winnerContact != null
+                && winnerContact.leader != null
+                && winnerContact.silentMs != null) {
+            String again = sinceRestarted(winnerContact.leader);
+            return winnerContact.gone
                     ? new ElectionCause(
                             Cause.LEADER_GONE,
-                            "after " + stood.leader + " was gone, its connections refused" + again)
+                            "after " + winnerContact.leader + " was gone, its connections refused"
+                                    + again)
                     : new ElectionCause(
                             Cause.LEADER_SILENT,
-                            "after " + stood.leader + " was silent for "
-                                    + LeaderChangeText.duration(stood.silentMs) + again);
+                            "after " + winnerContact.leader + " was silent for "
+                                    + LeaderChangeText.duration(winnerContact.silentMs) + again);
         }
         for (NodeEvent vote : term.votes(winner)) {
             String heard = vote.text("leader");
@@ -241,7 +258,7 @@ final class CauseFinder {
         return null;
     }
 
-    /** Its own journal shows that it was no more, or came to its end, unheard. */
+    /** Returns a remark if the former leader's own journal shows that it restarted. */
     private String sinceRestarted(String leader) {
         boolean again = leader.equals(former) && former(EventTypes.STARTED) != null;
         return again ? " (it was started again later)" : "";
@@ -260,8 +277,11 @@ final class CauseFinder {
                 "after " + former + " had met " + resigned.text("to") + " in a newer term");
     }
 
-    /** It met the winner as one that leads already: what came first it does not know. */
-    private @Nullable ElectionCause onlyFormerTells() {
+    /**
+     * Falls back on the former leader's journal alone. That node learned of the winner only after
+     * the election, so the order of events is uncertain.
+     */
+    private @Nullable ElectionCause fromFormerLeaderAlone() {
         NodeEvent met = term.last(e -> e.is(EventTypes.LEADER_CHANGED)
                 && e.node().equals(former)
                 && e.says("leader", winner));
@@ -279,8 +299,8 @@ final class CauseFinder {
                 : null;
     }
 
-    /** No term before this one had a leader. */
-    private @Nullable ElectionCause first() {
+    /** Applies if no earlier term had a leader. */
+    private @Nullable ElectionCause firstElection() {
         JournalCoverage witnesses = new JournalCoverage(terms);
         for (long number = 1; number < term.number; number++) {
             if (!witnesses.nobodyLed(number)) {
@@ -290,29 +310,29 @@ final class CauseFinder {
         return new ElectionCause(Cause.FIRST_ELECTION, "in the first election of the cluster");
     }
 
-    /** Who stood, or voted, knew no leader. */
-    private @Nullable ElectionCause waited() {
-        Standing stood = stood();
-        if (stood != null) {
-            return waited("having", stood);
+    /** Applies if the winner or one of its voters knew of no leader. */
+    private @Nullable ElectionCause noLeaderKnown() {
+        LeaderContact winnerContact = winnerContact();
+        if (winnerContact != null) {
+            return noLeaderKnown("having", winnerContact);
         }
         for (NodeEvent vote : term.votes(winner)) {
             if (vote.flag("granted") && vote.number("silentMs") != null) {
-                return waited("when " + vote.node() + " had", Standing.of(vote));
+                return noLeaderKnown("when " + vote.node() + " had", LeaderContact.of(vote));
             }
         }
         return null;
     }
 
-    private @Nullable ElectionCause waited(String who, Standing told) {
-        Long silentMs = told.silentMs;
+    private @Nullable ElectionCause noLeaderKnown(String who, LeaderContact reported) {
+        Long silentMs = reported.silentMs;
         if (silentMs == null) {
             return null;
         }
         boolean sinceStart = terms.headMap(term.number).values().stream()
                 .anyMatch(t -> t.last(e -> e.is(EventTypes.STARTED)
-                                && e.node().equals(told.node)
-                                && e.seq() < told.seq)
+                                && e.node().equals(reported.node)
+                                && e.seq() < reported.seq)
                         != null);
         return new ElectionCause(
                 Cause.RESTART,

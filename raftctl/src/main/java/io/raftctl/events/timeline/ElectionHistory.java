@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The changes of leadership that journals tell of, one a term that had a leader. */
+/** Reconstructs a cluster's leader changes from the events in its nodes' journals. */
 public final class ElectionHistory {
     private final TreeMap<Long, TermEvents> terms = new TreeMap<>();
 
@@ -22,7 +22,7 @@ public final class ElectionHistory {
         }
     }
 
-    /** In the order of the terms. */
+    /** Returns one change for each term with a known leader, in term order. */
     public static List<LeaderChange> of(Collection<NodeEvent> events) {
         ElectionHistory history = new ElectionHistory(events);
         List<LeaderChange> changes = new ArrayList<>();
@@ -65,7 +65,10 @@ public final class ElectionHistory {
                 sentence.toString());
     }
 
-    /** Without the winner's own word: who is known to have voted for it, as it did itself. */
+    /**
+     * Returns the nodes known to have voted for the leader, including the leader itself. Used when
+     * the winner's own report is missing.
+     */
     private static List<String> votes(TermEvents term, String leader) {
         Set<String> voters = new TreeSet<>();
         for (NodeEvent vote : term.votes(leader)) {
@@ -81,9 +84,11 @@ public final class ElectionHistory {
     }
 
     /**
-     * Who refused its vote, and, of those who were asked for their opinion only, who refused that
-     * to the last. An opinion that the term is an old one was asked for too late to matter. Where
-     * no vote is known the winner's list counts, in which a refusal reads {@code n4 log_behind}.
+     * Returns the nodes that refused to vote for the leader.
+     *
+     * <p>A node's vote counts if it is known, and otherwise its last pre-vote. A pre-vote refused
+     * for a stale term is ignored, because it came too late to matter. For all other nodes, the
+     * winner's report is used. It lists refusals in the form {@code n4 log_behind}.
      */
     private static List<Refusal> refusals(TermEvents term, String leader) {
         Map<String, NodeEvent> last = new LinkedHashMap<>();

@@ -14,62 +14,67 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Events of several nodes in one order: by term, which is the clock that the nodes agree on; within
- * a term what brought something about before that, whatever the nodes' own clocks say; and what is
- * independent of each other by these.
+ * Merges the journal events of several nodes into one timeline.
+ *
+ * <p>Events are ordered by term first, because the term is the only clock that the nodes share.
+ * Within a term, a cause precedes its effects regardless of timestamps. Independent events are
+ * ordered by timestamp.
  */
 public final class EventOrder {
-    private static final Comparator<Step> BY_TIME = Comparator.<Step>comparingLong(
+    private static final Comparator<Vertex> BY_TIME = Comparator.<Vertex>comparingLong(
                     s -> s.event.timeMs())
             .thenComparing(s -> s.event.node())
             .thenComparingLong(s -> s.event.seq());
 
-    /** An event, and the events that it is one of the causes of. */
-    private static final class Step {
+    /** An event in the causality graph, with edges to its effects. */
+    private static final class Vertex {
         final NodeEvent event;
-        final List<Step> effects = new ArrayList<>();
+        final List<Vertex> effects = new ArrayList<>();
         int causes;
         boolean told;
 
-        Step(NodeEvent event) {
+        Vertex(NodeEvent event) {
             this.event = event;
         }
     }
 
     private EventOrder() {}
 
-    /** All events once, in order; one that comes from two sources is the same event. */
+    /** Returns the events in timeline order, without duplicates. */
     public static List<NodeEvent> ordered(Collection<NodeEvent> events) {
-        Map<Long, List<Step>> terms = new TreeMap<>();
+        Map<Long, List<Vertex>> terms = new TreeMap<>();
         Set<NodeEvent> once = new HashSet<>(events);
         once.forEach(
-                e -> terms.computeIfAbsent(e.term(), term -> new ArrayList<>()).add(new Step(e)));
+                e -> terms.computeIfAbsent(e.term(), term -> new ArrayList<>()).add(new Vertex(e)));
         List<NodeEvent> ordered = new ArrayList<>(once.size());
-        terms.values().forEach(steps -> order(steps, ordered));
+        terms.values().forEach(vertices -> order(vertices, ordered));
         return ordered;
     }
 
-    /** When causes go round in circles, for events are missing, the oldest comes first. */
-    private static void order(List<Step> steps, List<NodeEvent> into) {
-        steps.sort(BY_TIME);
-        link(steps);
-        PriorityQueue<Step> ready = new PriorityQueue<>(BY_TIME);
-        steps.stream().filter(s -> s.causes == 0).forEach(ready::add);
-        for (Step oldest : steps) {
-            tell(ready, into);
+    /**
+     * Sorts one term topologically. Missing events can create a cycle, which is broken at the
+     * oldest event.
+     */
+    private static void order(List<Vertex> vertices, List<NodeEvent> into) {
+        vertices.sort(BY_TIME);
+        link(vertices);
+        PriorityQueue<Vertex> ready = new PriorityQueue<>(BY_TIME);
+        vertices.stream().filter(s -> s.causes == 0).forEach(ready::add);
+        for (Vertex oldest : vertices) {
+            emit(ready, into);
             if (!oldest.told) {
                 ready.add(oldest);
             }
         }
-        tell(ready, into);
+        emit(ready, into);
     }
 
-    private static void tell(PriorityQueue<Step> ready, List<NodeEvent> into) {
-        for (Step next = ready.poll(); next != null; next = ready.poll()) {
+    private static void emit(PriorityQueue<Vertex> ready, List<NodeEvent> into) {
+        for (Vertex next = ready.poll(); next != null; next = ready.poll()) {
             if (!next.told) {
                 next.told = true;
                 into.add(next.event);
-                for (Step effect : next.effects) {
+                for (Vertex effect : next.effects) {
                     if (--effect.causes == 0) {
                         ready.add(effect);
                     }
@@ -78,24 +83,24 @@ public final class EventOrder {
         }
     }
 
-    private static void link(List<Step> steps) {
-        Map<String, List<Step>> nodes = new HashMap<>();
-        Map<List<@Nullable Object>, List<Step>> causes = new HashMap<>();
-        for (Step s : steps) {
+    private static void link(List<Vertex> vertices) {
+        Map<String, List<Vertex>> nodes = new HashMap<>();
+        Map<List<@Nullable Object>, List<Vertex>> causes = new HashMap<>();
+        for (Vertex s : vertices) {
             nodes.computeIfAbsent(s.event.node(), node -> new ArrayList<>()).add(s);
             causes.computeIfAbsent(told(s.event), what -> new ArrayList<>()).add(s);
         }
-        for (List<Step> own : nodes.values()) {
+        for (List<Vertex> own : nodes.values()) {
             own.sort(Comparator.comparingLong(s -> s.event.seq()));
             for (int i = 1; i < own.size(); i++) {
                 link(own.get(i - 1), own.get(i));
             }
         }
         Map<List<@Nullable Object>, Integer> heard = new HashMap<>();
-        for (List<Step> own : nodes.values()) {
-            for (Step s : own) {
-                List<@Nullable Object> wanted = hears(s.event);
-                List<Step> told = causes.getOrDefault(wanted, List.of());
+        for (List<Vertex> own : nodes.values()) {
+            for (Vertex s : own) {
+                List<@Nullable Object> wanted = causeKey(s.event);
+                List<Vertex> told = causes.getOrDefault(wanted, List.of());
                 if (!wanted.isEmpty() && !told.isEmpty()) {
                     int number = s.event.node().equals(s.event.text("candidate"))
                             ? heard.merge(wanted, 1, Integer::sum)
@@ -106,14 +111,17 @@ public final class EventOrder {
         }
     }
 
-    private static void link(Step cause, Step effect) {
+    private static void link(Vertex cause, Vertex effect) {
         if (cause != effect) {
             cause.effects.add(effect);
             effect.causes++;
         }
     }
 
-    /** What other nodes hear of by this event. */
+    /**
+     * Returns the key under which effects on other nodes find this event. The key is empty if the
+     * event has no such effects.
+     */
     private static List<@Nullable Object> told(NodeEvent e) {
         return switch (e.type()) {
             case EventTypes.PREVOTE_REQUESTED, EventTypes.VOTE_REQUESTED -> key(e.type(), e.node());
@@ -127,8 +135,8 @@ public final class EventOrder {
         };
     }
 
-    /** What must have happened elsewhere before this event, as {@link #told} puts it. */
-    private static List<@Nullable Object> hears(NodeEvent e) {
+    /** Returns the {@link #ownKey} of the event on another node that must precede this event. */
+    private static List<@Nullable Object> causeKey(NodeEvent e) {
         return switch (e.type()) {
             case EventTypes.PREVOTE, EventTypes.VOTE -> {
                 boolean cast = e.node().equals(e.text("voter"));

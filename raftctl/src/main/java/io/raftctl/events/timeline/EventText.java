@@ -5,11 +5,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Events in a few words, behind the names of their node and type. */
+/** Summarizes a journal event in a few words, for the detail column of event tables. */
 public final class EventText {
     private EventText() {}
 
-    /** What the event says beyond time, node, term and type. */
+    /**
+     * Returns the summary. It omits the time, node, term and type, which have their own columns.
+     */
     public static String of(NodeEvent e) {
         return switch (e.type()) {
             case EventTypes.TIMEOUT -> timeout(e);

@@ -2,7 +2,7 @@ package io.raftctl.events.timeline;
 
 import java.util.List;
 
-/** The types of events that nodes of this version know. */
+/** The names of the journal event types that this version of raftd writes. */
 public final class EventTypes {
     static final String TIMEOUT = "election_timeout";
     static final String PREVOTE_REQUESTED = "prevote_requested";
@@ -21,7 +21,7 @@ public final class EventTypes {
     static final String SNAPSHOT_SENT = "snapshot_sent";
     static final String SNAPSHOT_INSTALLED = "snapshot_installed";
 
-    /** What elections are made of, and what leads to them. */
+    /** The events that are part of an election or can cause one. */
     public static final List<String> ELECTIONS = List.of(
             TIMEOUT,
             PREVOTE_REQUESTED,
@@ -41,7 +41,7 @@ public final class EventTypes {
             "removed",
             "events_dropped");
 
-    /** Everything else. */
+    /** All other events. */
     public static final List<String> OTHERS = List.of(
             LEARNED,
             "config_changed",

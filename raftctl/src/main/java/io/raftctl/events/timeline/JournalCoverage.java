@@ -4,7 +4,10 @@ import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
-/** Whether the journals that are there can tell that something did not happen. */
+/**
+ * Decides whether the available event journals are complete enough to prove that a term had no
+ * leader.
+ */
 final class JournalCoverage {
     private final NavigableMap<Long, TermEvents> terms;
 
@@ -13,8 +16,9 @@ final class JournalCoverage {
     }
 
     /**
-     * Nobody led the term: every voter of it tells of something before it and of something behind
-     * it, and none of having led.
+     * Returns true if the term certainly had no leader. No event may name a leader for it, and
+     * every voter's journal must cover it. A journal covers a term if it has an event in or before
+     * the term, and another event after it.
      */
     boolean nobodyLed(long number) {
         TermEvents term = terms.get(number);
@@ -24,15 +28,15 @@ final class JournalCoverage {
         NavigableSet<String> voters = voters(number);
         return !voters.isEmpty()
                 && voters.stream()
-                        .allMatch(voter -> tells(terms.headMap(number, true), voter)
-                                && tells(terms.tailMap(number, false), voter));
+                        .allMatch(voter -> hasEventFrom(terms.headMap(number, true), voter)
+                                && hasEventFrom(terms.tailMap(number, false), voter));
     }
 
-    private static boolean tells(NavigableMap<Long, TermEvents> some, String node) {
-        return some.values().stream().anyMatch(t -> t.first(e -> e.node().equals(node)) != null);
+    private static boolean hasEventFrom(NavigableMap<Long, TermEvents> range, String node) {
+        return range.values().stream().anyMatch(t -> t.first(e -> e.node().equals(node)) != null);
     }
 
-    /** As far as is known at the end of the term: those of the newest configuration. */
+    /** Returns the voters of the latest configuration known at the end of the term. */
     private NavigableSet<String> voters(long number) {
         for (TermEvents t : terms.headMap(number, true).descendingMap().values()) {
             NodeEvent changed = t.last(e -> e.is("config_changed"));

@@ -4,12 +4,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A term that got a leader, and why.
+ * The election of a leader, reconstructed from the nodes' event journals.
  *
- * @param timeMs since 1970, by the winner's clock if its journal is there, or the log told of it
- * @param votes of which nodes, as far as is known
- * @param refusals of nodes that voted for nobody or another, as far as is known
- * @param electionMs null when it is not known
+ * @param timeMs the time of the election in ms since the epoch, from the winner's clock if
+ *     available
+ * @param votes the nodes known to have voted for the leader
+ * @param refusals the nodes known to have refused their vote
+ * @param electionMs the duration of the election, or null if unknown
+ * @param sentence an explanation for the operator
  */
 public record LeaderChange(
         long timeMs,
@@ -20,30 +22,30 @@ public record LeaderChange(
         Cause cause,
         @Nullable Long electionMs,
         String sentence) {
-    /** A vote that the leader did not get; the reason is as in the event. */
+    /** A refused vote, with the reason code from the journal event. */
     public record Refusal(String voter, String reason) {}
 
-    /** Why there was an election. */
+    /** The reason for an election. "The leader" below is the previous leader. */
     public enum Cause {
-        /** The cluster had had no leader before. */
+        /** The cluster never had a leader before. */
         FIRST_ELECTION,
-        /** The leader's process was no more: its connections were reset, and new ones refused. */
+        /** The leader's process exited: its connections were reset and new ones were refused. */
         LEADER_GONE,
-        /** The leader was not heard for an election timeout. */
+        /** The leader was silent for an election timeout. */
         LEADER_SILENT,
-        /** The leader heard no quorum, and stepped down. */
+        /** The leader lost contact with a quorum and stepped down. */
         QUORUM_LOST,
-        /** The leader handed over. */
+        /** The leader transferred its leadership. */
         TRANSFER,
-        /** The leader left the voters. */
+        /** The leader was removed from the voters. */
         LEADER_REMOVED,
         /** The leader was stopped by an operator. */
         LEADER_STOPPED,
-        /** The leader, or the winner, had been restarted, and nobody led. */
+        /** The leader restarted, or the winner restarted and found no leader. */
         RESTART,
-        /** The leader met somebody in a newer term. */
+        /** The leader saw a higher term on another node. */
         NEWER_TERM,
-        /** No journal that is there tells, and no log did. */
+        /** The available journals do not show the reason. */
         UNKNOWN
     }
 }

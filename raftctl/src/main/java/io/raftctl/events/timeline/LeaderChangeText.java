@@ -8,10 +8,13 @@ import java.util.NavigableMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A change of leadership in words. */
+/**
+ * Builds the sentence that explains a leader change, such as "n2 won term 2 in 213 ms with the
+ * votes of n2 and n3, after n1 was silent for 1.4 s".
+ */
 public final class LeaderChangeText {
-    /** So many terms without a leader are told one by one. */
-    private static final int TOLD = 3;
+    /** Up to this many leaderless terms are listed one by one. More are summarized as a range. */
+    private static final int MAX_LISTED_TERMS = 3;
 
     private final TermEvents term;
     private final String leader;
@@ -30,7 +33,10 @@ public final class LeaderChangeText {
         return this;
     }
 
-    /** {@code all}: by the winner's word, those that it counted. */
+    /**
+     * Appends the voters. {@code all} is true if the list comes from the winner and is thus
+     * complete.
+     */
     LeaderChangeText votes(List<String> votes, boolean all) {
         if (votes.equals(List.of(leader))) {
             text.append(" with its own vote");
@@ -87,10 +93,10 @@ public final class LeaderChangeText {
         return heard == null ? "a leader" : heard;
     }
 
-    /** The terms without a leader from {@code first} on: who stood in them. */
+    /** Appends the leaderless terms from {@code first} on, with their candidates. */
     LeaderChangeText between(long first, NavigableMap<Long, TermEvents> known) {
         JournalCoverage witnesses = new JournalCoverage(known);
-        if (term.number - first > TOLD) {
+        if (term.number - first > MAX_LISTED_TERMS) {
             text.append("; terms ").append(first).append(" to ").append(term.number - 1);
             text.append(" had no leader that is known");
         } else {
@@ -109,14 +115,14 @@ public final class LeaderChangeText {
                 + (stood.isEmpty() ? "" : ", for which " + list(List.copyOf(stood)) + " stood");
     }
 
-    /** As in {@code n1, n2 and n3}. */
+    /** Joins one or more names, as in {@code n1, n2 and n3}. */
     public static String list(List<String> names) {
         List<String> head = new ArrayList<>(names);
         String last = head.remove(head.size() - 1);
         return head.isEmpty() ? last : String.join(", ", head) + " and " + last;
     }
 
-    /** As in {@code 213 ms}, {@code 1.4 s}, {@code 5 min} and {@code 3 h}. */
+    /** Formats a duration, such as {@code 213 ms}, {@code 1.4 s}, {@code 5 min} or {@code 3 h}. */
     static String duration(long ms) {
         if (ms < 1000) {
             return ms + " ms";

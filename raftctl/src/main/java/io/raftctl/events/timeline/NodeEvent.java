@@ -8,12 +8,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event in a node's journal.
+ * An event from a node's journal, such as a vote, a restart or a snapshot.
  *
- * @param timeMs since 1970, by the node's own clock
- * @param seq grows within the node's journal
- * @param term that it is about
- * @param fields what else belongs to the type, in order: text, Long, Boolean, lists of text, null
+ * @param timeMs the time in ms since the epoch, from the node's own clock
+ * @param seq the sequence number within the node's journal
+ * @param term the Raft term that the event belongs to
+ * @param fields the type-specific fields, in order. A value is a String, a Long, a Boolean, a list
+ *     of strings or null.
  */
 public record NodeEvent(
         long timeMs,
@@ -30,7 +31,7 @@ public record NodeEvent(
         return type.equals(other);
     }
 
-    /** Null when there is none, as for all of these. */
+    /** Returns a text field, or null if the field is absent or has another type. */
     public @Nullable String text(String field) {
         return fields.get(field) instanceof String text ? text : null;
     }
@@ -39,17 +40,17 @@ public record NodeEvent(
         return fields.get(field) instanceof Long number ? number : null;
     }
 
-    /** Whether the field says so. */
+    /** Returns true if the field is present and true. */
     public boolean flag(String field) {
         return Boolean.TRUE.equals(fields.get(field));
     }
 
-    /** Whether the field is that text. */
+    /** Returns true if the field equals {@code text}. */
     public boolean says(String field, String text) {
         return text.equals(fields.get(field));
     }
 
-    /** None when there is no such list. */
+    /** Returns a list field, or an empty list if the field is absent. */
     public List<String> texts(String field) {
         List<String> texts = new ArrayList<>();
         if (fields.get(field) instanceof List<?> list) {

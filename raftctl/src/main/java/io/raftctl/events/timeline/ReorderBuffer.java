@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Events that come in as they happen, look by look. The nodes are not all asked at the same moment,
- * so what one look has found is told only after the next one, with what belongs before it.
+ * Delays live journal events by one poll so that they can be printed in order. Nodes are not polled
+ * at exactly the same moment, so an event can arrive one poll before its cause.
  */
 public final class ReorderBuffer {
     private List<NodeEvent> held = new ArrayList<>();
 
-    /** What is to be told now, in order, when a look has found these. */
+    /** Adds the events of a poll, and returns the events that are now ready to print, in order. */
     public List<NodeEvent> next(List<NodeEvent> found) {
         Set<NodeEvent> due = new HashSet<>(held);
         List<NodeEvent> all = new ArrayList<>(held);

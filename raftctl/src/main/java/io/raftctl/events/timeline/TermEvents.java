@@ -7,7 +7,10 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What is known of one term, in the order of the timeline. */
+/**
+ * The journal events of all nodes for one Raft term, in timeline order, with queries about that
+ * term's election.
+ */
 final class TermEvents {
     final long number;
     private final List<NodeEvent> events = new ArrayList<>();
@@ -35,7 +38,7 @@ final class TermEvents {
         return all.isEmpty() ? null : all.get(all.size() - 1);
     }
 
-    /** The first that tells who leads; null: nobody is known to. */
+    /** Returns an event that identifies the term's leader, or null if no leader is known. */
     @Nullable
     NodeEvent leadership() {
         NodeEvent result = result();
@@ -43,8 +46,8 @@ final class TermEvents {
     }
 
     /**
-     * How the leader was elected, by its own word: from its journal, or else as the log told others
-     * of it. Null when neither is there.
+     * Returns the winner's report of its election, or null if it is missing. The report comes from
+     * the winner's journal, or from a node that learned it through the log.
      */
     @Nullable
     NodeEvent result() {
@@ -73,7 +76,7 @@ final class TermEvents {
         return led ? e.node() : null;
     }
 
-    /** Who stood for election. */
+    /** Returns the nodes that requested votes in this term. */
     Set<String> candidates() {
         Set<String> candidates = new TreeSet<>();
         for (NodeEvent e : events) {
@@ -86,7 +89,10 @@ final class TermEvents {
         return candidates;
     }
 
-    /** The votes for or against a candidate, the voters' word and the candidate's. */
+    /**
+     * Returns the votes for and against a candidate, as recorded by the voters and by the
+     * candidate.
+     */
     List<NodeEvent> votes(String candidate) {
         return all(e -> e.is(EventTypes.VOTE) && e.says("candidate", candidate));
     }

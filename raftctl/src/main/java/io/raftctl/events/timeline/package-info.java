@@ -1,8 +1,8 @@
 /**
- * What the journals of several nodes tell together: {@link io.raftctl.events.timeline.EventOrder}
- * brings their events into one order, and {@link io.raftctl.events.timeline.ElectionHistory}
- * explains each change of leadership by them. Pure. A journal may be missing, or lack events; what
- * is told rests only on what is there.
+ * Combines the event journals of several nodes. {@link io.raftctl.events.timeline.EventOrder}
+ * merges the events into one timeline, and {@link io.raftctl.events.timeline.ElectionHistory}
+ * explains each leader change. This package does no I/O. Journals may be missing or incomplete, so
+ * explanations claim only what the available events show.
  */
 @NullMarked
 package io.raftctl.events.timeline;

@@ -8,9 +8,12 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the dashboard's drawing primitives: text measuring and wrapping, sparklines and clipping.
+ */
 class TextWidthTest {
     @Test
-    void whatCannotBeSeenIsWrittenOut() {
+    void replacesUnprintableCharacters() {
         assertThat(TextWidth.clean("a\tb\u001b[2J", false)).isEqualTo("a\\x09b\\x1b[2J");
         assertThat(TextWidth.clean("\u202e", false)).isEqualTo("\\xe2\\x80\\xae");
         assertThat(TextWidth.clean("q\u0301\ud800", false)).isEqualTo("q??");
@@ -18,9 +21,9 @@ class TextWidthTest {
         assertThat(TextWidth.clean("é 日 😀 ~", true)).isEqualTo("? ? ? ~");
     }
 
-    /** The library that draws must not think otherwise. */
+    /** The layout would break if lanterna and {@link TextWidth} disagreed on a width. */
     @Test
-    void aTextTakesTheColumnsThatItIsMeasuredToTake() {
+    void widthMatchesLanterna() {
         for (String text : List.of("abc", "日本", "é→…", "😀x", "한글", "\u0e01\u0e33", "\u202e\t")) {
             String clean = TextWidth.clean(text, false);
             int drawn = Arrays.stream(TextCharacter.fromString(clean))
@@ -31,7 +34,7 @@ class TextWidthTest {
     }
 
     @Test
-    void aTextIsCutWithDots() {
+    void truncatesWithEllipsis() {
         assertThat(TextWidth.fit("abcdef", 6, "…")).isEqualTo("abcdef");
         assertThat(TextWidth.fit("abcdef", 5, "…")).isEqualTo("abcd…");
         assertThat(TextWidth.fit("abcdef", 5, "...")).isEqualTo("ab...");
@@ -42,7 +45,7 @@ class TextWidthTest {
     }
 
     @Test
-    void linesAreBrokenBetweenWords() {
+    void wrapsBetweenWords() {
         assertThat(TextWidth.wrap("one two three", 8)).containsExactly("one two", "three");
         assertThat(TextWidth.wrap("abcdefgh ij", 5)).containsExactly("abcde", "fgh", "ij");
         assertThat(TextWidth.wrap("日本語", 4)).containsExactly("日本", "語");
@@ -51,7 +54,7 @@ class TextWidthTest {
     }
 
     @Test
-    void barsAreInProportionToTheGreatest() {
+    void sparklineScalesToLargestValue() {
         String ramp = "▁▂▃▄▅▆▇█";
         assertThat(Sparkline.of(Arrays.asList(0.0, 1.0, 50.0, 100.0, null), 9, ramp))
                 .isEqualTo("▁▂▅█ ");
@@ -62,7 +65,7 @@ class TextWidthTest {
     }
 
     @Test
-    void nothingIsPutBeyondACanvas() {
+    void canvasClipsText() {
         BasicTextImage image = new BasicTextImage(10, 3);
         Canvas part = Canvas.of(image.newTextGraphics(), false, false).part(2, 1, 5, 1);
         part.put(0, 0, "longer than this", CellStyle.PLAIN);
@@ -74,7 +77,7 @@ class TextWidthTest {
     }
 
     @Test
-    void aPartIsWithinItsWhole() {
+    void partIsClippedToParentCanvas() {
         BasicTextImage image = new BasicTextImage(10, 3);
         Canvas all = Canvas.of(image.newTextGraphics(), false, false);
         assertThat(all.part(8, 2, 9, 9)).satisfies(part -> {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
+/** Tests which data {@link DashboardState} keeps and which it drops from one poll to the next. */
 class DashboardStateTest {
     private static Sighting answered(int node) {
         Status.Builder status = Status.newBuilder()
@@ -47,7 +48,7 @@ class DashboardStateTest {
     }
 
     @Test
-    void whatANodeSaidLastIsKeptWithItsTime() {
+    void keepsLastStatusOfUnreachableNode() {
         DashboardState seen = DashboardState.NOTHING
                 .with(look(1000, answered(1), answered(2), silent(3)))
                 .with(look(4000, answered(1), silent(2), silent(3)))
@@ -63,7 +64,7 @@ class DashboardStateTest {
     }
 
     @Test
-    void whileNothingAnswersTheNodesStay() {
+    void keepsNodesWhileClusterIsUnreachable() {
         DashboardState seen = DashboardState.NOTHING
                 .with(look(1000, answered(1), answered(2), answered(3)))
                 .with(look(2000, silent(1), silent(2)))
@@ -78,7 +79,7 @@ class DashboardStateTest {
     }
 
     @Test
-    void silenceFromTheStartIsCountedFromTheFirstLook() {
+    void countsOutageFromFirstPollIfNoNodeEverAnswered() {
         DashboardState seen = DashboardState.NOTHING
                 .with(look(1000, silent(1)))
                 .with(look(3000, silent(1)))
@@ -88,7 +89,7 @@ class DashboardStateTest {
     }
 
     @Test
-    void aClockThatGoesBackMakesNothingYoungerThanNow() {
+    void agesAreNotNegativeWhenClockGoesBack() {
         DashboardState seen = DashboardState.NOTHING
                 .with(look(5000, answered(1)))
                 .with(look(4000, silent(1)))
@@ -114,7 +115,7 @@ class DashboardStateTest {
     }
 
     @Test
-    void aLookThatBringsMoreThanThereIsRoomForKeepsTheLatest() {
+    void keepsNewestEventsOfOversizedPoll() {
         List<NodeEvent> events = new ArrayList<>();
         for (int i = 1; i <= DashboardState.EVENTS + 7; i++) {
             events.add(new NodeEvent(i, "n1", i, "started", 1, Map.of()));
@@ -125,7 +126,7 @@ class DashboardStateTest {
     }
 
     @Test
-    void theLogOfASilentNodeIsKeptAndThatOfOneThatIsGoneIsNot() {
+    void keepsLogOfUnreachableNodeButDropsLogOfUnknownNode() {
         ClusterView all = ClusterView.of(List.of(answered(1), answered(2)), 10);
         LogTail tail = new LogTail(3, List.of());
         Map<String, LogTail> logs = Map.of("n1", tail, "n2", tail, "n9", tail);

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A dashboard on a terminal that is no real one. */
+/**
+ * Runs the dashboard on a fake terminal to test key and signal handling. Every test also checks
+ * that the terminal is restored afterwards.
+ */
 class DashboardTerminalTest {
     private static final String ENTERED = "\033[?1049h";
     private static final String RESTORED = "\033[0m\033[?25h\033[?1049l";
@@ -34,12 +37,12 @@ class DashboardTerminalTest {
     private final UiEventQueue occasions = new UiEventQueue();
     private final CompletableFuture<DashboardTerminal.End> end = new CompletableFuture<>();
 
-    private Line system;
+    private FakeTerminal system;
     private DashboardTerminal stage;
 
     @BeforeEach
     void open() throws IOException {
-        system = new Line();
+        system = new FakeTerminal();
         system.setSize(new Size(80, 24));
         stage = new DashboardTerminal(system, new PipedInputStream(keys), screen, occasions);
         stage.begin();
@@ -52,9 +55,9 @@ class DashboardTerminalTest {
         assertThat(system.modes().getLocalFlag(LocalFlag.ICANON)).isTrue();
     }
 
-    /** Its modes can be asked for when it is closed, too. */
-    private static final class Line extends LineDisciplineTerminal {
-        Line() throws IOException {
+    /** A terminal whose attributes remain readable after it is closed. */
+    private static final class FakeTerminal extends LineDisciplineTerminal {
+        FakeTerminal() throws IOException {
             super("test", "xterm", OutputStream.nullOutputStream(), UTF_8);
         }
 
@@ -65,7 +68,7 @@ class DashboardTerminalTest {
 
     private void play() {
         Dashboard dashboard =
-                new Dashboard(new DashboardOptions(true, false, true, false, 100), new None());
+                new Dashboard(new DashboardOptions(true, false, true, false, 100), new NoActions());
         end.completeAsync(() -> {
             try {
                 return stage.play(dashboard, System::currentTimeMillis, 50);
@@ -75,7 +78,7 @@ class DashboardTerminalTest {
         });
     }
 
-    private record None() implements ActionRunner {
+    private record NoActions() implements ActionRunner {
         @Override
         public void plan(Action deed) {
             throw new AssertionError(deed);
@@ -97,7 +100,7 @@ class DashboardTerminalTest {
     }
 
     @Test
-    void keysComeOneByOneAndTheFirstOfThemEndsIt() throws IOException {
+    void entersRawModeAndQuitsOnQ() throws IOException {
         Attributes attributes = system.getAttributes();
         assertThat(attributes.getLocalFlag(LocalFlag.ICANON)).isFalse();
         assertThat(attributes.getLocalFlag(LocalFlag.ECHO)).isFalse();
@@ -109,28 +112,28 @@ class DashboardTerminalTest {
     }
 
     @Test
-    void ctrlCInterruptsIt() throws IOException {
+    void ctrlCInterrupts() throws IOException {
         play();
         press("\003");
         awaitEnd(DashboardTerminal.End.INTERRUPTED);
     }
 
     @Test
-    void theSignalInterruptsIt() {
+    void sigintInterrupts() {
         play();
         system.raise(Signal.INT);
         awaitEnd(DashboardTerminal.End.INTERRUPTED);
     }
 
     @Test
-    void theEndOfTheKeysCutsItOff() throws IOException {
+    void exitsWhenInputCloses() throws IOException {
         play();
         keys.close();
         awaitEnd(DashboardTerminal.End.CUT_OFF);
     }
 
     @Test
-    void anotherSizeIsDrawnWhole() throws IOException {
+    void redrawsWholeScreenAfterResize() throws IOException {
         play();
         await().atMost(Duration.ofSeconds(30)).until(() -> screen.size() > 200);
         system.setSize(new Size(120, 40));
@@ -142,7 +145,7 @@ class DashboardTerminalTest {
     }
 
     @Test
-    void whoComesBackToItGetsItsKeysAgain() throws IOException {
+    void reentersRawModeAfterSigcont() throws IOException {
         play();
         Attributes shell = system.getAttributes();
         shell.setLocalFlag(LocalFlag.ICANON, true);
@@ -154,7 +157,7 @@ class DashboardTerminalTest {
     }
 
     @Test
-    void whatFailsElsewhereEndsIt() {
+    void rethrowsFailureFromAnotherThread() {
         play();
         occasions.fail(new IllegalStateException("a bug"));
         assertThat(end)

@@ -14,6 +14,10 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests navigation, filtering, popups and pausing in the dashboard by pressing keys and reading the
+ * screen.
+ */
 class DashboardTest {
     private final FakeActionRunner deeds = new FakeActionRunner();
     private final PollFixture scenario = new PollFixture(3).elect().logs();
@@ -24,7 +28,7 @@ class DashboardTest {
         return screen.lines().get(row);
     }
 
-    /** The row with the mark of what is selected. */
+    /** Returns the row that has the selection marker. */
     private String selected() {
         return screen.lines().stream()
                 .filter(line -> line.startsWith("▸"))
@@ -37,7 +41,7 @@ class DashboardTest {
     }
 
     @Test
-    void noTwoKeysAreTheSame() {
+    void keyBindingsAreUniqueAndFitHelp() {
         Set<String> strokes = new HashSet<>();
         for (KeyMap.Binding binding : KeyMap.ALL) {
             assertThat(binding.strokes()).isNotEmpty().allMatch(strokes::add);
@@ -47,7 +51,7 @@ class DashboardTest {
     }
 
     @Test
-    void helpHasEveryKey() {
+    void helpListsEveryKey() {
         screen.type("?");
         for (KeyMap.Binding binding : KeyMap.ALL) {
             assertThat(screen.text()).contains(binding.keys(), binding.does());
@@ -57,7 +61,7 @@ class DashboardTest {
     }
 
     @Test
-    void aNumberShowsAView() {
+    void numberKeySwitchesView() {
         String[] views = {"Overview", "Elections", "Matrix", "Log", "Events", "Performance"};
         for (int i = 0; i < views.length; i++) {
             screen.type(String.valueOf(i + 1));
@@ -66,7 +70,7 @@ class DashboardTest {
     }
 
     @Test
-    void tabGoesRoundTheViews() {
+    void tabCyclesThroughViews() {
         screen.press(KeyType.Tab);
         assertThat(row(1)).contains("[2 Elections]");
         screen.press(KeyType.ReverseTab, KeyType.ReverseTab);
@@ -95,7 +99,7 @@ class DashboardTest {
     }
 
     @Test
-    void pagesMoveFurther() {
+    void pageKeysMoveByOnePage() {
         screen.type("4");
         assertThat(selected()).contains(" 122 ");
         screen.press(KeyType.PageUp);
@@ -111,7 +115,7 @@ class DashboardTest {
     }
 
     @Test
-    void theEndIsFollowedUntilOneMoves() {
+    void selectionFollowsNewEventsUntilMoved() {
         screen.type("5");
         assertThat(row(2)).contains("15 of 15 events, follows the end");
         screen.on(scenario.tell("n2", "stopping", 3).look());
@@ -126,7 +130,7 @@ class DashboardTest {
     }
 
     @Test
-    void aSelectedEventStaysSelectedWhenOldOnesGo() {
+    void selectionSurvivesEvictionOfOldEvents() {
         screen.type("5k");
         String kept = selected();
         for (int i = 0; i < 1990; i++) {
@@ -138,7 +142,7 @@ class DashboardTest {
     }
 
     @Test
-    void aFilterIsTypedAndClearedByEsc() {
+    void filterAppliesWhileTypingAndEnterKeepsIt() {
         screen.type("/N2");
         assertThat(row(2)).contains("1 of 1 nodes, with \"N2\"");
         assertThat(row(23)).startsWith("/N2_");
@@ -152,7 +156,7 @@ class DashboardTest {
     }
 
     @Test
-    void escShowsAllAgain() {
+    void escapeClearsFilter() {
         screen.type("/nothing has this");
         assertThat(row(2)).contains("no nodes");
         screen.press(KeyType.Escape);
@@ -170,7 +174,7 @@ class DashboardTest {
     }
 
     @Test
-    void enterTellsAllOfTheSelected() {
+    void enterOpensDetailsOfSelectedItem() {
         screen.type("j").press(KeyType.Enter);
         assertThat(screen.text()).contains("Node n2", "disk id", "12345678-0000-4002");
         screen.press(KeyType.Escape);
@@ -182,7 +186,7 @@ class DashboardTest {
     }
 
     @Test
-    void detailsAreOfNow() {
+    void openDetailsUpdateWithEachPoll() {
         screen.press(KeyType.Enter);
         assertThat(screen.text()).contains("commit index     120");
         screen.on(scenario.change("n1", status -> status.setCommitIndex(121)).look());
@@ -190,7 +194,7 @@ class DashboardTest {
     }
 
     @Test
-    void wideAndControlCharactersKeepTheFrame() {
+    void wideAndControlCharactersKeepBorderAligned() {
         screen.on(
                 scenario.tell("n2", "started", 3, "version", "日本語\u0007é\ttext").look());
         screen.type("5").press(KeyType.Enter);
@@ -204,13 +208,13 @@ class DashboardTest {
     }
 
     @Test
-    void detailsOfWhatIsNotThereAreNotShown() {
+    void enterOpensNothingWithoutSelection() {
         screen.type("/nothing").press(KeyType.Enter, KeyType.Enter);
         assertThat(screen.text()).doesNotContain("Esc closes");
     }
 
     @Test
-    void aLongSheetScrolls() {
+    void longDetailsScroll() {
         screen.press(KeyType.Enter);
         assertThat(screen.text()).contains("address").doesNotContain("version");
         screen.type("G");
@@ -226,7 +230,7 @@ class DashboardTest {
     }
 
     @Test
-    void aHeldPictureIsTheSameUntilItIsLetGo() {
+    void pauseFreezesScreenUntilResumed() {
         screen.type("p");
         String held = screen.text();
         assertThat(row(1)).endsWith(" paused");
@@ -239,7 +243,7 @@ class DashboardTest {
     }
 
     @Test
-    void timeMakesWhatIsSeenOlder() {
+    void tickUpdatesAges() {
         screen.on(scenario.silence("n3", "connection refused").pass(1000).look());
         assertThat(screen.text()).contains("seen 1s ago");
         screen.on(new UiEvent.Ticked(scenario.now() + 4000));
@@ -247,7 +251,7 @@ class DashboardTest {
     }
 
     @Test
-    void whatIsBackIsNotStaleAnyMore() {
+    void recoveredNodesAreNoLongerStale() {
         screen.on(scenario.silenceAll().look())
                 .on(new PollFixture(3).pass(90_000).look());
         assertThat(screen.text()).contains("● healthy").doesNotContain("seen ", "Nothing has");
@@ -265,7 +269,7 @@ class DashboardTest {
     }
 
     @Test
-    void ctrlCQuitsWhileSomethingIsTypedAndQDoesNot() {
+    void ctrlCQuitsDuringTextInputButQDoesNot() {
         screen.type("/q");
         assertThat(screen.isOver()).isFalse();
         screen.press(KeyType.Enter).type("Aq");
@@ -275,7 +279,7 @@ class DashboardTest {
     }
 
     @Test
-    void otherKeysDoNothing() {
+    void unboundKeysDoNothing() {
         String before = screen.text();
         screen.type("xyzB%")
                 .press(KeyType.F5, KeyType.Insert, KeyType.Unknown, KeyType.Escape)
@@ -286,7 +290,7 @@ class DashboardTest {
     }
 
     @Test
-    void aScreenThatIsTooSmallTakesNoKeysButToQuit() {
+    void tooSmallScreenAcceptsOnlyQuit() {
         TestScreen small = new TestScreen(TestScreen.plain(), deeds, 59, 24).on(scenario.look());
         small.type("jjT").press(KeyType.Tab, KeyType.Enter);
         assertThat(deeds.planned).isEmpty();
@@ -295,7 +299,7 @@ class DashboardTest {
     }
 
     @Test
-    void withoutColoursThereAreOnlyBoldAndReverse() {
+    void usesOnlyBoldAndReverseWithoutColours() {
         scenario.silence("n3", "connection refused");
         screen.on(scenario.look());
         assertThat(screen.characters()).allSatisfy(character -> {
@@ -306,7 +310,7 @@ class DashboardTest {
     }
 
     @Test
-    void coloursAreFew() {
+    void usesOnlyBasicColours() {
         DashboardOptions colored = new DashboardOptions(false, false, true, false, 500);
         scenario.silence("n3", "connection refused");
         TestScreen other = new TestScreen(colored, deeds, 120, 40).on(scenario.look());
@@ -317,7 +321,7 @@ class DashboardTest {
     }
 
     @Test
-    void asciiIsAllThereIs() {
+    void asciiModeDrawsOnlyAscii() {
         DashboardOptions ascii = new DashboardOptions(false, true, false, false, 500);
         for (int[] size : new int[][] {{80, 24}, {120, 40}, {200, 50}}) {
             TestScreen other = new TestScreen(ascii, deeds, size[0], size[1]);

@@ -10,7 +10,10 @@ import io.raftctl.dashboard.model.UiEvent;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Nothing is done that was not planned, seen and agreed to. */
+/**
+ * Tests the dashboard's action dialogs. An action may run only after its dry run (the plan) has
+ * succeeded and the operator has confirmed it.
+ */
 class DialogTest {
     private static final Action REMOVE = new Action.Remove("n3");
 
@@ -35,7 +38,7 @@ class DialogTest {
     }
 
     @Test
-    void aPlanIsAwaitedAndShownWithCancelFocused() {
+    void showsPlanWithCancelFocused() {
         screen.type("jT");
         assertThat(deeds.planned).containsExactly(new Action.Transfer("n2"));
         assertThat(screen.text())
@@ -49,7 +52,7 @@ class DialogTest {
     }
 
     @Test
-    void enterBeforeThePlanIsThereDoesNothingButCancel() {
+    void enterCancelsWhilePlanIsPending() {
         screen.type("jjR").type("n3").press(KeyType.Enter, KeyType.Enter);
         assertThat(screen.text()).doesNotContain("Cancel");
         screen.on(planned(REMOVE, 0, "free"));
@@ -58,7 +61,7 @@ class DialogTest {
     }
 
     @Test
-    void theDeedIsDoneOnceAndItsOutcomeTold() {
+    void repeatedEnterRunsActionOnce() {
         Action transfer = new Action.Transfer("n2");
         screen.type("jT").on(planned(transfer, 0, "n2 would lead"));
         screen.press(KeyType.Tab, KeyType.Enter, KeyType.Enter);
@@ -66,7 +69,7 @@ class DialogTest {
     }
 
     @Test
-    void theOutcomeIsShownInWords() {
+    void showsOutcomeWithExitCode() {
         Action transfer = new Action.Transfer("n2");
         for (int[] exit : new int[][] {{0}, {6}, {10}, {11}, {77}}) {
             screen.type("gjT").on(planned(transfer, 0)).press(KeyType.ArrowRight, KeyType.Enter);
@@ -80,7 +83,7 @@ class DialogTest {
     }
 
     @Test
-    void aClosedDialogTellsTheOutcomeBelow() {
+    void showsOutcomeOnBottomLineAfterDialogCloses() {
         Action transfer = new Action.Transfer("n2");
         screen.type("jT").on(planned(transfer, 0)).press(KeyType.ArrowRight, KeyType.Enter);
         screen.press(KeyType.Escape);
@@ -95,7 +98,7 @@ class DialogTest {
     }
 
     @Test
-    void aChoicePlansAnew() {
+    void changingChoiceRequestsNewPlan() {
         screen.type("jT").press(KeyType.ReverseTab).type(" ");
         assertThat(deeds.planned)
                 .containsExactly(new Action.Transfer("n2"), new Action.Transfer(null));
@@ -108,14 +111,14 @@ class DialogTest {
     }
 
     @Test
-    void theLeaderIsNoTarget() {
+    void leaderIsNotOfferedAsTransferTarget() {
         screen.type("T");
         assertThat(deeds.planned).containsExactly(new Action.Transfer(null));
         assertThat(screen.text()).contains("To: (x) the one that suits best").doesNotContain("( )");
     }
 
     @Test
-    void aSnapshotIsOfTheSelectedNodeOrOfAll() {
+    void snapshotTargetsSelectedNodeOrAllNodes() {
         screen.type("jjS");
         assertThat(deeds.planned).containsExactly(new Action.TakeSnapshot("n3"));
         screen.press(KeyType.Escape).type("/nobody").press(KeyType.Enter).type("S");
@@ -123,7 +126,7 @@ class DialogTest {
     }
 
     @Test
-    void nothingIsRemovedWithoutItsTypedId() {
+    void removeRequiresTypedId() {
         screen.type("jjR").on(planned(REMOVE, 0, "free"));
         screen.press(KeyType.ArrowRight, KeyType.Enter);
         assertThat(screen.text()).contains("Type n3 to agree first.", "▸ Type n3");
@@ -138,7 +141,7 @@ class DialogTest {
     }
 
     @Test
-    void whatIsRefusedCannotBeDone() {
+    void refusedPlanBlocksAction() {
         screen.type("jjR").on(planned(REMOVE, 6, "2 needed"));
         assertThat(screen.text()).contains("refused by a safety check (6)", "2 needed");
         screen.type("n3").press(KeyType.Tab, KeyType.Tab, KeyType.Enter);
@@ -149,14 +152,14 @@ class DialogTest {
     }
 
     @Test
-    void nobodyIsRemovedWhereNobodyIsSelected() {
+    void removeRequiresSelectedMember() {
         screen.type("/nobody").press(KeyType.Enter).type("R");
         assertThat(bottom()).isEqualTo("No member is selected.");
         assertThat(deeds.planned).isEmpty();
     }
 
     @Test
-    void twoMembersOfOneIdAreToldApart() {
+    void distinguishesMembersWithSameIdByDisk() {
         PollFixture replaced = new PollFixture(3);
         replaced.change(
                 "n1",
@@ -168,7 +171,7 @@ class DialogTest {
     }
 
     @Test
-    void addAsksForWhatItNeeds() {
+    void addRequiresIdAndAddress() {
         screen.type("A");
         assertThat(screen.text()).contains("▸ Id:", "[ Plan ]");
         screen.press(KeyType.Enter, KeyType.Enter, KeyType.Tab, KeyType.Tab, KeyType.Enter);
@@ -185,7 +188,7 @@ class DialogTest {
     }
 
     @Test
-    void anotherIdNeedsAnotherPlan() {
+    void editingIdDiscardsPlan() {
         screen.type("An4").press(KeyType.Tab).type("h:7");
         screen.press(KeyType.Tab, KeyType.Tab, KeyType.Tab, KeyType.Enter);
         screen.on(planned(new Action.Add("n4", "h:7", false), 0, "4 members"));
@@ -196,7 +199,7 @@ class DialogTest {
     }
 
     @Test
-    void aLongPlanScrolls() {
+    void longPlanScrolls() {
         String[] lines = new String[40];
         for (int i = 0; i < lines.length; i++) {
             lines[i] = "line " + i + ".";
@@ -212,7 +215,7 @@ class DialogTest {
     }
 
     @Test
-    void readonlyAndReplayedPerformNothing() {
+    void readonlyAndReplayModesRunNoActions() {
         for (DashboardOptions manner : List.of(
                 new DashboardOptions(true, false, false, false, 500),
                 new DashboardOptions(false, false, false, true, 500))) {

@@ -5,7 +5,9 @@ import io.raftctl.dashboard.model.ActionRunner;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Keeps what was asked for. */
+/**
+ * An {@link ActionRunner} for dashboard tests. It records the requested actions and runs nothing.
+ */
 final class FakeActionRunner implements ActionRunner {
     final List<Action> planned = new ArrayList<>();
     final List<Action> performed = new ArrayList<>();

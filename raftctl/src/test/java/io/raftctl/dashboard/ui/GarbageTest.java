@@ -27,14 +27,17 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** Whatever comes in, every view is drawn at every size, and within its bounds. */
+/**
+ * Feeds malformed and extreme data to the dashboard, and draws every view at many sizes. Drawing
+ * must never throw or put a control character on the screen.
+ */
 class GarbageTest {
     private static final String NASTY = "\u001b[2J\u0007日本語\u0301\u202e\t\n\ud800\u0000😀\\";
     private static final int[] WIDTHS = {1, 2, 7, 59, 60, 79, 80, 120, 200};
     private static final int[] HEIGHTS = {1, 2, 5, 23, 24, 40, 50};
 
     @TestFactory
-    Stream<DynamicTest> nothingBreaksAScreen() {
+    Stream<DynamicTest> drawsMalformedDataAtAnySize() {
         Map<String, UiEvent> looks = new LinkedHashMap<>();
         looks.put("no nodes", look(view(List.of(), null)));
         looks.put("one", new PollFixture(1).look());
@@ -63,7 +66,7 @@ class GarbageTest {
         }
     }
 
-    /** Above a view: help, details and each dialog. */
+    /** Opens and draws the help, the details and each dialog over the current view. */
     private static void popups(Dashboard dashboard) {
         for (char key : "?\nTSAR".toCharArray()) {
             dashboard.on(new UiEvent.Resized(200, 50));

@@ -20,12 +20,12 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Screens as they were read and found good. */
+/** Compares dashboard screens with the expected screens (golden files) in the test resources. */
 class GoldenTest {
     private static final Path DIRECTORY =
             Sources.ROOT.resolve("raftctl/src/test/resources/io/raftctl/dashboard/ui");
 
-    /** Makes the files anew, to be read before they are kept. */
+    /** The command that regenerates the golden files. Review the changes before committing them. */
     private static final String COMMAND = "mvn -q -B -pl raftctl -am test -Dtest=GoldenTest"
             + " -Dsurefire.failIfNoSpecifiedTests=false -Dgolden.update=true";
 
@@ -40,24 +40,24 @@ class GoldenTest {
     private final Map<String, TestScreen> screens = new LinkedHashMap<>();
 
     @TestFactory
-    Stream<DynamicTest> screensAreAsTheyWere() {
+    Stream<DynamicTest> screensMatchGoldenFiles() {
         views();
-        troubles();
+        edgeCases();
         popups();
-        smallDeeds();
-        changesOfMembers();
+        transferAndSnapshotDialogs();
+        membershipDialogs();
         return screens.entrySet().stream()
                 .map(screen -> dynamicTest(
                         screen.getKey(), () -> check(screen.getKey(), screen.getValue())));
     }
 
     @Test
-    void nothingElseIsThere() throws IOException {
+    void everyGoldenFileIsUsed() throws IOException {
         views();
-        troubles();
+        edgeCases();
         popups();
-        smallDeeds();
-        changesOfMembers();
+        transferAndSnapshotDialogs();
+        membershipDialogs();
         try (Stream<Path> files = Files.list(DIRECTORY)) {
             assertThat(files.map(file -> file.getFileName().toString()))
                     .containsExactlyInAnyOrderElementsOf(
@@ -88,7 +88,7 @@ class GoldenTest {
         }
     }
 
-    /** A healthy cluster of three after forty looks. */
+    /** Feeds the screen 40 polls of a healthy three-node cluster under varying load. */
     private static TestScreen busy(TestScreen screen) {
         PollFixture scenario = new PollFixture(3).elect().logs();
         for (int i = 0; i < 40; i++) {
@@ -102,7 +102,7 @@ class GoldenTest {
         return screen;
     }
 
-    private void troubles() {
+    private void edgeCases() {
         screens.put("waiting", small(TestScreen.plain()));
         screens.put(
                 "too-small", new TestScreen(TestScreen.plain(), new FakeActionRunner(), 59, 14));
@@ -244,7 +244,7 @@ class GoldenTest {
                 small(TestScreen.plain()).on(forked(121).look()).type("4k").press(KeyType.Enter));
     }
 
-    private void smallDeeds() {
+    private void transferAndSnapshotDialogs() {
         Action transfer = new Action.Transfer("n2");
         Action snapshot = new Action.TakeSnapshot("n1");
         String plan = "n1 leads term 3; n2 would lead";
@@ -268,7 +268,7 @@ class GoldenTest {
                         .on(answer(snapshot, true, 0, List.of("n1: at index 120"))));
     }
 
-    private void changesOfMembers() {
+    private void membershipDialogs() {
         String refusal = "of the 2 voters that stay 1 is reachable, and 2 are needed";
         screens.put(
                 "remove",

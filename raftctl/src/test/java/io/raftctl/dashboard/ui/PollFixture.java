@@ -20,7 +20,10 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A made-up cluster of n1, n2, ..., and looks at it: n1 leads, until it is told otherwise. */
+/**
+ * Builds polls of an imaginary cluster for dashboard tests. The nodes are n1, n2 and so on, and n1
+ * is the initial leader.
+ */
 final class PollFixture {
     /** 12:03:04 on 2026-11-30, in UTC. */
     static final long NOON = 1_796_040_184_000L;
@@ -83,7 +86,7 @@ final class PollFixture {
         return Uuids.bytes(new UUID(0x1234_5678_0000_4000L + i, 0x9000_0000_0000_0000L + i));
     }
 
-    /** All follow the node, in that term. */
+    /** Makes all nodes follow this leader in this term. */
     PollFixture lead(String leader, long term) {
         statuses.forEach((node, status) -> status.clearPeers()
                 .setRole(node.equals(leader) ? "leader" : "follower")
@@ -116,7 +119,7 @@ final class PollFixture {
         return this;
     }
 
-    /** From now on the node does not answer, and the leader does not hear from it. */
+    /** Makes the node unreachable, both for the dashboard and for its peers. */
     PollFixture silence(String node, String error) {
         silent.put(node, error);
         for (Status.Builder status : statuses.values()) {
@@ -150,7 +153,7 @@ final class PollFixture {
         return this;
     }
 
-    /** {@code pairs}: names of fields and their values. */
+    /** Adds a journal event. {@code pairs} alternates field names and values. */
     PollFixture tell(String node, String type, long term, @Nullable Object... pairs) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         for (int i = 0; i < pairs.length; i += 2) {
@@ -182,7 +185,9 @@ final class PollFixture {
         return this;
     }
 
-    /** n1 falls silent in term 2, and n3 and then n1 stand; events end with n1 leading term 3. */
+    /**
+     * Adds an election: n2 leads term 2 and falls silent, n3 and n1 campaign, and n1 wins term 3.
+     */
     PollFixture elect() {
         tell("n2", "config_changed", 1, "voters", List.of("n1", "n2", "n3"));
         tell(
@@ -219,7 +224,7 @@ final class PollFixture {
         return this;
     }
 
-    /** A log that goes up to an index, in terms 2 and, from 110 on, 3. */
+    /** Sets a node's log tail. Entries before index 110 have term 2, and the rest have term 3. */
     PollFixture log(String node, long first, long last, long commit) {
         List<LogTail.Line> lines = new ArrayList<>();
         for (long i = first; i <= last; i++) {
@@ -241,7 +246,9 @@ final class PollFixture {
                 crc);
     }
 
-    /** The log has entries of its own in that term from that index on. */
+    /**
+     * Replaces a node's entries from index {@code from} on with conflicting entries of this term.
+     */
     PollFixture fork(String node, long from, long term) {
         LogTail tail = Objects.requireNonNull(logs.get(node));
         List<LogTail.Line> lines = new ArrayList<>();
@@ -269,7 +276,7 @@ final class PollFixture {
         return sightings;
     }
 
-    /** A look at it as it is, with the events since the look before. */
+    /** Returns a poll of the current state, with the events added since the previous poll. */
     UiEvent.Looked look() {
         List<NodeEvent> news = List.copyOf(events);
         events.clear();

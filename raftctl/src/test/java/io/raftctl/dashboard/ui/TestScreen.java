@@ -10,7 +10,7 @@ import io.raftctl.dashboard.model.UiEvent;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A dashboard on a screen of some size, and somebody at its keys. */
+/** Runs a dashboard on an in-memory screen, so that tests can press keys and read what it draws. */
 final class TestScreen {
     private final Dashboard dashboard;
     private final int columns;
@@ -32,7 +32,7 @@ final class TestScreen {
         return this;
     }
 
-    /** Each character is a key. */
+    /** Presses one key for each character. */
     TestScreen type(String text) {
         text.chars().forEach(c -> press(new KeyStroke((char) c, false, false)));
         return this;
@@ -60,7 +60,7 @@ final class TestScreen {
         return image;
     }
 
-    /** What is drawn, a line a row, without blanks at the ends. */
+    /** Draws the screen and returns its rows without trailing spaces. */
     List<String> lines() {
         BasicTextImage image = image();
         List<String> lines = new ArrayList<>();
@@ -80,7 +80,7 @@ final class TestScreen {
         return String.join("\n", lines()) + "\n";
     }
 
-    /** The characters that are drawn in some way. */
+    /** Draws the screen and returns every cell, including its style. */
     List<TextCharacter> characters() {
         BasicTextImage image = image();
         List<TextCharacter> all = new ArrayList<>();

@@ -12,14 +12,20 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Each change of leadership is explained by what journals hold, and by nothing else. */
+/**
+ * Tests the cause and the sentence that {@link ElectionHistory} derives for each kind of leader
+ * change, from complete and from partial journals.
+ */
 class ElectionHistoryTest {
     private static LeaderChange last(List<NodeEvent> events) {
         List<LeaderChange> changes = ElectionHistory.of(events);
         return changes.get(changes.size() - 1);
     }
 
-    /** n2 wins term 2, n1 having been silent, and n3 having the newer log. */
+    /**
+     * Builds journals in which n1 falls silent and n2 wins term 2. n3 refuses because its log is
+     * newer.
+     */
     private static JournalFixture killed() {
         return new JournalFixture()
                 .firstTerm()
@@ -34,7 +40,7 @@ class ElectionHistoryTest {
     }
 
     @Test
-    void aSilentLeader() {
+    void explainsSilentLeader() {
         LeaderChange change = last(killed().all());
         assertThat(change.sentence())
                 .isEqualTo(
@@ -48,9 +54,9 @@ class ElectionHistoryTest {
         assertThat(change.leader()).isEqualTo("n2");
     }
 
-    /** Timeouts that repeat are not all in the journal. */
+    /** The journal omits repeated timeouts, so the vote request has the more accurate duration. */
     @Test
-    void whatTheWinnerSaysWhenItStandsCounts() {
+    void takesSilenceDurationFromVoteRequest() {
         JournalFixture story = new JournalFixture()
                 .firstTerm()
                 .silence("n2", 1, "n1", 1400)
@@ -71,7 +77,7 @@ class ElectionHistoryTest {
     }
 
     @Test
-    void theFirstElection() {
+    void explainsFirstElection() {
         LeaderChange change = last(new JournalFixture().firstTerm().all());
         assertThat(change.sentence())
                 .isEqualTo(
@@ -81,14 +87,14 @@ class ElectionHistoryTest {
     }
 
     @Test
-    void aLeaderThatWasKilledAndStartedAgainLater() {
+    void mentionsLaterRestartOfKilledLeader() {
         JournalFixture story = killed().pause(9000).tell("n1", "started", 1).follows("n1", "n2", 2);
         assertThat(last(story.all()).sentence())
                 .contains("after n1 was silent for 1.4 s (it was started again later)");
     }
 
     @Test
-    void aLeaderThatWasRestarted() {
+    void explainsLeaderRestart() {
         JournalFixture story = new JournalFixture()
                 .firstTerm()
                 .tell("n1", "started", 1)
@@ -100,9 +106,9 @@ class ElectionHistoryTest {
         assertThat(change.sentence()).contains("after n1 was restarted, silent for 1.1 s");
     }
 
-    /** It was not there when the others voted, and its journal is the only one. */
+    /** n1 was down during the election, and only its journal is available. */
     @Test
-    void aLeaderThatWasRestartedAndAloneTells() {
+    void explainsRestartFromFormerLeadersJournalAlone() {
         JournalFixture story = killed().tell("n1", "started", 1).follows("n1", "n2", 2);
         LeaderChange change = last(story.of("n1"));
         assertThat(change.cause()).isEqualTo(Cause.RESTART);
@@ -111,7 +117,7 @@ class ElectionHistoryTest {
                         + " before, was restarted");
     }
 
-    /** What n1 finds in the log of a change that it was killed by. */
+    /** Adds the event in which n1 learns from the log about the election that it missed. */
     private static JournalFixture learned(
             JournalFixture until, boolean transfer, @Nullable Object... heard) {
         List<@Nullable Object> more = new ArrayList<>(Arrays.asList(heard));
@@ -121,7 +127,7 @@ class ElectionHistoryTest {
     }
 
     @Test
-    void theLogTellsAloneWhatItsNodeMissed() {
+    void explainsMissedElectionFromLogAlone() {
         JournalFixture story = killed().pause(700_000).tell("n1", "started", 1);
         learned(story, false, "heard", "n1", "silentMs", 1400);
         LeaderChange change = last(story.follows("n1", "n2", 2).of("n1"));
@@ -141,7 +147,7 @@ class ElectionHistoryTest {
     }
 
     @Test
-    void theLogTellsAloneOfATransferAndOfOneThatKnewNoLeader() {
+    void explainsTransferAndRestartFromLogAlone() {
         JournalFixture transfer = new JournalFixture().firstTerm();
         learned(transfer, true, "heard", "n1", "silentMs", 3);
         assertThat(last(transfer.of("n1")).cause()).isEqualTo(Cause.TRANSFER);
@@ -153,7 +159,7 @@ class ElectionHistoryTest {
     }
 
     @Test
-    void aLeaderWhoseProcessIsGone() {
+    void explainsExitedLeader() {
         JournalFixture story = new JournalFixture()
                 .firstTerm()
                 .tell(
@@ -194,14 +200,14 @@ class ElectionHistoryTest {
     }
 
     @Test
-    void whatTheWinnersJournalTellsComesBeforeTheLog() {
+    void prefersWinnersJournalToLog() {
         JournalFixture story =
                 killed().learns("n1", "n2", 2, 0, "refusals", List.of("n3 already_voted"));
         assertThat(last(story.all())).isEqualTo(last(killed().all()));
     }
 
     @Test
-    void aLeaderThatLostItsQuorumAndAloneTells() {
+    void quorumLossIsUncertainFromFormerLeadersJournalAlone() {
         JournalFixture story = killed().tell("n1", "quorum_lost", 1, "silent", List.of("n2", "n3"))
                 .tell("n1", "stepped_down", 1, "reason", "quorum_lost", "to", null)
                 .follows("n1", "n2", 2);
@@ -212,14 +218,14 @@ class ElectionHistoryTest {
     }
 
     @Test
-    void aLeaderThatHadStartedBeforeItLedTellsNothing() {
+    void startBeforeLeadershipIsNotARestart() {
         JournalFixture story =
                 new JournalFixture().tell("n1", "started", 0).firstTerm().follows("n1", "n2", 2);
         assertThat(last(story.of("n1")).cause()).isEqualTo(Cause.UNKNOWN);
     }
 
     @Test
-    void allWereRestarted() {
+    void explainsRestartOfAllNodes() {
         JournalFixture story = new JournalFixture().firstTerm();
         for (String node : List.of("n2", "n3")) {
             story.tell(node, "started", 1);
@@ -250,7 +256,7 @@ class ElectionHistoryTest {
     }
 
     @Test
-    void aTransfer() {
+    void explainsTransfer() {
         LeaderChange change = last(transferred().all());
         assertThat(change.cause()).isEqualTo(Cause.TRANSFER);
         assertThat(change.sentence())
@@ -259,21 +265,21 @@ class ElectionHistoryTest {
     }
 
     @Test
-    void aLeaderWithAFullDiskHandsOver() {
+    void explainsTransferCausedByFullDisk() {
         JournalFixture story = transferred(new JournalFixture().firstTerm(), true);
         assertThat(last(story.all()).sentence())
                 .endsWith("after n1, its disk full, handed over to it");
     }
 
     @Test
-    void aLeaderThatIsStoppedHandsOver() {
+    void explainsTransferCausedByShutdown() {
         LeaderChange change = last(transferred("stopping").all());
         assertThat(change.cause()).isEqualTo(Cause.LEADER_STOPPED);
         assertThat(change.sentence()).contains("after n1, being stopped, handed over to it");
     }
 
     @Test
-    void aTransferIsKnownByTheOldLeaderOrAVoterAlone() {
+    void recognizesTransferFromOldOrNewLeaderAlone() {
         assertThat(last(transferred().of("n1")).cause()).isEqualTo(Cause.TRANSFER);
         assertThat(last(transferred().of("n3")).cause()).isEqualTo(Cause.TRANSFER);
         assertThat(last(transferred().of("n2")).cause()).isEqualTo(Cause.UNKNOWN);
@@ -283,7 +289,7 @@ class ElectionHistoryTest {
     }
 
     @Test
-    void aTransferThatFailedIsNoCause() {
+    void ignoresFailedTransfer() {
         JournalFixture story = new JournalFixture()
                 .firstTerm()
                 .tell("n1", "transfer_started", 1, "target", "n2")
@@ -295,7 +301,7 @@ class ElectionHistoryTest {
     }
 
     @Test
-    void aLeaderThatLeftTheVoters() {
+    void explainsLeaderRemoval() {
         JournalFixture story = new JournalFixture()
                 .firstTerm()
                 .tell("n1", "stepped_down", 1, "reason", "removed", "to", "n2")
@@ -307,7 +313,10 @@ class ElectionHistoryTest {
                 .contains("after n1 had left the voters and asked it to take over");
     }
 
-    /** {@code resumed}: the old leader was stopped itself, and steps down when all is over. */
+    /**
+     * Builds journals in which n1 loses its quorum. If {@code resumed} is set, n1 was paused and
+     * steps down only after the election.
+     */
     private static JournalFixture withoutQuorum(boolean resumed) {
         JournalFixture story = new JournalFixture().firstTerm().pause(3000);
         if (!resumed) {
@@ -329,7 +338,7 @@ class ElectionHistoryTest {
     }
 
     @Test
-    void aLeaderThatLostItsQuorum() {
+    void explainsQuorumLoss() {
         LeaderChange change = last(withoutQuorum(false).all());
         assertThat(change.cause()).isEqualTo(Cause.QUORUM_LOST);
         assertThat(change.sentence())
@@ -338,7 +347,7 @@ class ElectionHistoryTest {
     }
 
     @Test
-    void aLeaderThatWasHaltedAndFindsThatOutLater() {
+    void pausedLeaderCountsAsSilent() {
         JournalFixture story = withoutQuorum(true);
         assertThat(last(story.all()).cause()).isEqualTo(Cause.LEADER_SILENT);
         assertThat(last(story.of("n1")).cause()).isEqualTo(Cause.UNKNOWN);
@@ -350,9 +359,9 @@ class ElectionHistoryTest {
         assertThat(byVoter.electionMs()).isNull();
     }
 
-    /** The request had waited for it; the others had decided long before. */
+    /** The paused leader answers the queued vote request long after the election was decided. */
     @Test
-    void aLeaderThatWasHaltedAndVotesLate() {
+    void lateVoteOfPausedLeaderDoesNotHideSilence() {
         JournalFixture story = new JournalFixture()
                 .firstTerm()
                 .stands("n2", 2, false)
@@ -367,7 +376,7 @@ class ElectionHistoryTest {
     }
 
     @Test
-    void splitVotes() {
+    void mentionsTermWithSplitVote() {
         JournalFixture story = new JournalFixture()
                 .firstTerm()
                 .silence("n2", 1, "n1", 1200)
@@ -392,7 +401,7 @@ class ElectionHistoryTest {
     }
 
     @Test
-    void termsOfWhichNothingIsKnown() {
+    void mentionsTermsWithoutEvents() {
         JournalFixture story = new JournalFixture()
                 .firstTerm()
                 .stands("n2", 3, false)
@@ -407,7 +416,7 @@ class ElectionHistoryTest {
     }
 
     @Test
-    void theFirstElectionMayTakeSeveralTerms() {
+    void firstElectionMayTakeSeveralTerms() {
         JournalFixture story = new JournalFixture()
                 .born()
                 .stands("n1", 1, false)
@@ -423,7 +432,7 @@ class ElectionHistoryTest {
     }
 
     @Test
-    void refusalsAreTold() {
+    void listsRefusalsWithReasons() {
         JournalFixture story = new JournalFixture()
                 .firstTerm()
                 .silence("n2", 1, "n1", 1200)
@@ -472,7 +481,7 @@ class ElectionHistoryTest {
     }
 
     @Test
-    void aClusterOfOne() {
+    void explainsSingleNodeElection() {
         JournalFixture story = new JournalFixture().stands("n1", 1, false).wins("n1", 1, 0, "n1");
         assertThat(last(story.all()).sentence())
                 .isEqualTo("n1 won term 1 in 0 ms with its own vote, in the first election of the"
@@ -480,7 +489,7 @@ class ElectionHistoryTest {
     }
 
     @Test
-    void nothingIsToldTwiceAndTheOrderOfReadingDoesNotMatter() {
+    void ignoresDuplicatesAndInputOrder() {
         List<NodeEvent> events = new ArrayList<>(killed().all());
         List<LeaderChange> told = ElectionHistory.of(events);
         assertThat(told).extracting(LeaderChange::term).containsExactly(1L, 2L);
@@ -491,9 +500,9 @@ class ElectionHistoryTest {
         }
     }
 
-    /** Whatever is missing, nothing breaks, and no leader is made up. */
+    /** Drops random events. The history must not fail or name a wrong leader. */
     @Test
-    void anyPartOfTheJournalsWillDo() {
+    void toleratesMissingEvents() {
         List<NodeEvent> events = new ArrayList<>(killed().all());
         events.addAll(withoutQuorum(true).all());
         for (int seed = 0; seed < 200; seed++) {
@@ -508,7 +517,7 @@ class ElectionHistoryTest {
     }
 
     @Test
-    void nobodyLed() {
+    void historyIsEmptyWithoutLeader() {
         assertThat(ElectionHistory.of(List.of())).isEmpty();
         assertThat(ElectionHistory.of(
                         new JournalFixture().stands("n1", 1, false).all()))

@@ -8,9 +8,12 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** One order for the events of many nodes, by term, cause and time. */
+/**
+ * Tests that the events of several nodes are merged by term, then causality, then time. Also covers
+ * the reordering of live events and the event summaries.
+ */
 class EventOrderTest {
-    private static List<String> told(List<NodeEvent> events) {
+    private static List<String> labels(List<NodeEvent> events) {
         return events.stream().map(e -> e.node() + " " + e.type()).toList();
     }
 
@@ -28,15 +31,15 @@ class EventOrderTest {
                 .follows("n2", "n1", 2);
     }
 
-    /** Whether the voter's clock is an hour behind or ahead. */
+    /** The voter's clock is first an hour slow, then an hour fast. */
     @Test
-    void causesComeBeforeTheirEffectsWhateverTheClocksSay() {
-        List<String> expected = told(election(0).all());
+    void causesPrecedeEffectsDespiteClockSkew() {
+        List<String> expected = labels(election(0).all());
         for (long skew : new long[] {-3_600_000, 3_600_000}) {
             List<NodeEvent> events = new ArrayList<>(election(skew).all());
             for (int seed = 0; seed < 20; seed++) {
                 Collections.shuffle(events, new Random(seed));
-                List<String> ordered = told(EventOrder.ordered(events));
+                List<String> ordered = labels(EventOrder.ordered(events));
                 assertThat(ordered.subList(0, 8)).isEqualTo(expected.subList(0, 8));
                 assertThat(ordered).containsExactlyInAnyOrderElementsOf(expected);
             }
@@ -44,7 +47,7 @@ class EventOrderTest {
     }
 
     @Test
-    void termsComeBeforeTime() {
+    void ordersByTermBeforeTime() {
         JournalFixture story = new JournalFixture()
                 .skew("n2", -500_000)
                 .tell("n1", "snapshot_taken", 3)
@@ -56,18 +59,18 @@ class EventOrderTest {
     }
 
     @Test
-    void whatIsIndependentIsOrderedByTime() {
+    void ordersIndependentEventsByTime() {
         JournalFixture story = new JournalFixture()
                 .tell("n2", "started", 1)
                 .tell("n1", "started", 1)
                 .tell("n3", "started", 1);
-        assertThat(told(EventOrder.ordered(story.all())))
+        assertThat(labels(EventOrder.ordered(story.all())))
                 .containsExactly("n2 started", "n1 started", "n3 started");
     }
 
-    /** Events that were dropped may leave what looks like an effect before its cause. */
+    /** Dropped events can make an effect appear to precede its cause. */
     @Test
-    void circlesOfCausesAreBroken() {
+    void breaksCausalCycles() {
         List<NodeEvent> all = new JournalFixture()
                 .tell("n1", "vote", 2, "candidate", "n1", "voter", "n2")
                 .tell("n1", "vote_requested", 2, "candidate", "n1")
@@ -77,10 +80,10 @@ class EventOrderTest {
     }
 
     @Test
-    void aLookIsToldWithTheNextOneInOrder() {
+    void reorderBufferDelaysEventsByOnePoll() {
         List<NodeEvent> all = election(0).all();
         ReorderBuffer arrivals = new ReorderBuffer();
-        // The candidate was asked before the voter, and so tells less of the same moments.
+        // The nodes are polled at different moments, so event 3 arrives before its cause, event 2.
         assertThat(arrivals.next(all.subList(0, 2))).isEmpty();
         assertThat(arrivals.next(List.of(all.get(3)))).isEqualTo(all.subList(0, 2));
         assertThat(arrivals.next(List.of(all.get(2)))).isEqualTo(all.subList(2, 4));
@@ -90,7 +93,7 @@ class EventOrderTest {
     }
 
     @Test
-    void wordsForEveryType() {
+    void everyEventTypeHasSummary() {
         JournalFixture story = new JournalFixture();
         EventTypes.ELECTIONS.forEach(type -> story.tell("n1", type, 1));
         EventTypes.OTHERS.forEach(type -> story.tell("n1", type, 1, "file", "a", "from", 3));

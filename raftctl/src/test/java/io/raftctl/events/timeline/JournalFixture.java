@@ -9,7 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Journals of some nodes, as nodes would have written them. Time goes on by a ms with each event.
+ * Builds the event journals of several nodes for tests. The clock advances by 1 ms with each event.
  */
 final class JournalFixture {
     private final List<NodeEvent> all = new ArrayList<>();
@@ -17,7 +17,7 @@ final class JournalFixture {
     private final Map<String, Long> skews = new HashMap<>();
     private long now = 1_000_000;
 
-    /** From now on the node's clock is so many ms ahead. */
+    /** Sets the node's clock ahead by {@code ms} for all later events. */
     JournalFixture skew(String node, long ms) {
         skews.put(node, ms);
         return this;
@@ -28,7 +28,7 @@ final class JournalFixture {
         return this;
     }
 
-    /** {@code pairs}: names of fields and their values. */
+    /** Adds an event. {@code pairs} alternates field names and values. */
     JournalFixture tell(String node, String type, long term, @Nullable Object... pairs) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         for (int i = 0; i < pairs.length; i += 2) {
@@ -51,7 +51,9 @@ final class JournalFixture {
         return tell(node, "vote_requested", term, "candidate", node, "transfer", transfer);
     }
 
-    /** A vote as its voter and the candidate tell of it; {@code reason} null: granted. */
+    /**
+     * Records a vote in the voter's and the candidate's journals. A null reason grants the vote.
+     */
     JournalFixture vote(String voter, String candidate, long term, @Nullable String reason) {
         cast(voter, candidate, term, reason, null, 0, false);
         return tell(
@@ -68,7 +70,10 @@ final class JournalFixture {
                 reason);
     }
 
-    /** By the voter's word only; it heard {@code leader} so long ago. */
+    /**
+     * Records a vote in the voter's journal only. The voter last heard from {@code leader}
+     * {@code silentMs} ago.
+     */
     JournalFixture cast(
             String voter,
             String candidate,
@@ -110,7 +115,9 @@ final class JournalFixture {
                 ms);
     }
 
-    /** By the log, which tells what the leader knew when it won, so many ms ago. */
+    /**
+     * Records that a node learned from the log about an election that took place {@code agoMs} ago.
+     */
     JournalFixture learns(
             String node, String leader, long term, long agoMs, @Nullable Object... more) {
         List<@Nullable Object> fields = new ArrayList<>(Arrays.asList(
@@ -130,7 +137,7 @@ final class JournalFixture {
         return tell(node, "leader_changed", term, "leader", leader);
     }
 
-    /** A cluster of n1, n2 and n3 is born. */
+    /** Records the bootstrap of a cluster of n1, n2 and n3. */
     JournalFixture born() {
         for (String node : List.of("n1", "n2", "n3")) {
             tell(node, "config_changed", 0, "voters", List.of("n1", "n2", "n3"));
@@ -138,7 +145,7 @@ final class JournalFixture {
         return this;
     }
 
-    /** n1 wins term 1, and all know of it. */
+    /** Records that n1 wins term 1 and that all nodes follow it. */
     JournalFixture firstTerm() {
         born().silence("n1", 0, null, 1200);
         return stands("n1", 1, false)
@@ -153,7 +160,7 @@ final class JournalFixture {
         return all;
     }
 
-    /** Only the journals of these. */
+    /** Returns the events of the given nodes only. */
     List<NodeEvent> of(String... nodes) {
         return all.stream().filter(e -> List.of(nodes).contains(e.node())).toList();
     }
