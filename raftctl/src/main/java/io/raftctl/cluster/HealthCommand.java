@@ -67,8 +67,8 @@ public final class HealthCommand implements Verb, Callable<Integer> {
             throw Failure.usage("--max-lag " + maxLag + " < 0");
         }
         Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
-        try (ClusterProbe lookout = new ClusterProbe(globals, timeout)) {
-            ClusterView view = local ? node(lookout) : cluster(lookout, timeout);
+        try (ClusterProbe probe = new ClusterProbe(globals, timeout)) {
+            ClusterView view = local ? node(probe) : cluster(probe, timeout);
             if (nagios) {
                 globals.output().print(nagiosLine(view), json -> jsonFields(json, view));
                 return nagiosCode(view);
@@ -85,12 +85,12 @@ public final class HealthCommand implements Verb, Callable<Integer> {
         }
     }
 
-    private ClusterView node(ClusterProbe lookout) {
-        return ClusterView.ofNode(lookout.ask(globals.endpoints().get(0).toString()), maxLag);
+    private ClusterView node(ClusterProbe probe) {
+        return ClusterView.ofNode(probe.ask(globals.endpoints().get(0).toString()), maxLag);
     }
 
-    private ClusterView cluster(ClusterProbe lookout, Duration timeout) {
-        return lookout.checkService(lookout.look(maxLag, timeout), timeout);
+    private ClusterView cluster(ClusterProbe probe, Duration timeout) {
+        return probe.checkService(probe.look(maxLag, timeout), timeout);
     }
 
     private static ErrorCode code(ClusterView view) {

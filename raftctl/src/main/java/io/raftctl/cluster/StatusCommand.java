@@ -41,19 +41,18 @@ public final class StatusCommand implements Verb, Callable<Integer> {
     @Override
     public Integer call() {
         Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
-        try (ClusterProbe lookout = new ClusterProbe(globals, timeout)) {
+        try (ClusterProbe probe = new ClusterProbe(globals, timeout)) {
             if (watch) {
-                return watch(lookout, timeout);
+                return watch(probe, timeout);
             }
             globals.output()
                     .print(new StatusDocument(
-                            lookout.look(ClusterProbe.MAX_LAG, timeout),
-                            System.currentTimeMillis()));
+                            probe.look(ClusterProbe.MAX_LAG, timeout), System.currentTimeMillis()));
             return 0;
         }
     }
 
-    private int watch(ClusterProbe lookout, Duration timeout) {
+    private int watch(ClusterProbe probe, Duration timeout) {
         if (globals.format() == OutputFormat.JSON) {
             throw Failure.usage("an endless stream is no JSON document: use -o jsonl");
         }
@@ -62,7 +61,7 @@ public final class StatusCommand implements Verb, Callable<Integer> {
                 globals.console().isTerminal("STDOUT") && !globals.format().isJson();
         while (true) {
             StatusDocument status = new StatusDocument(
-                    lookout.tryLook(ClusterProbe.MAX_LAG, timeout), System.currentTimeMillis());
+                    probe.tryLook(ClusterProbe.MAX_LAG, timeout), System.currentTimeMillis());
             if (screen) {
                 output.write(CLEAR);
             }

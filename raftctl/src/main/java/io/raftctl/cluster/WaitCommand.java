@@ -77,13 +77,13 @@ public final class WaitCommand implements Verb, Callable<Integer> {
     private int await(List<WaitCondition> conditions, Duration timeout) {
         boolean service = conditions.stream().anyMatch(c -> c.text().equals(WaitCondition.HEALTHY));
         long deadline = System.nanoTime() + timeout.toNanos();
-        try (ClusterProbe lookout = new ClusterProbe(globals, timeout)) {
+        try (ClusterProbe probe = new ClusterProbe(globals, timeout)) {
             while (true) {
                 Duration pollTimeout = Duration.ofNanos(Math.max(
                         MIN_POLL_TIMEOUT.toNanos(),
                         Math.min(MAX_POLL_TIMEOUT.toNanos(), deadline - System.nanoTime())));
-                ClusterView seen = lookout.tryLook(ClusterProbe.MAX_LAG, pollTimeout);
-                ClusterView view = service ? lookout.checkService(seen, pollTimeout) : seen;
+                ClusterView seen = probe.tryLook(ClusterProbe.MAX_LAG, pollTimeout);
+                ClusterView view = service ? probe.checkService(seen, pollTimeout) : seen;
                 List<WaitCondition> missing = conditions.stream()
                         .filter(condition -> !condition.holds(view))
                         .toList();

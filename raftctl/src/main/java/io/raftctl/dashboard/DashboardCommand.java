@@ -131,69 +131,69 @@ public final class DashboardCommand implements Verb, Callable<Integer> {
         return new TerminalEnvironment(globals.console().environment());
     }
 
-    private DashboardRunner showing(boolean replayed, long refreshMs) {
-        DashboardOptions manner = new DashboardOptions(
+    private DashboardRunner runner(boolean replayed, long refreshMs) {
+        DashboardOptions options = new DashboardOptions(
                 readonly || replayed,
                 ascii || !terminal().isUtf8(),
                 globals.colors("STDOUT"),
                 replayed,
                 refreshMs);
-        return new DashboardRunner(globals, manner, view);
+        return new DashboardRunner(globals, options, view);
     }
 
     private int showCluster() {
         globals.endpoints();
-        DashboardRunner showing = showing(false, refresh.toMillis());
+        DashboardRunner runner = runner(false, refresh.toMillis());
         if (once) {
-            return still(showing);
+            return printOnce(runner);
         }
         if (record == null) {
-            return showing.live(new Poller(globals, refresh, null));
+            return runner.live(new Poller(globals, refresh, null));
         }
         try (RecordingWriter recorder = RecordingWriter.create(record, refresh)) {
-            int exit = showing.live(new Poller(globals, refresh, recorder));
-            if (recorder.trouble() != null) {
-                globals.say("raftctl: the recording ended early: " + recorder.trouble());
+            int exit = runner.live(new Poller(globals, refresh, recorder));
+            if (recorder.error() != null) {
+                globals.say("raftctl: the recording ended early: " + recorder.error());
             }
             return exit;
         }
     }
 
-    private int still(DashboardRunner showing) {
+    private int printOnce(DashboardRunner runner) {
         List<Poll> polls = new ArrayList<>();
-        try (DashboardProbe observer = new DashboardProbe(globals)) {
-            polls.add(observer.look(globals.timeout(Globals.REQUEST_TIMEOUT)));
+        try (DashboardProbe probe = new DashboardProbe(globals)) {
+            polls.add(probe.poll(globals.timeout(Globals.REQUEST_TIMEOUT)));
             boolean answered = polls.get(0).cluster().isAnswered();
             if (answered) {
                 globals.pause(ONCE_INTERVAL);
-                polls.add(observer.look());
+                polls.add(probe.poll());
             }
-            showing.still(polls, terminal().columns(), terminal().rows());
+            runner.printOnce(polls, terminal().columns(), terminal().rows());
             return answered ? 0 : ErrorCode.UNREACHABLE.exit();
         }
     }
 
     private int showRecording(Path file) {
         try (RecordingReader recording = RecordingReader.open(file)) {
-            DashboardRunner showing = showing(true, recording.refreshMs());
+            DashboardRunner runner = runner(true, recording.refreshMs());
             int exit = 0;
             if (once) {
-                printLastScreen(recording, showing);
+                printLastScreen(recording, runner);
             } else {
-                exit = showing.live(new RecordingPlayer(recording));
+                exit = runner.live(new RecordingPlayer(recording));
             }
-            if (recording.cut() != null) {
-                globals.say(recording.cut());
+            if (recording.truncation() != null) {
+                globals.say(recording.truncation());
             }
-            if (recording.flaw() != null) {
-                throw recording.flaw();
+            if (recording.error() != null) {
+                throw recording.error();
             }
             return exit;
         }
     }
 
     /** Prints the screen as it was at the end of the recording. */
-    private void printLastScreen(RecordingReader recording, DashboardRunner showing) {
+    private void printLastScreen(RecordingReader recording, DashboardRunner runner) {
         Deque<Poll> polls = new ArrayDeque<>();
         for (Poll next = recording.next(); next != null; next = recording.next()) {
             polls.add(next);
@@ -201,6 +201,6 @@ public final class DashboardCommand implements Verb, Callable<Integer> {
                 polls.remove();
             }
         }
-        showing.still(List.copyOf(polls), terminal().columns(), terminal().rows());
+        runner.printOnce(List.copyOf(polls), terminal().columns(), terminal().rows());
     }
 }

@@ -25,26 +25,26 @@ import java.util.concurrent.TimeUnit;
  */
 final class DashboardProbe implements Closeable {
     /** How long to wait for a node's answer. */
-    private static final Duration PATIENCE = Duration.ofMillis(500);
+    private static final Duration TIMEOUT = Duration.ofMillis(500);
 
-    private final ClusterProbe lookout;
+    private final ClusterProbe probe;
     private final JournalTail journals;
     private final LogTailReader tails;
 
     DashboardProbe(Globals globals) {
-        lookout = new ClusterProbe(globals, PATIENCE);
-        journals = new JournalTail(lookout.client(), PATIENCE);
-        tails = new LogTailReader(lookout, PATIENCE);
+        probe = new ClusterProbe(globals, TIMEOUT);
+        journals = new JournalTail(probe.client(), TIMEOUT);
+        tails = new LogTailReader(probe, TIMEOUT);
     }
 
     /** Polls once. Fails if the thread is interrupted. */
-    Poll look() {
-        return look(PATIENCE);
+    Poll poll() {
+        return poll(TIMEOUT);
     }
 
     /** Polls once, with a custom timeout for the status requests. */
-    Poll look(Duration patience) {
-        List<Sighting> sightings = lookout.sight(patience);
+    Poll poll(Duration timeout) {
+        List<Sighting> sightings = probe.sight(timeout);
         long timeMs = System.currentTimeMillis();
         ClusterView view = ClusterView.of(sightings, ClusterProbe.MAX_LAG);
         List<String> answering = view.nodes().stream()
@@ -55,7 +55,7 @@ final class DashboardProbe implements Closeable {
         String readError = null;
         if (view.leaderNode() != null) {
             long begin = System.nanoTime();
-            Outcome outcome = lookout.read(PATIENCE);
+            Outcome outcome = probe.read(TIMEOUT);
             readUs = outcome.ok() ? TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - begin) : null;
             readError = outcome.ok() ? null : outcome.message();
         }
@@ -66,6 +66,6 @@ final class DashboardProbe implements Closeable {
 
     @Override
     public void close() {
-        lookout.close();
+        probe.close();
     }
 }

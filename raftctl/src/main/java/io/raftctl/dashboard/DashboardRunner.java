@@ -23,32 +23,32 @@ final class DashboardRunner {
     private static final long TICK_MS = 1000;
 
     private final Globals globals;
-    private final DashboardOptions manner;
+    private final DashboardOptions options;
     private final int view;
 
     /** Creates a runner that starts on view number {@code view}, counting from 1. */
-    DashboardRunner(Globals globals, DashboardOptions manner, int view) {
+    DashboardRunner(Globals globals, DashboardOptions options, int view) {
         this.globals = globals;
-        this.manner = manner;
+        this.options = options;
         this.view = view;
     }
 
     /** Runs the dashboard on the terminal until the operator quits, and returns the exit code. */
     int live(PollSource source) {
         Console console = globals.console();
-        UiEventQueue occasions = new UiEventQueue();
-        try (VerbActionRunner deeds = new VerbActionRunner(globals, occasions, ACTION_TIMEOUT);
-                PollSource looks = source;
-                DashboardTerminal stage =
-                        DashboardTerminal.open(console.in(), console.out(), occasions)) {
-            Dashboard dashboard = dashboard(manner.readonly() ? new NoActions() : deeds);
-            looks.start(occasions);
-            DashboardTerminal.End end =
-                    stage.play(dashboard, looks::nowMs, Math.min(TICK_MS, manner.refreshMs()));
+        UiEventQueue queue = new UiEventQueue();
+        try (VerbActionRunner actions = new VerbActionRunner(globals, queue, ACTION_TIMEOUT);
+                PollSource polls = source;
+                DashboardTerminal terminal =
+                        DashboardTerminal.open(console.in(), console.out(), queue)) {
+            Dashboard dashboard = dashboard(options.readonly() ? new NoActions() : actions);
+            polls.start(queue);
+            DashboardTerminal.ExitReason end =
+                    terminal.run(dashboard, polls::nowMs, Math.min(TICK_MS, options.refreshMs()));
             return switch (end) {
-                case LEFT -> 0;
+                case QUIT -> 0;
                 case INTERRUPTED -> ErrorCode.INTERRUPTED.exit();
-                case CUT_OFF -> throw new Failure(ErrorCode.FAILED, "the terminal is gone");
+                case DISCONNECTED -> throw new Failure(ErrorCode.FAILED, "the terminal is gone");
             };
         } catch (IOException e) {
             throw new Failure(ErrorCode.FAILED, "can't use the terminal: " + e.getMessage());
@@ -59,15 +59,15 @@ final class DashboardRunner {
     }
 
     /** Applies the polls and prints the resulting screen to standard output. */
-    void still(List<Poll> polls, int columns, int rows) {
+    void printOnce(List<Poll> polls, int columns, int rows) {
         Dashboard dashboard = dashboard(new NoActions());
-        polls.forEach(each -> dashboard.on(new UiEvent.Looked(each)));
-        globals.output().write(TextRenderer.of(dashboard, columns, rows, manner.color()));
+        polls.forEach(each -> dashboard.on(new UiEvent.Polled(each)));
+        globals.output().write(TextRenderer.of(dashboard, columns, rows, options.color()));
         globals.output().flush();
     }
 
-    private Dashboard dashboard(ActionRunner deeds) {
-        Dashboard dashboard = new Dashboard(manner, deeds);
+    private Dashboard dashboard(ActionRunner actions) {
+        Dashboard dashboard = new Dashboard(options, actions);
         dashboard.show(view - 1);
         return dashboard;
     }
@@ -75,13 +75,13 @@ final class DashboardRunner {
     /** The runner for a read-only dashboard, where requesting an action is a bug. */
     private record NoActions() implements ActionRunner {
         @Override
-        public void plan(Action deed) {
-            throw new IllegalStateException("asked for " + deed + ", though nothing may be done");
+        public void plan(Action action) {
+            throw new IllegalStateException("asked for " + action + ", though nothing may be done");
         }
 
         @Override
-        public void perform(Action deed) {
-            plan(deed);
+        public void perform(Action action) {
+            plan(action);
         }
     }
 }

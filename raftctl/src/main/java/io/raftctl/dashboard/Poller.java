@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * Polling continues when nodes fail.
  */
 final class Poller extends PollSource {
-
     private final Globals globals;
     private final Duration refresh;
     private final @Nullable RecordingWriter recorder;
@@ -34,14 +33,14 @@ final class Poller extends PollSource {
 
     @Override
     void produce(UiEventQueue queue) throws InterruptedException {
-        try (DashboardProbe observer = new DashboardProbe(globals)) {
+        try (DashboardProbe probe = new DashboardProbe(globals)) {
             long next = System.nanoTime();
             do {
-                Poll poll = observer.look();
+                Poll poll = probe.poll();
                 if (recorder != null) {
                     recorder.add(poll);
                 }
-                queue.put(new UiEvent.Looked(poll));
+                queue.put(new UiEvent.Polled(poll));
                 next = Math.max(next + refresh.toNanos(), System.nanoTime());
             } while (!awaitClose(next - System.nanoTime(), TimeUnit.NANOSECONDS));
         }

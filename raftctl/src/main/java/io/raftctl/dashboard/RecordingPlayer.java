@@ -39,7 +39,7 @@ final class RecordingPlayer extends PollSource {
                 return;
             }
             offsetMs = poll.timeMs() - clockMs();
-            queue.put(new UiEvent.Looked(poll));
+            queue.put(new UiEvent.Polled(poll));
             poll = recording.next();
         }
         queue.put(new UiEvent.Ended());

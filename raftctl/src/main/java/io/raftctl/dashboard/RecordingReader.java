@@ -34,7 +34,7 @@ final class RecordingReader implements Closeable {
     private final RecordingCodec codec = new RecordingCodec();
     private long refreshMs;
     private long number;
-    private @Nullable Failure flaw;
+    private @Nullable Failure error;
     private @Nullable String truncation;
 
     private RecordingReader(String name, InputStream in) {
@@ -98,12 +98,12 @@ final class RecordingReader implements Closeable {
     @Nullable
     Poll next() {
         try {
-            String line = flaw == null ? line() : null;
+            String line = error == null ? line() : null;
             return line == null ? null : codec.read(line);
         } catch (IOException e) {
-            flaw = new Failure(ErrorCode.FAILED, "can't read " + name + ": " + e.getMessage());
+            error = new Failure(ErrorCode.FAILED, "can't read " + name + ": " + e.getMessage());
         } catch (IllegalArgumentException e) {
-            flaw = new Failure(
+            error = new Failure(
                     ErrorCode.CORRUPT, name + ":" + number + ": no look: " + e.getMessage());
         }
         return null;
@@ -111,8 +111,8 @@ final class RecordingReader implements Closeable {
 
     /** Returns the I/O error or corruption that stopped reading, or null if there was none. */
     @Nullable
-    Failure flaw() {
-        return flaw;
+    Failure error() {
+        return error;
     }
 
     /** Returns a warning if reading has reached an incomplete last line, otherwise null. */
@@ -144,7 +144,7 @@ final class RecordingReader implements Closeable {
         try {
             in.close();
         } catch (IOException e) {
-            flaw = new Failure(ErrorCode.FAILED, "can't read " + name + ": " + e.getMessage());
+            error = new Failure(ErrorCode.FAILED, "can't read " + name + ": " + e.getMessage());
         }
     }
 }

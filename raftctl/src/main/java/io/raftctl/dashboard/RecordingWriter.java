@@ -38,7 +38,7 @@ final class RecordingWriter implements Closeable {
     /** The file offset after the last complete line. */
     private long length;
 
-    private volatile @Nullable String trouble;
+    private volatile @Nullable String error;
 
     /** Creates a writer for an empty file. */
     RecordingWriter(RandomAccessFile file) {
@@ -51,7 +51,7 @@ final class RecordingWriter implements Closeable {
             Path created = Files.createFile(file, PRIVATE);
             RecordingWriter recorder =
                     new RecordingWriter(new RandomAccessFile(created.toFile(), "rw"));
-            recorder.begin(refresh);
+            recorder.writeHeader(refresh);
             return recorder;
         } catch (FileAlreadyExistsException e) {
             throw new Failure(ErrorCode.REFUSED, file + " exists");
@@ -63,7 +63,7 @@ final class RecordingWriter implements Closeable {
         }
     }
 
-    void begin(Duration refresh) throws IOException {
+    void writeHeader(Duration refresh) throws IOException {
         append(Json.object(json -> json.put("recording", RecordingReader.KIND)
                 .put("format", RecordingReader.FORMAT)
                 .put("version", VersionCommand.current())
@@ -72,13 +72,13 @@ final class RecordingWriter implements Closeable {
 
     /** Appends a poll. Does nothing after a write error. */
     void add(Poll poll) {
-        if (trouble != null) {
+        if (error != null) {
             return;
         }
         try {
             append(codec.write(poll));
         } catch (IOException e) {
-            trouble = e.getMessage() + dropPartialLine();
+            error = e.getMessage() + dropPartialLine();
         }
     }
 
@@ -99,8 +99,8 @@ final class RecordingWriter implements Closeable {
 
     /** Returns the error that stopped the recording early, or null if there was none. */
     @Nullable
-    String trouble() {
-        return trouble;
+    String error() {
+        return error;
     }
 
     @Override
@@ -108,7 +108,7 @@ final class RecordingWriter implements Closeable {
         try {
             file.close();
         } catch (IOException e) {
-            trouble = String.valueOf(e.getMessage());
+            error = String.valueOf(e.getMessage());
         }
     }
 }

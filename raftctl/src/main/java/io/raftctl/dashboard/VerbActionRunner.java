@@ -36,7 +36,7 @@ final class VerbActionRunner implements ActionRunner, Closeable {
 
     private final Globals globals;
     private final UiEventQueue answers;
-    private final Duration patience;
+    private final Duration timeout;
     private final ThreadPoolExecutor executor = new ThreadPoolExecutor(
             1,
             1,
@@ -46,34 +46,34 @@ final class VerbActionRunner implements ActionRunner, Closeable {
             VerbActionRunner::thread);
 
     /** Creates a runner that gives each command {@code timeout} to finish. */
-    VerbActionRunner(Globals globals, UiEventQueue answers, Duration patience) {
+    VerbActionRunner(Globals globals, UiEventQueue answers, Duration timeout) {
         this.globals = globals;
         this.answers = answers;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     private static Thread thread(Runnable work) {
-        Thread thread = new Thread(work, "deeds");
+        Thread thread = new Thread(work, "actions");
         thread.setDaemon(true);
         return thread;
     }
 
     @Override
-    public void plan(Action deed) {
-        submit(deed, true);
+    public void plan(Action action) {
+        submit(action, true);
     }
 
     @Override
-    public void perform(Action deed) {
-        submit(deed, false);
+    public void perform(Action action) {
+        submit(action, false);
     }
 
-    private void submit(Action deed, boolean planned) {
+    private void submit(Action action, boolean planned) {
         try {
-            executor.execute(() -> run(deed, planned));
+            executor.execute(() -> run(action, planned));
         } catch (RejectedExecutionException e) {
             Answer busy = new Answer(
-                    deed,
+                    action,
                     planned,
                     ErrorCode.BUSY.exit(),
                     List.of("too much is waiting to be done already; nothing changed"));
@@ -81,19 +81,19 @@ final class VerbActionRunner implements ActionRunner, Closeable {
         }
     }
 
-    private void run(Action deed, boolean planned) {
+    private void run(Action action, boolean planned) {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
-        String[] words = words(deed, planned).toArray(String[]::new);
+        String[] words = words(action, planned).toArray(String[]::new);
         VerbThread verb = new VerbThread(() -> run(output, words));
         verb.start();
         try {
-            verb.join(patience.toMillis());
+            verb.join(timeout.toMillis());
             if (verb.isAlive()) {
                 verb.interrupt();
                 verb.join(EXIT_TIMEOUT.toMillis());
             }
             int exit = verb.isAlive() ? ErrorCode.UNKNOWN_OUTCOME.exit() : verb.exit();
-            answers.put(new UiEvent.Answered(new Answer(deed, planned, exit, lines(output))));
+            answers.put(new UiEvent.Answered(new Answer(action, planned, exit, lines(output))));
         } catch (InterruptedException leaving) {
             abort(verb, output);
         }
@@ -126,24 +126,24 @@ final class VerbActionRunner implements ActionRunner, Closeable {
     }
 
     /** Returns the raftctl arguments for an action. */
-    static List<String> words(Action deed, boolean planned) {
+    static List<String> words(Action action, boolean planned) {
         List<String> words = new ArrayList<>();
         List<String> names = new ArrayList<>();
-        if (deed instanceof Action.Transfer transfer) {
+        if (action instanceof Action.TransferLeadership transfer) {
             words.addAll(List.of("leader", "transfer"));
             if (transfer.target() != null) {
                 names.add(transfer.target());
             }
-        } else if (deed instanceof Action.TakeSnapshot take) {
+        } else if (action instanceof Action.TakeSnapshot take) {
             words.addAll(List.of("snapshot", "take"));
             words.addAll(take.node() == null ? List.of("--all") : List.of("--node", take.node()));
-        } else if (deed instanceof Action.Add add) {
+        } else if (action instanceof Action.Add add) {
             words.addAll(List.of("member", "add"));
             names.addAll(List.of(add.id(), add.address()));
             if (add.learner()) {
                 words.add("--learner");
             }
-        } else if (deed instanceof Action.Remove remove) {
+        } else if (action instanceof Action.Remove remove) {
             words.addAll(List.of("member", "remove"));
             names.add(remove.id());
         }

@@ -36,16 +36,16 @@ public record CollectedEvents(
     }
 
     /** Reads the journals of all nodes that answer within the timeout. */
-    public static CollectedEvents of(Globals globals, Duration patience) {
-        try (RemoteJournals journals = new RemoteJournals(globals, patience, patience)) {
-            Journals.Look look = journals.next();
+    public static CollectedEvents of(Globals globals, Duration timeout) {
+        try (RemoteJournals journals = new RemoteJournals(globals, timeout, timeout)) {
+            Journals.Batch batch = journals.next();
             Map<String, List<String>> flaws = new TreeMap<>();
-            for (String flaw : look.flaws()) {
+            for (String flaw : batch.flaws()) {
                 String[] parts = flaw.split(": ", 2);
                 flaws.computeIfAbsent(parts[0], node -> new ArrayList<>())
                         .add(parts[parts.length - 1]);
             }
-            return new CollectedEvents(look.found(), look.unread(), flaws);
+            return new CollectedEvents(batch.found(), batch.unread(), flaws);
         }
     }
 }

@@ -28,7 +28,7 @@ final class ElectionsHistoryCommand implements Verb, Callable<Integer> {
 
     private final JournalSourceOptions source = new JournalSourceOptions();
 
-    private final TimeRangeOptions period = new TimeRangeOptions();
+    private final TimeRangeOptions timeRange = new TimeRangeOptions();
 
     ElectionsHistoryCommand(Globals globals) {
         this.globals = globals;
@@ -41,7 +41,7 @@ final class ElectionsHistoryCommand implements Verb, Callable<Integer> {
                 "It rests on the journals of all nodes that answer, or on those in --data-dir.",
                 "Journals that could not be read are named on standard error.");
         source.describe(syntax);
-        period.describe(syntax);
+        timeRange.describe(syntax);
         syntax.examples(
                 "raftctl elections history",
                 "raftctl elections history --since 1h -o jsonl",
@@ -50,7 +50,7 @@ final class ElectionsHistoryCommand implements Verb, Callable<Integer> {
 
     @Override
     public Integer call() {
-        TimeRangeOptions.Span span = period.span(System.currentTimeMillis());
+        TimeRangeOptions.Span span = timeRange.span(System.currentTimeMillis());
         try (Journals journals = source.open(globals)) {
             List<LeaderChange> changes =
                     ElectionHistory.of(source.first(globals, journals.next()).found()).stream()

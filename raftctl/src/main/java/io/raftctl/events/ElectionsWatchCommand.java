@@ -14,7 +14,7 @@ final class ElectionsWatchCommand implements Verb, Callable<Integer> {
 
     private final JournalSourceOptions source = new JournalSourceOptions();
 
-    private final TimeRangeOptions period = new TimeRangeOptions();
+    private final TimeRangeOptions timeRange = new TimeRangeOptions();
 
     ElectionsWatchCommand(Globals globals) {
         this.globals = globals;
@@ -26,23 +26,23 @@ final class ElectionsWatchCommand implements Verb, Callable<Integer> {
                 "Shows elections, and what leads to them, as they happen, until interrupted.",
                 "With --since it begins with what has happened since then.");
         source.describe(syntax);
-        period.describe(syntax);
+        timeRange.describe(syntax);
         syntax.examples("raftctl elections watch", "raftctl elections watch --since 5m -o jsonl");
     }
 
     @Override
     public Integer call() {
-        if (period.hasEnd() || source.isStored()) {
+        if (timeRange.hasEnd() || source.isStored()) {
             throw Failure.usage("a watch has no end and takes no directory: see raftctl elections"
                     + " history --help");
         }
-        TimeRangeOptions.Span span = period.span(System.currentTimeMillis());
+        TimeRangeOptions.Span span = timeRange.span(System.currentTimeMillis());
         EventStream stream = new EventStream(
                 globals,
                 source,
                 event -> span.has(event.timeMs()) && EventTypes.ELECTIONS.contains(event.type()));
         try (RemoteJournals journals = JournalSourceOptions.running(globals)) {
-            if (period.hasBeginning()) {
+            if (timeRange.hasBeginning()) {
                 stream.show(EventOrder.ordered(
                         source.first(globals, journals.next()).found()));
             } else {

@@ -29,7 +29,7 @@ public final class EventDecoder {
     /** Deserializes an event. Returns null if the bytes are invalid. */
     public static @Nullable NodeEvent read(byte[] bytes) {
         JournalEvent event = parse(bytes);
-        return event == null ? null : happening(event, event.getSeq());
+        return event == null ? null : toNodeEvent(event, event.getSeq());
     }
 
     /** Parses the protobuf message. Returns null if the bytes are invalid. */
@@ -41,7 +41,7 @@ public final class EventDecoder {
         }
     }
 
-    static NodeEvent happening(JournalEvent event, long seq) {
+    static NodeEvent toNodeEvent(JournalEvent event, long seq) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         event.getFieldsList().forEach(field -> fields.put(field.getName(), value(field)));
         return new NodeEvent(

@@ -34,11 +34,11 @@ final class EventStream {
     }
 
     void follow(Journals journals) {
-        ReorderBuffer arrivals = new ReorderBuffer();
+        ReorderBuffer buffer = new ReorderBuffer();
         while (true) {
             globals.pause(JournalSourceOptions.INTERVAL);
-            Journals.Look look = source.tell(globals, journals.next());
-            show(arrivals.next(look.found()));
+            Journals.Batch batch = source.warn(globals, journals.next());
+            show(buffer.next(batch.found()));
         }
     }
 }

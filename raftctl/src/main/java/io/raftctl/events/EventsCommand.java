@@ -19,7 +19,7 @@ public final class EventsCommand implements Verb, Callable<Integer> {
 
     private final JournalSourceOptions source = new JournalSourceOptions();
 
-    private final TimeRangeOptions period = new TimeRangeOptions();
+    private final TimeRangeOptions timeRange = new TimeRangeOptions();
 
     private List<String> types = List.of();
 
@@ -36,7 +36,7 @@ public final class EventsCommand implements Verb, Callable<Integer> {
                 "It is ordered by term, then by what led to what, then by time (UTC).",
                 "Journals that could not be read are named on standard error.");
         source.describe(syntax);
-        period.describe(syntax);
+        timeRange.describe(syntax);
         syntax.option("--type")
                 .label("T,...")
                 .about("only events of these types, such as leader_elected")
@@ -55,7 +55,7 @@ public final class EventsCommand implements Verb, Callable<Integer> {
     @Override
     public Integer call() {
         checkOptions();
-        TimeRangeOptions.Span span = period.span(System.currentTimeMillis());
+        TimeRangeOptions.Span span = timeRange.span(System.currentTimeMillis());
         Predicate<NodeEvent> shown = event ->
                 span.has(event.timeMs()) && (types.isEmpty() || types.contains(event.type()));
         try (Journals journals = source.open(globals)) {
@@ -81,7 +81,7 @@ public final class EventsCommand implements Verb, Callable<Integer> {
                 throw Failure.usage("--type '" + type + "' is none of " + String.join(", ", known));
             }
         }
-        if (follow && (period.hasEnd() || source.isStored())) {
+        if (follow && (timeRange.hasEnd() || source.isStored())) {
             throw Failure.usage("--follow and --until or --data-dir exclude each other");
         }
     }

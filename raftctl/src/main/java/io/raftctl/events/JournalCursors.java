@@ -44,7 +44,7 @@ final class JournalCursors {
         List<NodeEvent> found = new ArrayList<>();
         String node = page.getNode();
         for (JournalEvent event : page.getEventsList()) {
-            found.add(EventDecoder.happening(event, event.getSeq()));
+            found.add(EventDecoder.toNodeEvent(event, event.getSeq()));
             lastRead.put(node, event.getSeq());
         }
         if (page.getLastSeq() < lastRead.getOrDefault(node, 0L)) {

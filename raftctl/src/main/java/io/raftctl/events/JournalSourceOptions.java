@@ -20,7 +20,7 @@ final class JournalSourceOptions {
     static final Duration INTERVAL = Duration.ofMillis(200);
 
     /** How long each poll after the first waits for a node. */
-    private static final Duration PATIENCE = Duration.ofMillis(500);
+    private static final Duration TIMEOUT = Duration.ofMillis(500);
 
     private List<Path> directories = List.of();
 
@@ -43,36 +43,37 @@ final class JournalSourceOptions {
     }
 
     static RemoteJournals running(Globals globals) {
-        return new RemoteJournals(globals, PATIENCE);
+        return new RemoteJournals(globals, TIMEOUT);
     }
 
     /**
      * Checks the first batch. Fails if no journal could be read, and otherwise prints any warnings.
      */
-    Journals.Look first(Globals globals, Journals.Look look) {
-        if (look.read() == 0) {
+    Journals.Batch first(Globals globals, Journals.Batch batch) {
+        if (batch.read() == 0) {
             throw new Failure(
                     ErrorCode.UNREACHABLE,
                     "no journal of events could be read",
-                    look.unread().stream()
+                    batch.unread().stream()
                             .map(u -> new Failure.Endpoint(u.whose(), u.cause()))
                             .toList());
         }
-        return tell(globals, look);
+        return warn(globals, batch);
     }
 
     /**
      * Warns about unreadable or damaged journals. An unreadable journal is reported once per
      * outage.
      */
-    Journals.Look tell(Globals globals, Journals.Look look) {
-        for (Unread unread : look.unread()) {
+    Journals.Batch warn(Globals globals, Journals.Batch batch) {
+        for (Unread unread : batch.unread()) {
             if (warned.add(unread.whose())) {
                 globals.say("not read: the journal of " + unread.whose() + ": " + unread.cause());
             }
         }
-        warned.removeIf(whose -> look.unread().stream().noneMatch(u -> u.whose().equals(whose)));
-        look.flaws().forEach(flaw -> globals.say("not read: " + flaw));
-        return look;
+        warned.removeIf(
+                whose -> batch.unread().stream().noneMatch(u -> u.whose().equals(whose)));
+        batch.flaws().forEach(flaw -> globals.say("not read: " + flaw));
+        return batch;
     }
 }

@@ -25,16 +25,16 @@ public final class JournalTail {
     private static final int MAX_PAGES = 4;
 
     private final ClusterClient client;
-    private final Duration patience;
-    private final JournalCursors bookmarks = new JournalCursors();
+    private final Duration timeout;
+    private final JournalCursors cursors = new JournalCursors();
 
     /** The addresses of the nodes whose cursor has been initialized. */
     private final Set<String> initialized = new HashSet<>();
 
     /** Creates a reader that skips any node that does not answer within {@code timeout}. */
-    public JournalTail(ClusterClient client, Duration patience) {
+    public JournalTail(ClusterClient client, Duration timeout) {
         this.client = client;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /** Returns the new events of the nodes at these addresses, in timeline order. */
@@ -49,9 +49,9 @@ public final class JournalTail {
     }
 
     private boolean initCursor(String address) {
-        EventsPage page = ask(address, bookmarks.request(1));
-        if (page != null && !bookmarks.has(page.getNode())) {
-            bookmarks.put(page.getNode(), Math.max(0, page.getLastSeq() - LATEST));
+        EventsPage page = ask(address, cursors.request(1));
+        if (page != null && !cursors.has(page.getNode())) {
+            cursors.put(page.getNode(), Math.max(0, page.getLastSeq() - LATEST));
         }
         return page != null && initialized.add(address);
     }
@@ -59,11 +59,11 @@ public final class JournalTail {
     private void read(String address, List<NodeEvent> found) {
         boolean more = true;
         for (int i = 0; more && i < MAX_PAGES; i++) {
-            EventsPage page = ask(address, bookmarks.request(0));
+            EventsPage page = ask(address, cursors.request(0));
             if (page == null) {
                 return;
             }
-            found.addAll(bookmarks.take(page));
+            found.addAll(cursors.take(page));
             more = page.getMore() && page.getEventsCount() > 0;
         }
     }
@@ -72,7 +72,7 @@ public final class JournalTail {
      * Requests a page. Returns null if the request fails, and throws if the thread is interrupted.
      */
     private @Nullable EventsPage ask(String address, Request request) {
-        Outcome outcome = client.ask(address, request, patience);
+        Outcome outcome = client.ask(address, request, timeout);
         Failure.checkInterrupted();
         return outcome.ok() ? outcome.response().getEvents() : null;
     }

@@ -16,9 +16,9 @@ interface Journals extends Closeable {
      * @param unread the journals that could not be read at all
      * @param flaws descriptions of the damaged parts of the other journals
      */
-    record Look(List<NodeEvent> found, int read, List<Unread> unread, List<String> flaws) {}
+    record Batch(List<NodeEvent> found, int read, List<Unread> unread, List<String> flaws) {}
 
-    Look next();
+    Batch next();
 
     @Override
     void close();

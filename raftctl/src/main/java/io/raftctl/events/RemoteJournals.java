@@ -17,11 +17,11 @@ final class RemoteJournals implements Journals {
     private final ClusterClient client;
 
     /** How long the next poll waits for the nodes. */
-    private Duration patience;
+    private Duration timeout;
 
     private final Duration laterTimeout;
 
-    private final JournalCursors bookmarks = new JournalCursors();
+    private final JournalCursors cursors = new JournalCursors();
 
     /** Creates a reader whose first poll uses the normal request timeout. */
     RemoteJournals(Globals globals, Duration laterTimeout) {
@@ -31,17 +31,17 @@ final class RemoteJournals implements Journals {
     /** Creates a reader with one timeout for the first poll and another for later polls. */
     RemoteJournals(Globals globals, Duration first, Duration laterTimeout) {
         this.client = globals.client();
-        this.patience = first;
+        this.timeout = first;
         this.laterTimeout = laterTimeout;
     }
 
     /** Skips all existing events, so that {@link #next} returns only newer ones. */
-    Look skip() {
+    Batch skip() {
         return poll(1, false);
     }
 
     @Override
-    public Look next() {
+    public Batch next() {
         return poll(0, true);
     }
 
@@ -51,12 +51,12 @@ final class RemoteJournals implements Journals {
      * @param maxBytes the page size, or 0 for the node's default
      * @param wanted false to move the cursors to the end without returning events
      */
-    private Look poll(int maxBytes, boolean wanted) {
+    private Batch poll(int maxBytes, boolean wanted) {
         List<NodeEvent> found = new ArrayList<>();
         List<Unread> unread = new ArrayList<>();
         List<String> flaws = new ArrayList<>();
         int read = 0;
-        for (NodeReply reply : client.askAll(bookmarks.request(maxBytes), patience)) {
+        for (NodeReply reply : client.askAll(cursors.request(maxBytes), timeout)) {
             Outcome outcome = reply.outcome();
             Endpoint from = reply.endpoint();
             String failure = outcome.ok() ? "" : outcome.message();
@@ -64,7 +64,7 @@ final class RemoteJournals implements Journals {
                 failure = takeAll(from, outcome.response().getEvents(), found, flaws);
             } else if (failure.isEmpty()) {
                 EventsPage page = outcome.response().getEvents();
-                bookmarks.put(page.getNode(), page.getLastSeq());
+                cursors.put(page.getNode(), page.getLastSeq());
             }
             if (failure.isEmpty()) {
                 read++;
@@ -72,8 +72,8 @@ final class RemoteJournals implements Journals {
                 unread.add(new Unread(name(reply), failure));
             }
         }
-        patience = laterTimeout;
-        return new Look(found, read, unread, flaws);
+        timeout = laterTimeout;
+        return new Batch(found, read, unread, flaws);
     }
 
     private static String name(NodeReply reply) {
@@ -87,7 +87,7 @@ final class RemoteJournals implements Journals {
         EventsPage page = first;
         take(page, found, flaws);
         while (page.getMore() && page.getEventsCount() > 0) {
-            Outcome outcome = client.ask(from.toString(), bookmarks.request(0), patience);
+            Outcome outcome = client.ask(from.toString(), cursors.request(0), timeout);
             if (!outcome.ok()) {
                 return outcome.message();
             }
@@ -99,7 +99,7 @@ final class RemoteJournals implements Journals {
 
     private void take(EventsPage page, List<NodeEvent> found, List<String> flaws) {
         page.getFlawsList().forEach(flaw -> flaws.add(page.getNode() + ": " + flaw));
-        found.addAll(bookmarks.take(page));
+        found.addAll(cursors.take(page));
     }
 
     @Override

@@ -13,7 +13,7 @@ import java.util.List;
 /** Reads event journals directly from data directories. The nodes may be running or stopped. */
 record StoredJournals(List<Path> directories) implements Journals {
     @Override
-    public Look next() {
+    public Batch next() {
         List<NodeEvent> found = new ArrayList<>();
         List<Unread> unread = new ArrayList<>();
         List<String> flaws = new ArrayList<>();
@@ -24,7 +24,7 @@ record StoredJournals(List<Path> directories) implements Journals {
                 unread.add(new Unread(directory.toString(), String.valueOf(e.getMessage())));
             }
         }
-        return new Look(found, directories.size() - unread.size(), unread, flaws);
+        return new Batch(found, directories.size() - unread.size(), unread, flaws);
     }
 
     private static void read(Path directory, List<NodeEvent> found, List<String> flaws) {
@@ -35,7 +35,7 @@ record StoredJournals(List<Path> directories) implements Journals {
             if (decoded == null) {
                 flaws.add(directory + ": event " + event.seq() + " is of an unknown form");
             } else {
-                found.add(EventDecoder.happening(decoded, event.seq()));
+                found.add(EventDecoder.toNodeEvent(decoded, event.seq()));
             }
         }
     }

@@ -110,9 +110,9 @@ class WaitCommandTest {
 
     @Test
     void caughtUpTargetsCommitIndexOfFirstPoll() {
-        AtomicInteger looks = new AtomicInteger();
+        AtomicInteger polls = new AtomicInteger();
         cluster.on(OpCase.STATUS, (node, request, body) -> {
-            int poll = node.id().equals("n1") ? looks.incrementAndGet() : looks.get();
+            int poll = node.id().equals("n1") ? polls.incrementAndGet() : polls.get();
             Status.Builder status = node.status().setCommitIndex(100 + 10L * poll);
             return Answer.of(Response.newBuilder()
                     .setStatus(status.setAppliedIndex(

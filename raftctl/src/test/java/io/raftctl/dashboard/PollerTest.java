@@ -30,7 +30,7 @@ class PollerTest {
     private static final int MAX_POLLS = 600;
 
     private final FakeCluster cluster = new FakeCluster();
-    private final UiEventQueue occasions = new UiEventQueue();
+    private final UiEventQueue queue = new UiEventQueue();
 
     @TempDir
     private Path directory;
@@ -49,15 +49,15 @@ class PollerTest {
     }
 
     private Poll await(Predicate<Poll> wanted) throws InterruptedException {
-        for (int looks = 0; looks < MAX_POLLS; looks++) {
-            for (UiEvent next : occasions.next(10_000)) {
-                Poll glimpse = ((UiEvent.Looked) next).glimpse();
-                if (wanted.test(glimpse)) {
-                    return glimpse;
+        for (int polls = 0; polls < MAX_POLLS; polls++) {
+            for (UiEvent next : queue.next(10_000)) {
+                Poll poll = ((UiEvent.Polled) next).poll();
+                if (wanted.test(poll)) {
+                    return poll;
                 }
             }
         }
-        throw new AssertionError("no look has shown it");
+        throw new AssertionError("no poll matched");
     }
 
     private Poller poller() {
@@ -67,18 +67,18 @@ class PollerTest {
     @Test
     void keepsPollingWhenNodesDie() throws InterruptedException {
         try (Poller poller = poller()) {
-            poller.start(occasions);
-            Poll whole = await(glimpse -> glimpse.readUs() != null);
+            poller.start(queue);
+            Poll whole = await(poll -> poll.readUs() != null);
             assertThat(whole.cluster().leader()).isEqualTo("n1");
             assertThat(whole.cluster().reasons()).isEmpty();
             cluster.node(3).close();
-            await(glimpse -> !glimpse.cluster().nodes().get(2).isReachable());
+            await(poll -> !poll.cluster().nodes().get(2).isReachable());
             cluster.node(1).close();
-            await(glimpse -> glimpse.readUs() == null && glimpse.cluster().leader() == null);
+            await(poll -> poll.readUs() == null && poll.cluster().leader() == null);
             cluster.node(2).close();
-            await(glimpse -> !glimpse.cluster().isAnswered());
+            await(poll -> !poll.cluster().isAnswered());
             cluster.wipe(cluster.node(1));
-            await(glimpse -> glimpse.cluster().isAnswered());
+            await(poll -> poll.cluster().isAnswered());
         }
     }
 
@@ -88,10 +88,10 @@ class PollerTest {
                 OpCase.BARRIER,
                 (node, request, body) -> Answer.failed(ErrorCode.FAILED, "the disk is stalled"));
         try (Poller poller = poller()) {
-            poller.start(occasions);
-            Poll glimpse = await(each -> each.cluster().leader() != null);
-            assertThat(glimpse.readUs()).isNull();
-            assertThat(glimpse.cluster().reasons())
+            poller.start(queue);
+            Poll poll = await(each -> each.cluster().leader() != null);
+            assertThat(poll.readUs()).isNull();
+            assertThat(poll.cluster().reasons())
                     .extracting(Reason::code)
                     .contains(Reason.Code.NOT_SERVING);
         }
@@ -103,30 +103,30 @@ class PollerTest {
                 OpCase.EVENTS_READ,
                 (node, request, body) -> Answer.failed(ErrorCode.FAILED, "no journal"));
         try (Poller poller = poller()) {
-            poller.start(occasions);
-            Poll glimpse = await(each -> each.cluster().isAnswered());
-            assertThat(glimpse.events()).isEmpty();
-            assertThat(glimpse.logs()).isEmpty();
+            poller.start(queue);
+            Poll poll = await(each -> each.cluster().isAnswered());
+            assertThat(poll.events()).isEmpty();
+            assertThat(poll.logs()).isEmpty();
         }
     }
 
     @Test
     void recordsPolls() throws InterruptedException {
         Path file = directory.resolve("recording");
-        Poll glimpse;
+        Poll poll;
         try (RecordingWriter recorder = RecordingWriter.create(file, REFRESH);
                 Poller poller = new Poller(cluster.cli().globals(), REFRESH, recorder)) {
-            poller.start(occasions);
-            glimpse = await(each -> each.readUs() != null);
+            poller.start(queue);
+            poll = await(each -> each.readUs() != null);
         }
         assertThat(Files.exists(file)).isTrue();
         try (RecordingReader recording = RecordingReader.open(file)) {
             Poll recorded = recording.next();
-            while (recorded != null && recorded.timeMs() < glimpse.timeMs()) {
+            while (recorded != null && recorded.timeMs() < poll.timeMs()) {
                 recorded = recording.next();
             }
             assertThat(recorded).isNotNull();
-            assertThat(recorded).isEqualTo(glimpse);
+            assertThat(recorded).isEqualTo(poll);
         }
     }
 }

@@ -32,11 +32,11 @@ class RecordingPlayerTest {
     }
 
     private static List<UiEvent> play(RecordingPlayer player) throws InterruptedException {
-        UiEventQueue occasions = new UiEventQueue();
-        player.start(occasions);
+        UiEventQueue queue = new UiEventQueue();
+        player.start(queue);
         List<UiEvent> played = new ArrayList<>();
         while (played.isEmpty() || !(played.get(played.size() - 1) instanceof UiEvent.Ended)) {
-            List<UiEvent> next = occasions.next(10_000);
+            List<UiEvent> next = queue.next(10_000);
             assertThat(next).isNotEmpty();
             played.addAll(next);
         }
@@ -52,7 +52,7 @@ class RecordingPlayerTest {
             assertThat(System.nanoTime() - begin)
                     .isGreaterThanOrEqualTo(TimeUnit.MILLISECONDS.toNanos(250));
             assertThat(played.subList(0, 4))
-                    .extracting(each -> ((UiEvent.Looked) each).glimpse().timeMs() - FIRST)
+                    .extracting(each -> ((UiEvent.Polled) each).poll().timeMs() - FIRST)
                     .containsExactly(0L, 120L, 100L, 250L);
             assertThat(played).hasSize(5);
             assertThat(player.nowMs()).isGreaterThanOrEqualTo(FIRST + 250);
@@ -71,9 +71,9 @@ class RecordingPlayerTest {
     void closeInterruptsPause() throws InterruptedException {
         try (RecordingReader recording = recording(0, 50_000)) {
             RecordingPlayer player = new RecordingPlayer(recording);
-            UiEventQueue occasions = new UiEventQueue();
-            player.start(occasions);
-            assertThat(occasions.next(10_000)).hasSize(1);
+            UiEventQueue queue = new UiEventQueue();
+            player.start(queue);
+            assertThat(queue.next(10_000)).hasSize(1);
             long begin = System.nanoTime();
             player.close();
             assertThat(System.nanoTime() - begin).isLessThan(TimeUnit.SECONDS.toNanos(10));

@@ -34,16 +34,16 @@ class RecordingTest {
     private static final Duration REFRESH = Duration.ofMillis(250);
 
     private static final List<Poll> POLLS = List.of(
-            look(1, Map.of(), null),
-            look(2, Map.of("n1", tail(1, 3, 0), "n2", tail(1, 2, 0)), null),
-            look(3, Map.of("n1", tail(1, 5, 0)), "no quorum"),
-            look(4, Map.of("n1", tail(3, 6, 0), "n2", tail(2, 3, 0)), null),
-            look(5, Map.of("n1", tail(4, 5, 7), "n2", tail(4, 3, 0)), null));
+            poll(1, Map.of(), null),
+            poll(2, Map.of("n1", tail(1, 3, 0), "n2", tail(1, 2, 0)), null),
+            poll(3, Map.of("n1", tail(1, 5, 0)), "no quorum"),
+            poll(4, Map.of("n1", tail(3, 6, 0), "n2", tail(2, 3, 0)), null),
+            poll(5, Map.of("n1", tail(4, 5, 7), "n2", tail(4, 3, 0)), null));
 
     @TempDir
     private Path directory;
 
-    private static Poll look(long number, Map<String, LogTail> logs, @Nullable String readError) {
+    private static Poll poll(long number, Map<String, LogTail> logs, @Nullable String readError) {
         Status status = Status.newBuilder()
                 .setNode("n1")
                 .setDisk(ByteString.copyFromUtf8("0123456789abcdef"))
@@ -80,7 +80,7 @@ class RecordingTest {
         Path file = directory.resolve("recording");
         try (RecordingWriter recorder = RecordingWriter.create(file, REFRESH)) {
             POLLS.forEach(recorder::add);
-            assertThat(recorder.trouble()).isNull();
+            assertThat(recorder.error()).isNull();
         }
         return file;
     }
@@ -101,8 +101,8 @@ class RecordingTest {
         try (RecordingReader recording = RecordingReader.open(file)) {
             assertThat(recording.refreshMs()).isEqualTo(250);
             assertThat(all(recording)).isEqualTo(POLLS);
-            assertThat(recording.cut()).isNull();
-            assertThat(recording.flaw()).isNull();
+            assertThat(recording.truncation()).isNull();
+            assertThat(recording.error()).isNull();
         }
     }
 
@@ -132,9 +132,9 @@ class RecordingTest {
             List<Integer> ends = lineEnds(bytes, length);
             try (RecordingReader recording = RecordingReader.open(cut)) {
                 assertThat(all(recording)).isEqualTo(POLLS.subList(0, ends.size() - 1));
-                assertThat(recording.flaw()).isNull();
+                assertThat(recording.error()).isNull();
                 boolean between = ends.get(ends.size() - 1) == length;
-                assertThat(recording.cut() == null).as("%d", length).isEqualTo(between);
+                assertThat(recording.truncation() == null).as("%d", length).isEqualTo(between);
             }
         }
     }
@@ -158,10 +158,10 @@ class RecordingTest {
             Path file = Files.write(directory.resolve("bad"), lines);
             try (RecordingReader recording = RecordingReader.open(file)) {
                 assertThat(all(recording)).isEqualTo(POLLS.subList(0, 1));
-                Failure flaw = recording.flaw();
-                assertThat(flaw).isNotNull();
-                assertThat(flaw).hasMessageStartingWith(file + ":3: no look: ");
-                assertThat(flaw.code()).isEqualTo(ErrorCode.CORRUPT);
+                Failure error = recording.error();
+                assertThat(error).isNotNull();
+                assertThat(error).hasMessageStartingWith(file + ":3: no look: ");
+                assertThat(error.code()).isEqualTo(ErrorCode.CORRUPT);
             }
         }
         lines = new ArrayList<>(Files.readAllLines(directory.resolve("recording")));
@@ -169,7 +169,7 @@ class RecordingTest {
         Path file = Files.write(directory.resolve("bad"), lines);
         try (RecordingReader recording = RecordingReader.open(file)) {
             assertThat(all(recording)).hasSize(1);
-            assertThat(recording.flaw()).hasMessageContaining("entries are missing");
+            assertThat(recording.error()).hasMessageContaining("entries are missing");
         }
     }
 
@@ -194,18 +194,18 @@ class RecordingTest {
 
     /** A file whose writes fail after a given number of bytes. */
     private static final class FullDisk extends RandomAccessFile {
-        private long room;
+        private long space;
 
-        FullDisk(File file, long room) throws IOException {
+        FullDisk(File file, long space) throws IOException {
             super(file, "rw");
-            this.room = room;
+            this.space = space;
         }
 
         @Override
         public void write(byte[] bytes) throws IOException {
-            int taken = (int) Math.min(room, bytes.length);
+            int taken = (int) Math.min(space, bytes.length);
             super.write(bytes, 0, taken);
-            room -= taken;
+            space -= taken;
             if (taken < bytes.length) {
                 throw new IOException("No space left on device");
             }
@@ -218,14 +218,14 @@ class RecordingTest {
         Path file = directory.resolve("full");
         try (RecordingWriter recorder =
                 new RecordingWriter(new FullDisk(file.toFile(), whole - 100))) {
-            recorder.begin(REFRESH);
+            recorder.writeHeader(REFRESH);
             POLLS.forEach(recorder::add);
-            assertThat(recorder.trouble()).isEqualTo("No space left on device");
+            assertThat(recorder.error()).isEqualTo("No space left on device");
             recorder.add(POLLS.get(0));
         }
         try (RecordingReader recording = RecordingReader.open(file)) {
             assertThat(all(recording)).isEqualTo(POLLS.subList(0, 4));
-            assertThat(recording.cut()).isNull();
+            assertThat(recording.truncation()).isNull();
         }
     }
 }

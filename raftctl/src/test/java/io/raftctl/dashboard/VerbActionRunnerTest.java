@@ -35,8 +35,8 @@ class VerbActionRunnerTest {
         cluster.close();
     }
 
-    private VerbActionRunner deeds(Duration patience) {
-        return new VerbActionRunner(cluster.cli().globals(err), answers, patience);
+    private VerbActionRunner actions(Duration timeout) {
+        return new VerbActionRunner(cluster.cli().globals(err), answers, timeout);
     }
 
     private ActionRunner.Answer answer() throws InterruptedException {
@@ -59,18 +59,18 @@ class VerbActionRunnerTest {
 
     @Test
     void planIsDryRun() throws InterruptedException {
-        Action transfer = new Action.Transfer("n2");
-        try (VerbActionRunner deeds = deeds(Duration.ofMinutes(1))) {
-            deeds.plan(transfer);
+        Action transfer = new Action.TransferLeadership("n2");
+        try (VerbActionRunner actions = actions(Duration.ofMinutes(1))) {
+            actions.plan(transfer);
             assertThat(answer())
                     .isEqualTo(new ActionRunner.Answer(
                             transfer, true, 0, List.of("would go from n1 to n2")));
-            deeds.plan(new Action.TakeSnapshot(null));
+            actions.plan(new Action.TakeSnapshot(null));
             assertThat(answer().lines()).hasSize(4);
-            deeds.plan(new Action.Remove("n3"));
+            actions.plan(new Action.Remove("n3"));
             ActionRunner.Answer remove = answer();
             assertThat(remove.exit()).as("%s", remove).isZero();
-            deeds.plan(new Action.Remove("n9"));
+            actions.plan(new Action.Remove("n9"));
             ActionRunner.Answer unknown = answer();
             assertThat(unknown.exit()).isEqualTo(7);
             assertThat(unknown.lines()).hasSize(1);
@@ -84,12 +84,12 @@ class VerbActionRunnerTest {
                 OpCase.TRANSFER,
                 (node, request, body) -> Answer.of(Response.newBuilder()
                         .setTransferred(Transferred.newBuilder().setLeader("n2").setTerm(8))));
-        try (VerbActionRunner deeds = deeds(Duration.ofMinutes(1))) {
-            deeds.perform(new Action.Transfer(null));
+        try (VerbActionRunner actions = actions(Duration.ofMinutes(1))) {
+            actions.perform(new Action.TransferLeadership(null));
             ActionRunner.Answer answer = answer();
             assertThat(answer.planned()).isFalse();
             assertThat(answer.lines()).containsExactly("n2");
-            deeds.perform(new Action.Remove("n3"));
+            actions.perform(new Action.Remove("n3"));
             assertThat(answer().exit()).isZero();
             assertThat(cluster.members(true)).containsExactly("n1", "n2");
         }
@@ -99,8 +99,8 @@ class VerbActionRunnerTest {
     @Test
     void interruptsActionAfterTimeout() throws InterruptedException {
         holdTransfers();
-        try (VerbActionRunner deeds = deeds(Duration.ofMillis(300))) {
-            deeds.perform(new Action.Transfer("n2"));
+        try (VerbActionRunner actions = actions(Duration.ofMillis(300))) {
+            actions.perform(new Action.TransferLeadership("n2"));
             ActionRunner.Answer answer = answer();
             assertThat(answer.exit()).isIn(10, 130);
             assertThat(answer.lines()).isNotEmpty();
@@ -110,8 +110,8 @@ class VerbActionRunnerTest {
     @Test
     void closePrintsOutputOfRunningAction() throws InterruptedException {
         holdTransfers();
-        try (VerbActionRunner deeds = deeds(Duration.ofMinutes(1))) {
-            deeds.perform(new Action.Transfer("n2"));
+        try (VerbActionRunner actions = actions(Duration.ofMinutes(1))) {
+            actions.perform(new Action.TransferLeadership("n2"));
             assertThat(asked.await(30, TimeUnit.SECONDS)).isTrue();
         }
         assertThat(err.toString(StandardCharsets.UTF_8)).startsWith("raftctl: ");
@@ -119,8 +119,10 @@ class VerbActionRunnerTest {
 
     @Test
     void mapsActionsToCommandLines() {
-        assertThat(line(new Action.Transfer(null), true)).isEqualTo("leader transfer --dry-run");
-        assertThat(line(new Action.Transfer("n2"), false)).isEqualTo("leader transfer --yes -- n2");
+        assertThat(line(new Action.TransferLeadership(null), true))
+                .isEqualTo("leader transfer --dry-run");
+        assertThat(line(new Action.TransferLeadership("n2"), false))
+                .isEqualTo("leader transfer --yes -- n2");
         assertThat(line(new Action.TakeSnapshot(null), false))
                 .isEqualTo("snapshot take --all --yes");
         assertThat(line(new Action.TakeSnapshot("n2"), true))
@@ -132,8 +134,8 @@ class VerbActionRunnerTest {
         assertThat(line(new Action.Remove("n4"), false)).isEqualTo("member remove --yes -- n4");
     }
 
-    private static String line(Action deed, boolean planned) {
-        return String.join(" ", VerbActionRunner.words(deed, planned))
+    private static String line(Action action, boolean planned) {
+        return String.join(" ", VerbActionRunner.words(action, planned))
                 .replace(" -o table --color never", "");
     }
 }

@@ -32,9 +32,9 @@ class ElectionsIT {
     private record Election(long term, String leader, String cause) {}
 
     /** Applies an action to the leader and waits for a new leader. */
-    private void change(String cause, Consumer<String> deed) {
+    private void change(String cause, Consumer<String> action) {
         String before = newest().leader;
-        deed.accept(before);
+        action.accept(before);
         seen.add(await().atMost(ProcessCluster.BOUND)
                 .until(() -> election(before, cause), Objects::nonNull));
     }

@@ -63,7 +63,7 @@ public final class LaunchedDaemon {
     }
 
     /** Returns the daemon's stderr output across all restarts. */
-    String said() {
+    String stderr() {
         return read(err());
     }
 
@@ -105,7 +105,7 @@ public final class LaunchedDaemon {
 
     void awaitReady() {
         await().atMost(ProcessCluster.BOUND).until(() -> read(out()).endsWith("\n") || !isAlive());
-        assertThat(read(out())).as(said()).startsWith("raftd ready ");
+        assertThat(read(out())).as(stderr()).startsWith("raftd ready ");
     }
 
     boolean isAlive() {
@@ -152,11 +152,11 @@ public final class LaunchedDaemon {
         }
         try {
             assertThat(ending.waitFor(ProcessCluster.BOUND.toSeconds(), TimeUnit.SECONDS))
-                    .as("%s ends; it said: %s", id, said())
+                    .as("%s ends; it said: %s", id, stderr())
                     .isTrue();
         } catch (InterruptedException e) {
             throw new AssertionError("interrupted", e);
         }
-        assertThat(ending.exitValue()).as("exit code of %s: %s", id, said()).isEqualTo(exitCode);
+        assertThat(ending.exitValue()).as("exit code of %s: %s", id, stderr()).isEqualTo(exitCode);
     }
 }

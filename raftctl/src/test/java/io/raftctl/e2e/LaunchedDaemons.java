@@ -130,7 +130,7 @@ public final class LaunchedDaemons
     public void afterEach(ExtensionContext context) throws IOException {
         all.values().forEach(LaunchedDaemon::kill);
         if (context.getExecutionException().isPresent()) {
-            all.forEach((id, daemon) -> System.err.println(id + " said:\n" + daemon.said()));
+            all.forEach((id, daemon) -> System.err.println(id + " said:\n" + daemon.stderr()));
         }
         if (directory != null) {
             delete(directory);

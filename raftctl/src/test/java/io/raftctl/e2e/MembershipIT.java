@@ -78,7 +78,7 @@ class MembershipIT {
         leader.awaitEnd(REMOVED);
         leader.launch();
         leader.awaitEnd(REMOVED);
-        assertThat(leader.said()).contains("identity: offset 0: ", "raftctl member add");
+        assertThat(leader.stderr()).contains("identity: offset 0: ", "raftctl member add");
     }
 
     /**
@@ -103,7 +103,7 @@ class MembershipIT {
         LaunchedDaemons.delete(lost.data());
         lost.start();
         assertThat(daemons.ctl("member", "replace", id, id).exit())
-                .as("without --yes, and nobody to ask")
+                .as("without --yes or a terminal")
                 .isEqualTo(2);
         daemons.succeed("member", "replace", id, id, "--yes");
         daemons.awaitAll("healthy", "voter=" + id, "caught-up=" + id);

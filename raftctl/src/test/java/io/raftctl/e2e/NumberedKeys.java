@@ -14,7 +14,7 @@ import java.util.SplittableRandom;
  * numbered consecutively from 0, and each value is derived from its key's number.
  */
 public final class NumberedKeys {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int AT_A_TIME = 64;
     private static final int CONNECTIONS = 2;
 
@@ -71,13 +71,13 @@ public final class NumberedKeys {
 
     private void each(int from, int to, Request request) {
         int atATime = Math.max(CONNECTIONS, Math.min(AT_A_TIME, (1 << 20) / bytes));
-        try (LoadClient client = new LoadClient(cluster.reach(PATIENCE), CONNECTIONS, Aim.LEADER)) {
+        try (LoadClient client = new LoadClient(cluster.reach(TIMEOUT), CONNECTIONS, Aim.LEADER)) {
             int[] next = {from};
             for (int i = 0; i < atATime; i++) {
                 next(client, i % CONNECTIONS, next, to, request);
             }
             while (client.inFlight() > 0) {
-                client.turn(System.nanoTime() + PATIENCE.toNanos());
+                client.turn(System.nanoTime() + TIMEOUT.toNanos());
             }
         }
     }

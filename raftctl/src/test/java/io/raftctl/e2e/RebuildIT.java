@@ -46,7 +46,7 @@ class RebuildIT {
     private static void refusesToStart(LaunchedDaemon node, String file) {
         node.launch();
         node.awaitEnd(CORRUPT);
-        assertThat(node.said()).contains(file + ": offset ", "raftctl log rebuild --data-dir");
+        assertThat(node.stderr()).contains(file + ": offset ", "raftctl log rebuild --data-dir");
     }
 
     private void rebuild(LaunchedDaemon node) {
@@ -54,7 +54,7 @@ class RebuildIT {
         Ended plan = daemons.succeed("log", "rebuild", "--data-dir", data, "--dry-run");
         assertThat(plan.out()).startsWith("would drop the log of " + node.id());
         assertThat(daemons.ctl("log", "rebuild", "--data-dir", data).exit())
-                .as("where nobody can be asked")
+                .as("without --yes or a terminal")
                 .isEqualTo(2);
         JsonObject done = daemons.json("log", "rebuild", "--data-dir", data, "--yes");
         assertThat(done.get("changed").getAsBoolean()).isTrue();
@@ -80,14 +80,14 @@ class RebuildIT {
                                     "--data-dir",
                                     node.data().toString())
                             .exit())
-                    .as("what is durable is not cut off")
+                    .as("repair must not truncate durable entries")
                     .isEqualTo(9);
             writer.awaitMore(20);
             rebuild(node);
             daemons.get(leader).kill();
             writer.awaitMore(50);
             assertThat(daemons.awaitLeader())
-                    .as("who leads by the votes of the other two")
+                    .as("the leader elected by the two remaining nodes")
                     .isIn(followers());
             daemons.get(leader).start();
             daemons.awaitHealthy();

@@ -69,7 +69,7 @@ class RecoverIT {
         LaunchedDaemon n2 = daemons.get("n2");
         LaunchedDaemon n3 = daemons.get("n3");
         assertThat(recover("survey", "--data-dir", n1.data().toString()).exit())
-                .as("of a node that runs")
+                .as("survey of a running node")
                 .isEqualTo(6);
         List.of(n1, n2, n3).forEach(LaunchedDaemon::kill);
         Path stale = n3.data().resolveSibling("stale");
@@ -123,7 +123,7 @@ class RecoverIT {
         Ended refused = at(n1, "member", "add", "n3", n3.address(), "--timeout", "20s");
         assertThat(refused.exit()).as("%s", refused).isEqualTo(6);
         assertThat(refused.err()).contains("another cluster");
-        await().atMost(ProcessCluster.BOUND).until(() -> n3.said().contains("another disk"));
+        await().atMost(ProcessCluster.BOUND).until(() -> n3.stderr().contains("another disk"));
         JsonObject after = node(n1);
         for (String member : List.of("term", "lastIndex", "lastTerm", "role")) {
             assertThat(after.get(member)).as(member).isEqualTo(before.get(member));

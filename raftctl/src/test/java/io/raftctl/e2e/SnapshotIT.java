@@ -98,7 +98,7 @@ class SnapshotIT {
         awaitEveryMs().until(() -> partBytes(node) > STATE / 8);
         node.kill();
         long part = partBytes(node);
-        assertThat(part).as("of the snapshot that comes in").isBetween(STATE / 8, STATE);
+        assertThat(part).as("size of the partial file").isBetween(STATE / 8, STATE);
         return part;
     }
 
@@ -114,9 +114,9 @@ class SnapshotIT {
             }
             return !newestSnapshot(node).equals(newest);
         });
-        assertThat(sizes).as("sizes of what comes in, and of nothing").last().isEqualTo(0L);
+        assertThat(sizes).as("sizes of the partial file, 0 once renamed").last().isEqualTo(0L);
         assertThat(sizes.subList(0, sizes.size() - 1))
-                .as("sizes of what comes in")
+                .as("sizes of the partial file")
                 .isSorted();
         node.awaitReady();
     }
@@ -139,7 +139,7 @@ class SnapshotIT {
         Files.write(newest, bytes);
         node.launch();
         node.awaitEnd(CORRUPT);
-        assertThat(node.said())
+        assertThat(node.stderr())
                 .contains("snapshots/" + newest.getFileName() + ": offset ", "raftctl log rebuild");
     }
 

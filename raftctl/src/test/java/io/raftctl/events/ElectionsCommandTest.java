@@ -207,11 +207,11 @@ class ElectionsCommandTest {
 
     @Test
     void watchShowsOnlyNewElectionEvents() {
-        AtomicInteger looks = new AtomicInteger();
+        AtomicInteger polls = new AtomicInteger();
         journals.asked = node -> {
-            if (node.id().equals("n3") && looks.incrementAndGet() > 1) {
-                journals.tell("n3", 9000, 2, "snapshot_taken", "index=4");
-                journals.tell("n3", 9001, 2, "election_timeout", "leader=n2", "silentMs=1100");
+            if (node.id().equals("n3") && polls.incrementAndGet() > 1) {
+                journals.event("n3", 9000, 2, "snapshot_taken", "index=4");
+                journals.event("n3", 9001, 2, "election_timeout", "leader=n2", "silentMs=1100");
             }
         };
         Result result = follow(1, "elections", "watch", "-o", "jsonl");
@@ -225,10 +225,10 @@ class ElectionsCommandTest {
 
     @Test
     void followPrintsPastEventsThenNewOnes() {
-        AtomicInteger looks = new AtomicInteger();
+        AtomicInteger polls = new AtomicInteger();
         journals.asked = node -> {
-            if (node.id().equals("n3") && looks.incrementAndGet() > 3) {
-                journals.tell("n3", 9000, 2, "snapshot_taken", "index=4");
+            if (node.id().equals("n3") && polls.incrementAndGet() > 3) {
+                journals.event("n3", 9000, 2, "snapshot_taken", "index=4");
             }
         };
         Result result = follow(11, "events", "--follow", "-o", "jsonl");
@@ -250,11 +250,11 @@ class ElectionsCommandTest {
     @Test
     void readsDirectoriesOfRunningAndStoppedNodes() throws IOException {
         Path n1 = stored(
-                "n1", journals.tell("n1", 7, 1, "leader_elected", "leader=n1", "votes=n1,n2"));
+                "n1", journals.event("n1", 7, 1, "leader_elected", "leader=n1", "votes=n1,n2"));
         Path n2 = stored(
                 "n2",
-                journals.tell("n2", 9, 1, "leader_changed", "leader=n1"),
-                journals.tell("n2", 50, 2, "snapshot_taken", "index=4"));
+                journals.event("n2", 9, 1, "leader_changed", "leader=n1"),
+                journals.event("n2", 50, 2, "snapshot_taken", "index=4"));
         Path file = n2.resolve("events/00000000000000000001.events");
         Files.write(file, new byte[10], StandardOpenOption.APPEND);
         try (DiskFiles running = DiskFiles.open(n2, ns -> {})) {
@@ -285,8 +285,8 @@ class ElectionsCommandTest {
     void reportsDamageAndShowsIntactEvents() throws IOException {
         Path n1 = stored(
                 "n1",
-                journals.tell("n1", 7, 1, "snapshot_taken", "index=4"),
-                journals.tell("n1", 8, 1, "snapshot_taken", "index=5"));
+                journals.event("n1", 7, 1, "snapshot_taken", "index=4"),
+                journals.event("n1", 8, 1, "snapshot_taken", "index=5"));
         Path file = n1.resolve("events/00000000000000000001.events");
         byte[] bytes = Files.readAllBytes(file);
         bytes[30] ^= 1;

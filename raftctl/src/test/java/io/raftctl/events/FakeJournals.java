@@ -34,7 +34,7 @@ final class FakeJournals {
      * Adds an event. Each field is {@code name=value}. A value with commas becomes a list, and a
      * value of digits becomes a number.
      */
-    JournalEvent tell(String node, long timeMs, long term, String type, String... fields) {
+    JournalEvent event(String node, long timeMs, long term, String type, String... fields) {
         JournalEvent.Builder event = JournalEvent.newBuilder()
                 .setNode(node)
                 .setTimeMs(START + timeMs)
@@ -87,16 +87,16 @@ final class FakeJournals {
 
     /** Adds an election: n1 leads term 1 and falls silent, then n2 wins term 2 with n3's vote. */
     FakeJournals election() {
-        tell("n1", 0, 0, "started", "version=1");
-        tell("n1", 10, 1, "leader_elected", "leader=n1", "votes=n1,n2", "electionMs=4");
-        tell("n2", 20, 1, "leader_changed", "leader=n1");
-        tell("n2", 5000, 1, "election_timeout", "leader=n1", "silentMs=1400", "hindrance=null");
-        tell("n2", 5001, 2, "vote_requested", "candidate=n2", "lastIndex=9", "transfer=false");
-        tell("n3", 5002, 2, "vote", "candidate=n2", "voter=n3", "granted=true", "reason=null");
-        tell("n2", 5004, 2, "vote", "candidate=n2", "voter=n3", "granted=true", "reason=null");
-        tell("n2", 5005, 2, "leader_elected", "leader=n2", "votes=n2,n3", "electionMs=213");
-        tell("n3", 5006, 2, "leader_changed", "leader=n2");
-        tell("n2", 6000, 2, "config_changed", "index=7", "voters=n1,n2,n3");
+        event("n1", 0, 0, "started", "version=1");
+        event("n1", 10, 1, "leader_elected", "leader=n1", "votes=n1,n2", "electionMs=4");
+        event("n2", 20, 1, "leader_changed", "leader=n1");
+        event("n2", 5000, 1, "election_timeout", "leader=n1", "silentMs=1400", "hindrance=null");
+        event("n2", 5001, 2, "vote_requested", "candidate=n2", "lastIndex=9", "transfer=false");
+        event("n3", 5002, 2, "vote", "candidate=n2", "voter=n3", "granted=true", "reason=null");
+        event("n2", 5004, 2, "vote", "candidate=n2", "voter=n3", "granted=true", "reason=null");
+        event("n2", 5005, 2, "leader_elected", "leader=n2", "votes=n2,n3", "electionMs=213");
+        event("n3", 5006, 2, "leader_changed", "leader=n2");
+        event("n2", 6000, 2, "config_changed", "index=7", "voters=n1,n2,n3");
         return this;
     }
 }

@@ -47,14 +47,14 @@ class JournalTailTest {
                 .containsExactly(
                         "n11", "n12", "n21", "n22", "n23", "n31", "n24", "n25", "n32", "n26");
         assertThat(next()).isEmpty();
-        journals.tell("n3", 7000, 2, "snapshot_taken", "index=9");
+        journals.event("n3", 7000, 2, "snapshot_taken", "index=9");
         assertThat(next()).containsExactly("n33");
     }
 
     @Test
     void startsNearEndOfLongJournalAndLimitsPagesPerCall() {
         for (int i = 0; i < 300; i++) {
-            journals.tell("n1", i, 1, "snapshot_taken", "index=" + i);
+            journals.event("n1", i, 1, "snapshot_taken", "index=" + i);
         }
         List<Long> seqs = new ArrayList<>();
         List<NodeEvent> found = tail.next(addresses);
@@ -75,9 +75,9 @@ class JournalTailTest {
         assertThat(next(others)).doesNotContain("n31");
         assertThat(next()).containsExactly("n31", "n32");
         cluster.node(3).close();
-        journals.tell("n1", 7000, 2, "snapshot_taken", "index=9");
-        JournalTail impatient = new JournalTail(client, Duration.ofMillis(200));
-        assertThat(impatient.next(addresses)).extracting(NodeEvent::node).contains("n1", "n2");
+        journals.event("n1", 7000, 2, "snapshot_taken", "index=9");
+        JournalTail shortTimeout = new JournalTail(client, Duration.ofMillis(200));
+        assertThat(shortTimeout.next(addresses)).extracting(NodeEvent::node).contains("n1", "n2");
         assertThat(next(others)).containsExactly("n13");
     }
 

@@ -87,18 +87,18 @@ public final class Canvas {
     }
 
     /** Draws text, truncated at the right edge. */
-    public void put(int column, int row, String text, CellStyle tone) {
-        put(column, row, area.columns - column, text, tone);
+    public void put(int column, int row, String text, CellStyle style) {
+        put(column, row, area.columns - column, text, style);
     }
 
     /** Draws text, truncated to {@code columns}. */
-    public void put(int column, int row, int columns, String text, CellStyle tone) {
-        int room = Math.min(columns, area.columns - column);
-        if (row < 0 || row >= area.rows || column < 0 || room <= 0) {
+    public void put(int column, int row, int columns, String text, CellStyle style) {
+        int space = Math.min(columns, area.columns - column);
+        if (row < 0 || row >= area.rows || column < 0 || space <= 0) {
             return;
         }
-        TextCharacter sample = tone.blank(color);
-        String line = TextWidth.fit(TextWidth.clean(text, ascii), room, glyph(Glyph.DOTS));
+        TextCharacter sample = style.blank(color);
+        String line = TextWidth.fit(TextWidth.clean(text, ascii), space, glyph(Glyph.DOTS));
         int at = area.left + column;
         for (int i = 0; i < line.length(); i = line.offsetByCodePoints(i, 1)) {
             int c = line.codePointAt(i);
@@ -118,13 +118,13 @@ public final class Canvas {
     }
 
     /** Draws right-aligned text that starts no further left than {@code column}. */
-    public void putRight(int column, int row, String text, CellStyle tone) {
-        put(Math.max(column, area.columns - width(text)), row, text, tone);
+    public void putRight(int column, int row, String text, CellStyle style) {
+        put(Math.max(column, area.columns - width(text)), row, text, style);
     }
 
     /** Fills a row with spaces in the given style. */
-    public void blank(int row, CellStyle tone) {
-        put(0, row, " ".repeat(area.columns), tone);
+    public void blank(int row, CellStyle style) {
+        put(0, row, " ".repeat(area.columns), style);
     }
 
     public void clear() {
@@ -134,22 +134,22 @@ public final class Canvas {
     }
 
     /** Draws a horizontal line across the canvas. */
-    public void rule(int row, CellStyle tone) {
-        put(0, row, glyph(Glyph.HORIZONTAL).repeat(area.columns), tone);
+    public void rule(int row, CellStyle style) {
+        put(0, row, glyph(Glyph.HORIZONTAL).repeat(area.columns), style);
     }
 
     /** Clears the canvas, draws a border with a title, and returns the area inside the border. */
-    public Canvas box(String title, CellStyle tone) {
+    public Canvas box(String title, CellStyle style) {
         int last = area.rows - 1;
         String line = glyph(Glyph.HORIZONTAL).repeat(Math.max(0, area.columns - 2));
         clear();
-        put(0, 0, glyph(Glyph.TOP_LEFT) + line + glyph(Glyph.TOP_RIGHT), tone);
-        put(0, last, glyph(Glyph.BOTTOM_LEFT) + line + glyph(Glyph.BOTTOM_RIGHT), tone);
+        put(0, 0, glyph(Glyph.TOP_LEFT) + line + glyph(Glyph.TOP_RIGHT), style);
+        put(0, last, glyph(Glyph.BOTTOM_LEFT) + line + glyph(Glyph.BOTTOM_RIGHT), style);
         for (int row = 1; row < last; row++) {
-            put(0, row, glyph(Glyph.VERTICAL), tone);
-            put(area.columns - 1, row, glyph(Glyph.VERTICAL), tone);
+            put(0, row, glyph(Glyph.VERTICAL), style);
+            put(area.columns - 1, row, glyph(Glyph.VERTICAL), style);
         }
-        put(2, 0, area.columns - 4, " " + title + " ", tone);
+        put(2, 0, area.columns - 4, " " + title + " ", style);
         return part(2, 1, area.columns - 4, area.rows - 2);
     }
 }

@@ -38,9 +38,9 @@ public final class Grid<T> {
             put(canvas, column, 0, width, col.align(), col.header(), CellStyle.FAINT);
             column += width + GAP;
         }
-        int room = Math.max(0, canvas.rows() - 1);
-        int first = first(rows.size(), selected, room);
-        int count = Math.min(room, rows.size() - first);
+        int space = Math.max(0, canvas.rows() - 1);
+        int first = first(rows.size(), selected, space);
+        int count = Math.min(space, rows.size() - first);
         for (int r = 0; r < count; r++) {
             boolean marked = first + r == selected;
             drawRow(
@@ -63,15 +63,15 @@ public final class Grid<T> {
         for (int c = 0; c < shown.size(); c++) {
             GridColumn<T> col = shown.get(c);
             int width = width(line, column, col, widths.get(c));
-            CellStyle tone = selected ? CellStyle.SELECTED : col.tone().apply(row);
-            put(line, column, 0, width, col.align(), col.text().apply(row), tone);
+            CellStyle style = selected ? CellStyle.SELECTED : col.style().apply(row);
+            put(line, column, 0, width, col.align(), col.text().apply(row), style);
             column += width + GAP;
         }
     }
 
     /** Returns the index of the first visible row, centring the selected row if possible. */
-    static int first(int rows, int selected, int room) {
-        return Math.max(0, Math.min(selected - room / 2, rows - room));
+    static int first(int rows, int selected, int space) {
+        return Math.max(0, Math.min(selected - space / 2, rows - space));
     }
 
     /** Removes columns from {@code shown} until the rest fit, and returns their widths. */
@@ -122,8 +122,8 @@ public final class Grid<T> {
             int width,
             Align align,
             String text,
-            CellStyle tone) {
+            CellStyle style) {
         int indent = align == Align.RIGHT ? Math.max(0, width - canvas.width(text)) : 0;
-        canvas.put(column + indent, row, width - indent, text, tone);
+        canvas.put(column + indent, row, width - indent, text, style);
     }
 }

@@ -14,7 +14,7 @@ public record GridColumn<T>(
         Align align,
         int rank,
         Function<T, String> text,
-        Function<T, CellStyle> tone) {
+        Function<T, CellStyle> style) {
     /** The alignment of text within a column. */
     public enum Align {
         LEFT,
@@ -36,7 +36,7 @@ public record GridColumn<T>(
     }
 
     /** Returns a copy of this column with a different style function. */
-    public GridColumn<T> toned(Function<T, CellStyle> newTone) {
-        return new GridColumn<>(header, align, rank, text, newTone);
+    public GridColumn<T> styled(Function<T, CellStyle> newStyle) {
+        return new GridColumn<>(header, align, rank, text, newStyle);
     }
 }

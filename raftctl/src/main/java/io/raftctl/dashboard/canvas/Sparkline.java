@@ -17,23 +17,23 @@ public final class Sparkline {
     public static String of(List<@Nullable Double> values, int columns, String ramp) {
         List<@Nullable Double> shown =
                 values.subList(Math.max(0, values.size() - Math.max(0, columns)), values.size());
-        double most = most(shown);
+        double max = max(shown);
         StringBuilder line = new StringBuilder();
         for (Double value : shown) {
-            line.append(value == null ? ' ' : ramp.charAt(level(value, most, ramp.length())));
+            line.append(value == null ? ' ' : ramp.charAt(level(value, max, ramp.length())));
         }
         return line.toString();
     }
 
-    private static int level(double value, double most, int levels) {
-        if (!(value > 0) || !(most > 0)) {
+    private static int level(double value, double max, int levels) {
+        if (!(value > 0) || !(max > 0)) {
             return 0;
         }
-        return (int) Math.max(1, Math.min(levels - 1, Math.round(value / most * (levels - 1))));
+        return (int) Math.max(1, Math.min(levels - 1, Math.round(value / max * (levels - 1))));
     }
 
     /** Returns the largest finite value, or 0 if there is none. */
-    public static double most(List<@Nullable Double> values) {
+    public static double max(List<@Nullable Double> values) {
         return values.stream()
                 .filter(Objects::nonNull)
                 .mapToDouble(Double::doubleValue)

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Action {
     /** Runs {@code leader transfer}. A null target selects the best-suited follower. */
-    record Transfer(@Nullable String target) implements Action {}
+    record TransferLeadership(@Nullable String target) implements Action {}
 
     /** Runs {@code snapshot take}. A null node selects every node. */
     record TakeSnapshot(@Nullable String node) implements Action {}

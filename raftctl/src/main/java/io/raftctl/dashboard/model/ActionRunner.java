@@ -8,10 +8,10 @@ import java.util.List;
  */
 public interface ActionRunner {
     /** Starts a dry run, which reports what the action would change. */
-    void plan(Action deed);
+    void plan(Action action);
 
     /** Starts an action that the operator has confirmed. */
-    void perform(Action deed);
+    void perform(Action action);
 
     /**
      * The result of an action or of its dry run.
@@ -20,7 +20,7 @@ public interface ActionRunner {
      * @param exit the command's exit code; for a dry run, 0 means that the action is allowed
      * @param lines the command's output
      */
-    record Answer(Action deed, boolean planned, int exit, List<String> lines) {
+    record Answer(Action action, boolean planned, int exit, List<String> lines) {
         public Answer {
             lines = List.copyOf(lines);
         }

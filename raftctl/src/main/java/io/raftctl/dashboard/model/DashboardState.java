@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
 public record DashboardState(
         long nowMs,
 
-        @Nullable Long lookedMs,
+        @Nullable Long polledMs,
         long answeredMs,
-        @Nullable ClusterView looked,
+        @Nullable ClusterView polled,
         @Nullable ClusterView answered,
         List<NodeState> nodes,
         List<NodeEvent> events,
@@ -43,7 +43,7 @@ public record DashboardState(
     public static final int EVENTS = 2000;
     public static final int SAMPLES = 512;
 
-    public static final DashboardState NOTHING = new DashboardState(
+    public static final DashboardState EMPTY = new DashboardState(
             0, null, 0, null, null, List.of(), List.of(), List.of(), List.of(), Map.of());
 
     public DashboardState {
@@ -58,9 +58,9 @@ public record DashboardState(
     public DashboardState at(long timeMs) {
         return new DashboardState(
                 timeMs,
-                lookedMs,
+                polledMs,
                 answeredMs,
-                looked,
+                polled,
                 answered,
                 nodes,
                 events,
@@ -70,45 +70,45 @@ public record DashboardState(
     }
 
     /** Returns the state after a new poll. */
-    public DashboardState with(Poll look) {
-        ClusterView cluster = look.cluster();
+    public DashboardState with(Poll poll) {
+        ClusterView cluster = poll.cluster();
         boolean anyAnswer = cluster.isAnswered();
-        List<NodeEvent> all = last(events, look.events(), EVENTS);
+        List<NodeEvent> all = last(events, poll.events(), EVENTS);
         return new DashboardState(
-                look.timeMs(),
-                look.timeMs(),
-                anyAnswer || looked == null ? look.timeMs() : answeredMs,
+                poll.timeMs(),
+                poll.timeMs(),
+                anyAnswer || polled == null ? poll.timeMs() : answeredMs,
                 cluster,
                 anyAnswer ? cluster : answered,
-                NodeState.next(nodes, cluster.nodes(), look.timeMs()),
+                NodeState.next(nodes, cluster.nodes(), poll.timeMs()),
                 all,
-                look.events().isEmpty() ? changes : ElectionHistory.of(all),
+                poll.events().isEmpty() ? changes : ElectionHistory.of(all),
                 last(
                         samples,
-                        List.of(PerformanceSample.of(cluster.nodes(), look.readUs())),
+                        List.of(PerformanceSample.of(cluster.nodes(), poll.readUs())),
                         SAMPLES),
-                logs(look));
+                logs(poll));
     }
 
     /** Concatenates the two lists and keeps the last {@code max} elements. */
-    private static <T> List<T> last(List<T> before, List<T> more, int most) {
+    private static <T> List<T> last(List<T> before, List<T> more, int max) {
         if (more.isEmpty()) {
             return before;
         }
         List<T> all = new ArrayList<>(before);
         all.addAll(more);
-        return all.subList(Math.max(0, all.size() - most), all.size());
+        return all.subList(Math.max(0, all.size() - max), all.size());
     }
 
     /**
      * Updates the log tails. An unreachable node keeps its old tail until it leaves the cluster.
      */
-    private Map<String, NodeLog> logs(Poll look) {
+    private Map<String, NodeLog> logs(Poll poll) {
         Map<String, NodeLog> next = new LinkedHashMap<>(logs);
-        look.logs().forEach((node, tail) -> next.put(node, new NodeLog(node, tail, look.timeMs())));
-        if (look.cluster().isAnswered()) {
+        poll.logs().forEach((node, tail) -> next.put(node, new NodeLog(node, tail, poll.timeMs())));
+        if (poll.cluster().isAnswered()) {
             Set<String> names =
-                    look.cluster().nodes().stream().map(NodeView::name).collect(Collectors.toSet());
+                    poll.cluster().nodes().stream().map(NodeView::name).collect(Collectors.toSet());
             next.keySet().retainAll(names);
         }
         return next;
@@ -116,7 +116,7 @@ public record DashboardState(
 
     /** Returns true if no node answered the latest poll. */
     public boolean isSilent() {
-        return looked != null && !looked.isAnswered();
+        return polled != null && !polled.isAnswered();
     }
 
     /** Returns how long the whole cluster has been unreachable, or 0 if a node answers. */

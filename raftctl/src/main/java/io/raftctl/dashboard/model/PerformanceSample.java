@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record PerformanceSample(
         Map<String, Speed> nodes, @Nullable Long readUs) {
     /** One node's values. {@code fsyncP99Us} is null if the node reported no recent fsync. */
-    public record Speed(double opsPerSecond, @Nullable Long forceP99Us) {}
+    public record Speed(double opsPerSecond, @Nullable Long fsyncP99Us) {}
 
     public PerformanceSample {
         nodes = Map.copyOf(nodes);
@@ -26,8 +26,8 @@ public record PerformanceSample(
         for (NodeView node : nodes) {
             Status status = node.status();
             if (status != null) {
-                Long force = status.hasForceP99Us() ? status.getForceP99Us() : null;
-                speeds.put(NodeState.key(node), new Speed(status.getOpsPerSecond(), force));
+                Long fsync = status.hasForceP99Us() ? status.getForceP99Us() : null;
+                speeds.put(NodeState.key(node), new Speed(status.getOpsPerSecond(), fsync));
             }
         }
         return new PerformanceSample(speeds, readUs);

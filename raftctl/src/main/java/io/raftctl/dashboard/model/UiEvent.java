@@ -8,7 +8,7 @@ public sealed interface UiEvent {
     record Pressed(KeyStroke key) implements UiEvent {}
 
     /** A poll of the cluster has completed. */
-    record Looked(Poll glimpse) implements UiEvent {}
+    record Polled(Poll poll) implements UiEvent {}
 
     /** The clock has advanced, so the ages on the screen need updating. */
     record Ticked(long timeMs) implements UiEvent {}

@@ -29,10 +29,10 @@ public final class ActionDialog implements Popup {
     }
 
     private final ActionForm form;
-    private final ActionRunner deeds;
+    private final ActionRunner actions;
     private Phase phase = Phase.ASKING;
     /** The action being planned or run, or null while the dialog waits for input. */
-    private @Nullable Action deed;
+    private @Nullable Action action;
     /** The result of the latest request, or null until it arrives. */
     private @Nullable Answer answer;
     /** The index of the focused element. The controls come first, then the buttons. */
@@ -42,10 +42,10 @@ public final class ActionDialog implements Popup {
     private int maxTop = Integer.MAX_VALUE;
     private String hint = "";
 
-    public ActionDialog(ActionForm form, ActionRunner deeds) {
+    public ActionDialog(ActionForm form, ActionRunner actions) {
         this.form = form;
-        this.deeds = deeds;
-        if (form.deed() != null) {
+        this.actions = actions;
+        if (form.action() != null) {
             plan();
             focusFirstButton();
         }
@@ -55,7 +55,7 @@ public final class ActionDialog implements Popup {
     public void take(Answer newAnswer) {
         boolean wanted = phase == Phase.PLANNING && newAnswer.planned()
                 || phase == Phase.RUNNING && !newAnswer.planned();
-        if (wanted && newAnswer.deed().equals(deed)) {
+        if (wanted && newAnswer.action().equals(action)) {
             answer = newAnswer;
             phase = newAnswer.planned() ? Phase.PLANNED : Phase.DONE;
             top = 0;
@@ -111,12 +111,12 @@ public final class ActionDialog implements Popup {
      * planned again at once.
      */
     private void refresh() {
-        Action wanted = form.deed();
-        if (wanted == null || !wanted.equals(deed)) {
+        Action wanted = form.action();
+        if (wanted == null || !wanted.equals(action)) {
             boolean typed = form.controls().get(0) instanceof FormControl.Input;
             if (typed || wanted == null) {
                 phase = Phase.ASKING;
-                deed = null;
+                action = null;
                 answer = null;
             } else {
                 plan();
@@ -125,14 +125,14 @@ public final class ActionDialog implements Popup {
     }
 
     private void plan() {
-        deed = form.deed();
+        action = form.action();
         answer = null;
-        if (deed == null) {
+        if (action == null) {
             hint = "Something has to be filled in first.";
             phase = Phase.ASKING;
         } else {
             phase = Phase.PLANNING;
-            deeds.plan(deed);
+            actions.plan(action);
         }
     }
 
@@ -151,7 +151,7 @@ public final class ActionDialog implements Popup {
             if (phase == Phase.PLANNING) {
                 focusFirstButton();
             }
-        } else if (form.isAgreed()) {
+        } else if (form.isConfirmed()) {
             perform();
         } else {
             hint = form.controls().get(0).label() + " first.";
@@ -161,11 +161,11 @@ public final class ActionDialog implements Popup {
     }
 
     private void perform() {
-        if (deed != null) {
+        if (action != null) {
             phase = Phase.RUNNING;
             answer = null;
             focus = 0;
-            deeds.perform(deed);
+            actions.perform(action);
         }
     }
 

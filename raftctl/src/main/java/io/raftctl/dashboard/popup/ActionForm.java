@@ -17,19 +17,19 @@ public final class ActionForm {
     private final String title;
     private final String buttonLabel;
     private final List<FormControl> controls;
-    private final Supplier<@Nullable Action> deed;
+    private final Supplier<@Nullable Action> action;
     private final BooleanSupplier confirmed;
 
     private ActionForm(
             String title,
             String buttonLabel,
             List<? extends FormControl> controls,
-            Supplier<@Nullable Action> deed,
+            Supplier<@Nullable Action> action,
             BooleanSupplier confirmed) {
         this.title = title;
         this.buttonLabel = buttonLabel;
         this.controls = List.copyOf(controls);
-        this.deed = deed;
+        this.action = action;
         this.confirmed = confirmed;
     }
 
@@ -43,7 +43,7 @@ public final class ActionForm {
                 "Transfer leadership",
                 "Transfer",
                 List.of(target),
-                () -> new Action.Transfer(target.chosen() == 0 ? null : node),
+                () -> new Action.TransferLeadership(target.chosen() == 0 ? null : node),
                 () -> true);
     }
 
@@ -110,12 +110,12 @@ public final class ActionForm {
 
     /** Returns the action for the current inputs, or null if a required input is empty. */
     @Nullable
-    Action deed() {
-        return deed.get();
+    Action action() {
+        return action.get();
     }
 
     /** Returns true if the operator has typed the confirmation, or the form needs none. */
-    boolean isAgreed() {
+    boolean isConfirmed() {
         return confirmed.getAsBoolean();
     }
 }

@@ -33,13 +33,13 @@ import org.jline.terminal.Terminal.Signal;
  */
 public final class DashboardTerminal implements Closeable {
     /** The reason why the event loop stopped. */
-    public enum End {
+    public enum ExitReason {
         /** The operator quit. */
-        LEFT,
+        QUIT,
         /** The operator pressed Ctrl-C, or the process received SIGINT. */
         INTERRUPTED,
         /** The terminal's input was closed. */
-        CUT_OFF
+        DISCONNECTED
     }
 
     /** Escape sequences that reset the style, show the cursor and leave the alternate screen. */
@@ -53,17 +53,17 @@ public final class DashboardTerminal implements Closeable {
     private final FrameOutput frames;
     private final TextTerminal terminal;
     private final TerminalScreen screen;
-    private final UiEventQueue occasions;
+    private final UiEventQueue queue;
     private final Thread atExit = new Thread(this::restore, "terminal");
     private final AtomicBoolean restored = new AtomicBoolean();
     private volatile boolean interrupted;
     private volatile boolean resumed;
 
     /** Wraps a terminal, reading keys from {@code in} and drawing to {@code out}. */
-    DashboardTerminal(Terminal system, InputStream in, OutputStream out, UiEventQueue occasions)
+    DashboardTerminal(Terminal system, InputStream in, OutputStream out, UiEventQueue queue)
             throws IOException {
         this.system = system;
-        this.occasions = occasions;
+        this.queue = queue;
         frames = new FrameOutput(out);
         terminal = new TextTerminal(system, in, frames);
         screen = new TerminalScreen(terminal);
@@ -77,16 +77,16 @@ public final class DashboardTerminal implements Closeable {
      * @param queue receives the key presses
      * @throws IOException if the process has no usable terminal
      */
-    public static DashboardTerminal open(InputStream in, OutputStream out, UiEventQueue occasions)
+    public static DashboardTerminal open(InputStream in, OutputStream out, UiEventQueue queue)
             throws IOException {
         Terminal system = SystemTerminal.open();
         if (system.getType().startsWith(Terminal.TYPE_DUMB)) {
             system.close();
             throw new IOException("it is none that can be drawn on");
         }
-        DashboardTerminal stage = new DashboardTerminal(system, in, out, occasions);
-        stage.begin();
-        return stage;
+        DashboardTerminal terminal = new DashboardTerminal(system, in, out, queue);
+        terminal.begin();
+        return terminal;
     }
 
     void begin() throws IOException {
@@ -125,7 +125,7 @@ public final class DashboardTerminal implements Closeable {
             KeyStroke key;
             do {
                 key = key();
-                occasions.put(new UiEvent.Pressed(key));
+                queue.put(new UiEvent.Pressed(key));
             } while (key.getKeyType() != KeyType.EOF);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -142,7 +142,7 @@ public final class DashboardTerminal implements Closeable {
 
     private void interrupt() {
         interrupted = true;
-        occasions.wake();
+        queue.wake();
     }
 
     private void resize() {
@@ -152,7 +152,7 @@ public final class DashboardTerminal implements Closeable {
             // The terminal is gone. Drawing the next frame will report that.
             return;
         } finally {
-            occasions.wake();
+            queue.wake();
         }
     }
 
@@ -171,33 +171,33 @@ public final class DashboardTerminal implements Closeable {
      * @param clock supplies the dashboard's current time, in ms since the epoch
      * @param tickMs how often to update that time when no events arrive
      */
-    public End play(Dashboard dashboard, LongSupplier clock, long tickMs)
+    public ExitReason run(Dashboard dashboard, LongSupplier clock, long tickMs)
             throws IOException, InterruptedException {
         TerminalSize size = terminal.getTerminalSize();
         dashboard.on(new UiEvent.Resized(size.getColumns(), size.getRows()));
-        while (!dashboard.isOver()) {
+        while (!dashboard.hasQuit()) {
             draw(dashboard);
-            List<UiEvent> next = occasions.next(tickMs);
+            List<UiEvent> next = queue.next(tickMs);
             if (interrupted) {
-                return End.INTERRUPTED;
+                return ExitReason.INTERRUPTED;
             }
-            for (UiEvent occasion : next) {
-                if (occasion instanceof UiEvent.Pressed pressed) {
+            for (UiEvent event : next) {
+                if (event instanceof UiEvent.Pressed pressed) {
                     KeyStroke key = pressed.key();
                     if (key.getKeyType() == KeyType.EOF) {
-                        return End.CUT_OFF;
+                        return ExitReason.DISCONNECTED;
                     }
                     if (key.isCtrlDown() && Objects.equals(key.getCharacter(), 'c')) {
-                        return End.INTERRUPTED;
+                        return ExitReason.INTERRUPTED;
                     }
                 }
-                dashboard.on(occasion);
+                dashboard.on(event);
             }
             if (next.isEmpty()) {
                 dashboard.on(new UiEvent.Ticked(clock.getAsLong()));
             }
         }
-        return End.LEFT;
+        return ExitReason.QUIT;
     }
 
     private void draw(Dashboard dashboard) throws IOException {

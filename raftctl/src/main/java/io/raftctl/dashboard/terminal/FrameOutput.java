@@ -49,8 +49,8 @@ final class FrameOutput extends OutputStream {
      * if a flush in progress takes longer than {@code timeoutMs}, because the terminal may be
      * blocked.
      */
-    void end(byte[] last, long patienceMs) throws IOException, InterruptedException {
-        if (lock.tryLock(patienceMs, TimeUnit.MILLISECONDS)) {
+    void end(byte[] last, long timeoutMs) throws IOException, InterruptedException {
+        if (lock.tryLock(timeoutMs, TimeUnit.MILLISECONDS)) {
             try {
                 if (!ended) {
                     ended = true;

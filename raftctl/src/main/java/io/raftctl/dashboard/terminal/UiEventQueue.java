@@ -17,13 +17,13 @@ public final class UiEventQueue {
     private volatile @Nullable RuntimeException failure;
 
     /** Adds an event, blocking while the queue is full. */
-    public void put(UiEvent occasion) throws InterruptedException {
-        waiting.put(occasion);
+    public void put(UiEvent event) throws InterruptedException {
+        waiting.put(event);
     }
 
     /** Adds an event without blocking. Returns false if the queue is full. */
-    public boolean offer(UiEvent occasion) {
-        return waiting.offer(occasion);
+    public boolean offer(UiEvent event) {
+        return waiting.offer(event);
     }
 
     /** Wakes the UI thread. If the queue is full, the thread is about to wake anyway. */
@@ -42,9 +42,9 @@ public final class UiEventQueue {
      *
      * @throws RuntimeException the exception passed to {@link #fail}
      */
-    public List<UiEvent> next(long patienceMs) throws InterruptedException {
+    public List<UiEvent> next(long timeoutMs) throws InterruptedException {
         List<UiEvent> next = new ArrayList<>();
-        UiEvent first = waiting.poll(patienceMs, TimeUnit.MILLISECONDS);
+        UiEvent first = waiting.poll(timeoutMs, TimeUnit.MILLISECONDS);
         RuntimeException cause = failure;
         if (cause != null) {
             throw cause;
@@ -53,7 +53,7 @@ public final class UiEventQueue {
             next.add(first);
             waiting.drainTo(next);
         }
-        next.removeIf(occasion -> occasion == WAKE_UP);
+        next.removeIf(event -> event == WAKE_UP);
         return next;
     }
 }

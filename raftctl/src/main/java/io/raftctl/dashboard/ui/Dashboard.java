@@ -34,13 +34,13 @@ public final class Dashboard {
     private static final int MAX_FILTER_LENGTH = 60;
     private static final int SHORT_DISK_ID_LENGTH = 8;
 
-    private final DashboardOptions manner;
-    private final ActionRunner deeds;
+    private final DashboardOptions options;
+    private final ActionRunner actions;
     private final List<Pane<?>> panes = Pane.all();
     /** The state including the latest poll. */
-    private DashboardState latest = DashboardState.NOTHING;
+    private DashboardState latest = DashboardState.EMPTY;
     /** The state on the screen. It differs from {@link #latest} only while paused. */
-    private DashboardState shown = DashboardState.NOTHING;
+    private DashboardState shown = DashboardState.EMPTY;
 
     private int current;
     private boolean paused;
@@ -56,38 +56,38 @@ public final class Dashboard {
     /** The action in progress, or null if there is none. */
     private @Nullable Action runningAction;
 
-    public Dashboard(DashboardOptions manner, ActionRunner deeds) {
-        this.manner = manner;
-        this.deeds = deeds;
+    public Dashboard(DashboardOptions options, ActionRunner actions) {
+        this.options = options;
+        this.actions = actions;
     }
 
     /** Handles one event. */
-    public void on(UiEvent occasion) {
-        if (occasion instanceof UiEvent.Pressed pressed) {
+    public void on(UiEvent event) {
+        if (event instanceof UiEvent.Pressed pressed) {
             press(pressed.key());
-        } else if (occasion instanceof UiEvent.Looked looked) {
-            update(latest.with(looked.glimpse()));
-        } else if (occasion instanceof UiEvent.Ticked ticked) {
+        } else if (event instanceof UiEvent.Polled polled) {
+            update(latest.with(polled.poll()));
+        } else if (event instanceof UiEvent.Ticked ticked) {
             update(latest.at(ticked.timeMs()));
-        } else if (occasion instanceof UiEvent.Answered answered) {
+        } else if (event instanceof UiEvent.Answered answered) {
             take(answered.answer());
-        } else if (occasion instanceof UiEvent.Resized resized) {
+        } else if (event instanceof UiEvent.Resized resized) {
             columns = resized.columns();
             rows = resized.rows();
-        } else if (occasion instanceof UiEvent.Ended) {
+        } else if (event instanceof UiEvent.Ended) {
             replayEnded = true;
         }
     }
 
     /** Returns true once the operator has quit. */
-    public boolean isOver() {
+    public boolean hasQuit() {
         return quit;
     }
 
-    private void update(DashboardState seen) {
-        latest = seen;
+    private void update(DashboardState state) {
+        latest = state;
         if (!paused) {
-            shown = seen;
+            shown = state;
             if (detailsItem != null && popup instanceof DetailsPopup detailsPopup) {
                 detailsPopup.show(pane().updated(detailsItem, shown, columns).details());
             }
@@ -101,21 +101,21 @@ public final class Dashboard {
         if (popup instanceof ActionDialog dialog) {
             dialog.take(answer);
         } else if (!answer.planned()) {
-            message = name(answer.deed()) + ": " + ExitCodeText.of(answer.exit());
+            message = name(answer.action()) + ": " + ExitCodeText.of(answer.exit());
         }
     }
 
-    private static String name(Action deed) {
-        if (deed instanceof Action.Transfer transfer) {
+    private static String name(Action action) {
+        if (action instanceof Action.TransferLeadership transfer) {
             return "transfer" + (transfer.target() == null ? "" : " to " + transfer.target());
         }
-        if (deed instanceof Action.TakeSnapshot snapshot) {
+        if (action instanceof Action.TakeSnapshot snapshot) {
             return "snapshot" + (snapshot.node() == null ? "" : " on " + snapshot.node());
         }
-        if (deed instanceof Action.Add add) {
+        if (action instanceof Action.Add add) {
             return "add " + add.id();
         }
-        return "remove " + ((Action.Remove) deed).id();
+        return "remove " + ((Action.Remove) action).id();
     }
 
     private Pane<?> pane() {
@@ -142,7 +142,7 @@ public final class Dashboard {
         } else if (binding != null) {
             message = "";
             if (binding.changes() && !mayChange()) {
-                message = manner.replayed()
+                message = options.replayed()
                         ? "This is a recording: it shows, and changes nothing."
                         : "This dashboard is read-only: it changes nothing.";
             } else {
@@ -179,7 +179,7 @@ public final class Dashboard {
     }
 
     private boolean mayChange() {
-        return !manner.readonly() && !manner.replayed();
+        return !options.readonly() && !options.replayed();
     }
 
     /** Switches to a view, counting from 0. */
@@ -188,7 +188,7 @@ public final class Dashboard {
     }
 
     /** Moves forward or back by a number of views, wrapping around at the ends. */
-    void turn(int by) {
+    void cycleView(int by) {
         current = Math.floorMod(current + by, panes.size());
     }
 
@@ -202,11 +202,11 @@ public final class Dashboard {
 
     void help() {
         popup = new HelpPopup(KeyMap.ALL.stream()
-                .map(binding -> new Field(binding.keys(), binding.does()))
+                .map(binding -> new Field(binding.keys(), binding.description()))
                 .toList());
     }
 
-    /** Sends the following keys to the filter. */
+    /** Starts editing the filter. */
     void editFilter() {
         typing = true;
     }
@@ -237,7 +237,7 @@ public final class Dashboard {
     void transfer() {
         String node = selectedNode();
         boolean leads =
-                latest.looked() != null && Objects.equals(node, latest.looked().leader());
+                latest.polled() != null && Objects.equals(node, latest.polled().leader());
         open(ActionForm.transfer(leads ? null : node));
     }
 
@@ -265,14 +265,14 @@ public final class Dashboard {
         }
         popup = new ActionDialog(form, new ActionRunner() {
             @Override
-            public void plan(Action deed) {
-                deeds.plan(deed);
+            public void plan(Action action) {
+                actions.plan(action);
             }
 
             @Override
-            public void perform(Action deed) {
-                runningAction = deed;
-                deeds.perform(deed);
+            public void perform(Action action) {
+                runningAction = action;
+                actions.perform(action);
             }
         });
     }
@@ -305,7 +305,7 @@ public final class Dashboard {
 
     /** Draws the whole screen. */
     public void draw(TextGraphics screen) {
-        Canvas canvas = Canvas.of(screen, manner.ascii(), manner.color());
+        Canvas canvas = Canvas.of(screen, options.ascii(), options.color());
         columns = canvas.columns();
         rows = canvas.rows();
         canvas.clear();
@@ -318,10 +318,10 @@ public final class Dashboard {
         frame.drawViews(panes, current, tags());
         frame.drawHeading(pane().heading(shown, columns));
         Canvas body = frame.body();
-        if (shown.looked() == null) {
+        if (shown.polled() == null) {
             body.middle(24, 1).put(0, 0, "Waiting for the cluster.", CellStyle.STRONG);
         } else {
-            pane().draw(body, shown, manner.refreshMs());
+            pane().draw(body, shown, options.refreshMs());
         }
         drawBottom(frame);
         if (popup != null) {
@@ -345,9 +345,9 @@ public final class Dashboard {
         if (paused) {
             tags.add("paused");
         }
-        if (manner.replayed()) {
+        if (options.replayed()) {
             tags.add(replayEnded ? "replay ended" : "replay");
-        } else if (manner.readonly()) {
+        } else if (options.readonly()) {
             tags.add("readonly");
         }
         return String.join(" ", tags);

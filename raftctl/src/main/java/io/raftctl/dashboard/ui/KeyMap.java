@@ -21,7 +21,7 @@ final class KeyMap {
     record Binding(
             List<String> strokes,
             String keys,
-            String does,
+            String description,
             String hint,
             boolean changes,
             Consumer<Dashboard> action) {}
@@ -39,7 +39,7 @@ final class KeyMap {
             view(4, "logs side by side"),
             view(5, "all events"),
             view(6, "performance until now"),
-            bind("Tab, S-Tab", "next view, view before", "", d -> d.turn(1), "Tab"),
+            bind("Tab, S-Tab", "next view, view before", "", d -> d.cycleView(1), "Tab"),
             bind("k, Up", "up", "", d -> d.move(-1), "k", "ArrowUp"),
             bind("j, Down", "down", "", d -> d.move(1), "j", "ArrowDown"),
             bind("PgUp, ^B", "a page up", "", d -> d.movePages(-1), "PageUp", "^b"),
@@ -64,23 +64,27 @@ final class KeyMap {
             bind("p", "hold the picture; go on", "p pause", Dashboard::pause, "p"));
 
     private static final Binding BACK =
-            bind("S-Tab", "the view before", "", d -> d.turn(-1), "ReverseTab");
+            bind("S-Tab", "the view before", "", d -> d.cycleView(-1), "ReverseTab");
 
     private KeyMap() {}
 
-    private static Binding view(int number, String does) {
+    private static Binding view(int number, String description) {
         String key = String.valueOf(number);
-        return bind(key, does, "", d -> d.show(number - 1), key);
+        return bind(key, description, "", d -> d.show(number - 1), key);
     }
 
     private static Binding change(
-            String key, String does, String hint, Consumer<Dashboard> action) {
-        return new Binding(List.of(key), key, does, hint, true, action);
+            String key, String description, String hint, Consumer<Dashboard> action) {
+        return new Binding(List.of(key), key, description, hint, true, action);
     }
 
     private static Binding bind(
-            String keys, String does, String hint, Consumer<Dashboard> action, String... strokes) {
-        return new Binding(List.of(strokes), keys, does, hint, false, action);
+            String keys,
+            String description,
+            String hint,
+            Consumer<Dashboard> action,
+            String... strokes) {
+        return new Binding(List.of(strokes), keys, description, hint, false, action);
     }
 
     /** Returns the binding for a key, or null if the key is unbound. */

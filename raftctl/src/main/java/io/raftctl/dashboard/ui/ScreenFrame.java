@@ -31,14 +31,14 @@ final class ScreenFrame {
     private static final int TOP = 3;
 
     private final Canvas canvas;
-    private final DashboardState seen;
+    private final DashboardState state;
 
     /** A styled part of a line. */
-    private record Piece(String text, CellStyle tone) {}
+    private record Piece(String text, CellStyle style) {}
 
-    ScreenFrame(Canvas canvas, DashboardState seen) {
+    ScreenFrame(Canvas canvas, DashboardState state) {
         this.canvas = canvas;
-        this.seen = seen;
+        this.state = state;
     }
 
     /** Draws a notice that gives the minimum screen size. */
@@ -53,12 +53,12 @@ final class ScreenFrame {
 
     /** Draws the first line: the cluster summary, with the time of the latest poll on the right. */
     void drawCluster() {
-        Long lookedMs = seen.lookedMs();
-        String clock = lookedMs == null ? "" : clock(lookedMs);
+        Long polledMs = state.polledMs();
+        String clock = polledMs == null ? "" : clock(polledMs);
         Canvas left = canvas.part(0, 0, canvas.columns() - clock.length() - 1, 1);
         int column = 0;
         for (Piece piece : cluster()) {
-            left.put(column, 0, piece.text, piece.tone);
+            left.put(column, 0, piece.text, piece.style);
             column += canvas.width(piece.text) + 2;
         }
         canvas.putRight(0, 0, clock, CellStyle.PLAIN);
@@ -70,16 +70,16 @@ final class ScreenFrame {
     }
 
     private List<Piece> cluster() {
-        ClusterView looked = seen.looked();
-        if (looked == null) {
+        ClusterView polled = state.polled();
+        if (polled == null) {
             return List.of(new Piece("raftctl dashboard", CellStyle.STRONG));
         }
-        ClusterView answered = seen.answered();
-        ClusterView known = answered == null ? looked : answered;
+        ClusterView answered = state.answered();
+        ClusterView known = answered == null ? polled : answered;
         String id = known.clusterId() == null
                 ? "not formed"
                 : known.clusterId().toString().substring(0, SHORT_ID_LENGTH);
-        if (seen.isSilent()) {
+        if (state.isSilent()) {
             return List.of(
                     new Piece(id, CellStyle.STRONG),
                     new Piece(canvas.glyph(Glyph.DOWN) + " unreachable", CellStyle.BAD),
@@ -89,19 +89,19 @@ final class ScreenFrame {
                                     : "led by " + known.leader() + " when seen last",
                             CellStyle.FAINT));
         }
-        String name = looked.leader() == null ? "no leader" : "leader " + looked.leader();
-        Piece leader = new Piece(name, looked.leader() == null ? CellStyle.BAD : CellStyle.PLAIN);
+        String name = polled.leader() == null ? "no leader" : "leader " + polled.leader();
+        Piece leader = new Piece(name, polled.leader() == null ? CellStyle.BAD : CellStyle.PLAIN);
         if (isNarrow()) {
-            return List.of(health(looked.health()), leader, quorum(looked));
+            return List.of(health(polled.health()), leader, quorum(polled));
         }
-        String term = looked.term() == null ? "" : "term " + looked.term();
+        String term = polled.term() == null ? "" : "term " + polled.term();
         return List.of(
                 new Piece(id, CellStyle.STRONG),
-                health(looked.health()),
+                health(polled.health()),
                 leader,
                 new Piece(term, CellStyle.PLAIN),
-                quorum(looked),
-                new Piece(canvas.columns() < WIDE ? "" : more(looked), CellStyle.PLAIN));
+                quorum(polled),
+                new Piece(canvas.columns() < WIDE ? "" : more(polled), CellStyle.PLAIN));
     }
 
     private Piece health(Health health) {
@@ -168,29 +168,29 @@ final class ScreenFrame {
     /** Returns the area for the view. If no node answers, draws a banner above that area first. */
     Canvas body() {
         Canvas all = canvas.part(0, TOP, canvas.columns(), canvas.rows() - TOP - 1);
-        if (!seen.isSilent()) {
+        if (!state.isSilent()) {
             return all;
         }
         String banner = " " + canvas.glyph(Glyph.DOWN) + " Nothing has answered for "
-                + Text.duration(seen.silentMs()) + "; it goes on trying."
-                + (seen.answered() == null || isNarrow() ? "" : " Shown is what was seen last.");
+                + Text.duration(state.silentMs()) + "; it goes on trying."
+                + (state.answered() == null || isNarrow() ? "" : " Shown is what was seen last.");
         all.blank(0, CellStyle.SELECTED);
         all.put(0, 0, banner, CellStyle.SELECTED);
         return all.below(2);
     }
 
     /** Draws the last line. */
-    void drawBottom(String text, CellStyle tone) {
-        canvas.put(0, canvas.rows() - 1, text, tone);
+    void drawBottom(String text, CellStyle style) {
+        canvas.put(0, canvas.rows() - 1, text, style);
     }
 
     /** Returns as many key hints as fit on a line, always including the hint for quitting. */
     String keys(boolean changes) {
         StringBuilder line = new StringBuilder();
-        int room = canvas.columns() - KeyMap.QUIT.length() - 2;
+        int space = canvas.columns() - KeyMap.QUIT.length() - 2;
         for (KeyMap.Binding binding : KeyMap.ALL) {
-            room += binding.hint().equals(KeyMap.QUIT) ? KeyMap.QUIT.length() + 2 : 0;
-            boolean fits = line.length() + binding.hint().length() + 2 <= room;
+            space += binding.hint().equals(KeyMap.QUIT) ? KeyMap.QUIT.length() + 2 : 0;
+            boolean fits = line.length() + binding.hint().length() + 2 <= space;
             if (!binding.hint().isEmpty() && fits && (changes || !binding.changes())) {
                 line.append(line.isEmpty() ? "" : "  ").append(binding.hint());
             }

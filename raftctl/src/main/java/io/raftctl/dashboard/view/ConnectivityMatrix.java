@@ -27,7 +27,7 @@ final class ConnectivityMatrix implements View<NodeItem> {
     private static final int FIRST_RANK = 10;
 
     /** One node's report on its connection to another node, as a glyph and a word. */
-    private record Cell(Glyph glyph, String word, CellStyle tone) {
+    private record Cell(Glyph glyph, String word, CellStyle style) {
         static final Cell UNKNOWN = new Cell(Glyph.UNKNOWN, "", CellStyle.FAINT);
         static final Cell SELF = new Cell(Glyph.NONE, "self", CellStyle.FAINT);
         static final Cell LINKED = new Cell(Glyph.COMMITTED, "link", CellStyle.GOOD);
@@ -35,18 +35,18 @@ final class ConnectivityMatrix implements View<NodeItem> {
     }
 
     @Override
-    public List<NodeItem> items(DashboardState seen, int columns) {
-        return NodeItem.all(seen);
+    public List<NodeItem> items(DashboardState state, int columns) {
+        return NodeItem.all(state);
     }
 
     @Override
-    public void draw(Canvas canvas, ViewInput<NodeItem> scene) {
-        DashboardState seen = scene.seen();
-        int used = new Grid<>(columns(canvas, seen))
+    public void draw(Canvas canvas, ViewInput<NodeItem> input) {
+        DashboardState state = input.state();
+        int used = new Grid<>(columns(canvas, state))
                 .draw(
                         canvas.part(0, 0, canvas.columns(), Math.max(4, canvas.rows() - 9)),
-                        scene.items(),
-                        scene.selected());
+                        input.items(),
+                        input.selected());
         int row = used + 1;
         canvas.put(0, row++, "A row is what a node tells of the others:", CellStyle.FAINT);
         canvas.put(
@@ -58,32 +58,32 @@ final class ConnectivityMatrix implements View<NodeItem> {
                 CellStyle.FAINT);
         row++;
         canvas.put(0, row++, "Who leads", CellStyle.STRONG);
-        for (String claim : claims(seen)) {
+        for (String claim : claims(state)) {
             for (String line : canvas.wrap(claim, canvas.columns() - 2)) {
                 canvas.put(2, row++, line, CellStyle.PLAIN);
             }
         }
-        problems(canvas.below(row + 1), scene.items());
+        problems(canvas.below(row + 1), input.items());
     }
 
     private static String legend(Canvas canvas, Cell cell) {
         return canvas.glyph(cell.glyph) + " " + cell.word;
     }
 
-    private static List<GridColumn<NodeItem>> columns(Canvas canvas, DashboardState seen) {
+    private static List<GridColumn<NodeItem>> columns(Canvas canvas, DashboardState state) {
         List<GridColumn<NodeItem>> columns = new ArrayList<>();
         columns.add(NodeItem.nameColumn(canvas));
         columns.add(GridColumn.<NodeItem>left("SAYS", 0, ConnectivityMatrix::claim)
-                .toned(NodeItem::age));
+                .styled(NodeItem::valueStyle));
         columns.add(
-                GridColumn.<NodeItem>right("TERM", FIRST_RANK, item -> item.say(Status::getTerm))
-                        .toned(NodeItem::age));
-        for (NodeState other : seen.nodes()) {
+                GridColumn.<NodeItem>right("TERM", FIRST_RANK, item -> item.field(Status::getTerm))
+                        .styled(NodeItem::valueStyle));
+        for (NodeState other : state.nodes()) {
             columns.add(GridColumn.<NodeItem>left(other.name(), 0, item -> {
                         Cell cell = cell(item, other);
                         return canvas.glyph(cell.glyph) + " " + cell.word;
                     })
-                    .toned(item -> cell(item, other).tone));
+                    .styled(item -> cell(item, other).style));
         }
         return columns;
     }
@@ -93,8 +93,8 @@ final class ConnectivityMatrix implements View<NodeItem> {
      * answered.
      */
     private static String claim(NodeItem item) {
-        Status status = item.sight().status();
-        if (status == null || !item.sight().isLive()) {
+        Status status = item.nodeState().status();
+        if (status == null || !item.nodeState().isLive()) {
             return item.state();
         }
         return status.getLeader().isEmpty() ? "no leader" : status.getLeader() + " leads";
@@ -104,9 +104,9 @@ final class ConnectivityMatrix implements View<NodeItem> {
         if (from.key().equals(to.key())) {
             return Cell.SELF;
         }
-        Status status = from.sight().status();
+        Status status = from.nodeState().status();
         boolean member = to.view().membership() != NodeView.Membership.NONE;
-        if (status == null || !from.sight().isLive() || !member) {
+        if (status == null || !from.nodeState().isLive() || !member) {
             return Cell.UNKNOWN;
         }
         if (from.problems().stream().anyMatch(line -> line.startsWith(to.name() + ":"))) {
@@ -117,10 +117,10 @@ final class ConnectivityMatrix implements View<NodeItem> {
     }
 
     private static boolean isLeader(NodeItem item) {
-        ClusterView cluster = item.seen().looked();
+        ClusterView cluster = item.dashboard().polled();
         return cluster != null
                 && cluster.leaderNode() != null
-                && cluster.leaderNode().equals(item.sight().view());
+                && cluster.leaderNode().equals(item.nodeState().view());
     }
 
     private static Cell heard(Progress progress) {
@@ -135,9 +135,9 @@ final class ConnectivityMatrix implements View<NodeItem> {
      * Returns a line per reported leader, with the nodes that report it and whether they form a
      * quorum.
      */
-    private static List<String> claims(DashboardState seen) {
+    private static List<String> claims(DashboardState state) {
         Map<String, List<NodeState>> claims = new LinkedHashMap<>();
-        for (NodeState node : seen.nodes()) {
+        for (NodeState node : state.nodes()) {
             Status status = node.view().status();
             if (status != null) {
                 String claim = status.getLeader().isEmpty()
@@ -150,12 +150,12 @@ final class ConnectivityMatrix implements View<NodeItem> {
         claims.forEach((claim, nodes) -> lines.add(claim + ", say"
                 + (nodes.size() == 1 ? "s " : " ")
                 + LeaderChangeText.list(nodes.stream().map(NodeState::name).toList())
-                + quorum(seen, nodes)));
+                + quorum(state, nodes)));
         return lines.isEmpty() ? List.of("nothing answers") : lines;
     }
 
-    private static String quorum(DashboardState seen, List<NodeState> nodes) {
-        Quorum all = seen.looked() == null ? null : seen.looked().quorum();
+    private static String quorum(DashboardState state, List<NodeState> nodes) {
+        Quorum all = state.polled() == null ? null : state.polled().quorum();
         if (all == null) {
             return "";
         }
@@ -171,7 +171,7 @@ final class ConnectivityMatrix implements View<NodeItem> {
             for (String problem : node.problems()) {
                 canvas.put(2, row++, node.name() + " has none to " + problem, CellStyle.WARNING);
             }
-            if (!node.sight().isLive()) {
+            if (!node.nodeState().isLive()) {
                 canvas.put(
                         2,
                         row++,

@@ -30,17 +30,17 @@ final class ElectionsView implements View<EventLine> {
      * Lists the election events. An explanation follows the event that announces the new leader.
      */
     @Override
-    public List<EventLine> items(DashboardState seen, int columns) {
+    public List<EventLine> items(DashboardState state, int columns) {
         Map<Long, LeaderChange> changes = new HashMap<>();
-        seen.changes().forEach(change -> changes.put(change.term(), change));
+        state.changes().forEach(change -> changes.put(change.term(), change));
         Set<Long> elected = new HashSet<>();
-        for (NodeEvent e : seen.events()) {
+        for (NodeEvent e : state.events()) {
             if (e.is("leader_elected")) {
                 elected.add(e.term());
             }
         }
         List<EventLine> lines = new ArrayList<>();
-        for (NodeEvent e : seen.events()) {
+        for (NodeEvent e : state.events()) {
             if (TYPES.contains(e.type())) {
                 lines.add(EventLine.of(e));
                 LeaderChange change = changes.get(e.term());
@@ -63,20 +63,20 @@ final class ElectionsView implements View<EventLine> {
     }
 
     @Override
-    public void draw(Canvas canvas, ViewInput<EventLine> scene) {
-        if (scene.items().isEmpty()) {
+    public void draw(Canvas canvas, ViewInput<EventLine> input) {
+        if (input.items().isEmpty()) {
             canvas.put(2, 1, "No elections have been seen.", CellStyle.FAINT);
             return;
         }
-        long now = scene.seen().nowMs();
+        long now = input.state().nowMs();
         List<GridColumn<EventLine>> columns = List.of(
                 GridColumn.<EventLine>left("TIME", 0, line -> ShortText.clock(line, now)),
                 GridColumn.<EventLine>left("NODE", 0, line -> first(line, line.node())),
                 GridColumn.<EventLine>right(
                         "TERM", 0, line -> first(line, String.valueOf(line.term()))),
                 GridColumn.<EventLine>rest("WHAT", line -> what(canvas, line))
-                        .toned(EventLine::tone));
-        new Grid<>(columns).draw(canvas, scene.items(), scene.selected());
+                        .styled(EventLine::style));
+        new Grid<>(columns).draw(canvas, input.items(), input.selected());
     }
 
     /** Returns the text, or an empty string on a continuation line. */

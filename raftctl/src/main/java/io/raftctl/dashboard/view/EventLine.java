@@ -56,7 +56,7 @@ record EventLine(
                 () -> details(e, words));
     }
 
-    CellStyle tone() {
+    CellStyle style() {
         if (type.isEmpty()) {
             return CellStyle.STRONG;
         }

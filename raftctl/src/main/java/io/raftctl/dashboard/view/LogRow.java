@@ -36,11 +36,11 @@ record LogRow(long index, LogTail.Line entry, State state, Map<String, NodeEntry
         DIVERGED("DIVERGED", CellStyle.BAD);
 
         final String word;
-        final CellStyle tone;
+        final CellStyle style;
 
-        State(String word, CellStyle tone) {
+        State(String word, CellStyle style) {
             this.word = word;
-            this.tone = tone;
+            this.style = style;
         }
     }
 

@@ -16,22 +16,22 @@ import java.util.List;
 
 /** The dashboard's Log view. It shows the last entries of all nodes' logs side by side. */
 final class LogsView implements View<LogRow> {
-    private static final NodeEntry NOTHING = new NodeEntry(Kind.UNKNOWN, null);
+    private static final NodeEntry EMPTY = new NodeEntry(Kind.UNKNOWN, null);
 
     @Override
-    public List<LogRow> items(DashboardState seen, int columns) {
-        return LogRow.all(seen);
+    public List<LogRow> items(DashboardState state, int columns) {
+        return LogRow.all(state);
     }
 
     @Override
-    public void draw(Canvas canvas, ViewInput<LogRow> scene) {
-        if (scene.items().isEmpty()) {
+    public void draw(Canvas canvas, ViewInput<LogRow> input) {
+        if (input.items().isEmpty()) {
             canvas.put(2, 1, "No entries have been seen.", CellStyle.FAINT);
             return;
         }
         int rows = canvas.rows() - 2;
-        new Grid<>(columns(canvas, scene.seen()))
-                .draw(canvas.part(0, 0, canvas.columns(), rows), scene.items(), scene.selected());
+        new Grid<>(columns(canvas, input.state()))
+                .draw(canvas.part(0, 0, canvas.columns(), rows), input.items(), input.selected());
         canvas.put(
                 2,
                 rows + 1,
@@ -45,7 +45,7 @@ final class LogsView implements View<LogRow> {
                 CellStyle.FAINT);
     }
 
-    private static List<GridColumn<LogRow>> columns(Canvas canvas, DashboardState seen) {
+    private static List<GridColumn<LogRow>> columns(Canvas canvas, DashboardState state) {
         List<GridColumn<LogRow>> columns = new ArrayList<>();
         columns.add(GridColumn.right("INDEX", 0, row -> String.valueOf(row.index())));
         columns.add(
@@ -53,30 +53,30 @@ final class LogsView implements View<LogRow> {
         columns.add(GridColumn.left("TYPE", 1, row -> row.entry().type()));
         columns.add(GridColumn.right("SIZE", 2, row -> Text.size(row.entry().sizeBytes())));
         columns.add(GridColumn.<LogRow>left("STATE", 0, row -> row.state().word)
-                .toned(row -> row.state().tone));
-        for (NodeLog log : LogRow.logs(seen)) {
+                .styled(row -> row.state().style));
+        for (NodeLog log : LogRow.logs(state)) {
             columns.add(GridColumn.<LogRow>left(
-                            header(log, seen), 0, row -> cell(canvas, nodeEntry(row, log)))
-                    .toned(row -> tone(nodeEntry(row, log))));
+                            header(log, state), 0, row -> cell(canvas, nodeEntry(row, log)))
+                    .styled(row -> style(nodeEntry(row, log))));
         }
         columns.add(GridColumn.<LogRow>rest("SUMMARY", row -> row.entry().summary())
-                .toned(row -> row.state().tone));
+                .styled(row -> row.state().style));
         return columns;
     }
 
     /**
      * Returns the node's name, plus the age of its log tail if the latest poll did not refresh it.
      */
-    private static String header(NodeLog log, DashboardState seen) {
-        Long looked = seen.lookedMs();
-        return looked == null || log.seenMs() >= looked
+    private static String header(NodeLog log, DashboardState state) {
+        Long polled = state.polledMs();
+        return polled == null || log.seenMs() >= polled
                 ? log.node()
-                : log.node() + " " + Text.duration(Math.max(0, seen.nowMs() - log.seenMs()))
+                : log.node() + " " + Text.duration(Math.max(0, state.nowMs() - log.seenMs()))
                         + " ago";
     }
 
     private static NodeEntry nodeEntry(LogRow row, NodeLog log) {
-        return row.cells().getOrDefault(log.node(), NOTHING);
+        return row.cells().getOrDefault(log.node(), EMPTY);
     }
 
     private static String cell(Canvas canvas, NodeEntry nodeEntry) {
@@ -91,7 +91,7 @@ final class LogsView implements View<LogRow> {
         };
     }
 
-    private static CellStyle tone(NodeEntry nodeEntry) {
+    private static CellStyle style(NodeEntry nodeEntry) {
         return switch (nodeEntry.kind()) {
             case COMMITTED -> CellStyle.GOOD;
             case HELD -> CellStyle.PLAIN;

@@ -17,7 +17,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Formats one node of the dashboard state for table cells, cards and the details popup. */
-record NodeItem(NodeState sight, DashboardState dashboard) implements ViewItem {
+record NodeItem(NodeState nodeState, DashboardState dashboard) implements ViewItem {
     static List<NodeItem> all(DashboardState dashboard) {
         return dashboard.nodes().stream()
                 .map(node -> new NodeItem(node, dashboard))
@@ -27,7 +27,7 @@ record NodeItem(NodeState sight, DashboardState dashboard) implements ViewItem {
     /** Returns the table column with each node's glyph and name. */
     static GridColumn<NodeItem> nameColumn(Canvas canvas) {
         return GridColumn.<NodeItem>left("NODE", 0, item -> item.label(canvas))
-                .toned(NodeItem::tone);
+                .styled(NodeItem::style);
     }
 
     String label(Canvas canvas) {
@@ -36,7 +36,7 @@ record NodeItem(NodeState sight, DashboardState dashboard) implements ViewItem {
 
     @Override
     public String key() {
-        return sight.key();
+        return nodeState.key();
     }
 
     @Override
@@ -46,58 +46,58 @@ record NodeItem(NodeState sight, DashboardState dashboard) implements ViewItem {
 
     @Override
     public String text() {
-        return String.join(" ", name(), sight.view().address(), role(), state(), note());
+        return String.join(" ", name(), nodeState.view().address(), role(), state(), note());
     }
 
     String name() {
-        return sight.name();
+        return nodeState.name();
     }
 
     /** Formats a field of the node's last status, or returns {@code -} if there is none. */
-    String say(Function<Status, @Nullable Object> field) {
-        return sight.status() == null ? "-" : ShortText.orNone(field.apply(sight.status()));
+    String field(Function<Status, @Nullable Object> field) {
+        return nodeState.status() == null ? "-" : ShortText.orNone(field.apply(nodeState.status()));
     }
 
     String role() {
-        return say(Status::getRole);
+        return field(Status::getRole);
     }
 
     private boolean isLeader() {
-        return sight.isLive() && role().equals("leader");
+        return nodeState.isLive() && role().equals("leader");
     }
 
-    /** Formats a field of the node's last status, or returns {@code -} if there is none. */
+    /** Returns true if the node answers us, but the leader does not hear from it. */
     boolean isCutOff() {
-        Progress progress = sight.view().progress();
-        return sight.isLive() && progress != null && !progress.reachable();
+        Progress progress = nodeState.view().progress();
+        return nodeState.isLive() && progress != null && !progress.reachable();
     }
 
     String state() {
-        Transfer transfer = sight.view().transfer();
-        if (!sight.isLive()) {
-            return ShortText.dashboard(sight.ageMs(dashboard.nowMs()));
+        Transfer transfer = nodeState.view().transfer();
+        if (!nodeState.isLive()) {
+            return ShortText.lastSeen(nodeState.ageMs(dashboard.nowMs()));
         }
         if (isCutOff()) {
             return "cut off";
         }
         return transfer == null
-                ? say(Status::getState)
+                ? field(Status::getState)
                 : "receives " + ProgressBar.percent(transfer.doneBytes(), transfer.totalBytes())
                         + "%";
     }
 
     Glyph glyph() {
-        if (!sight.isLive()) {
+        if (!nodeState.isLive()) {
             return Glyph.DOWN;
         }
-        if (isCutOff() || !alarms().isEmpty() || sight.view().isRebuilding()) {
+        if (isCutOff() || !alarms().isEmpty() || nodeState.view().isRebuilding()) {
             return Glyph.WARNING;
         }
         return isLeader() ? Glyph.LEADER : Glyph.UP;
     }
 
     /** Returns the style for the node's name. */
-    CellStyle tone() {
+    CellStyle style() {
         return switch (glyph()) {
             case DOWN -> CellStyle.BAD;
             case WARNING -> CellStyle.WARNING;
@@ -107,22 +107,22 @@ record NodeItem(NodeState sight, DashboardState dashboard) implements ViewItem {
     }
 
     /** Returns the style for the node's values. They are faint if stale. */
-    CellStyle age() {
-        return sight.isLive() ? CellStyle.PLAIN : CellStyle.FAINT;
+    CellStyle valueStyle() {
+        return nodeState.isLive() ? CellStyle.PLAIN : CellStyle.FAINT;
     }
 
-    CellStyle stateTone() {
-        return glyph() == Glyph.DOWN || glyph() == Glyph.WARNING ? tone() : CellStyle.PLAIN;
+    CellStyle stateStyle() {
+        return glyph() == Glyph.DOWN || glyph() == Glyph.WARNING ? style() : CellStyle.PLAIN;
     }
 
     String lag() {
-        Progress progress = sight.view().progress();
+        Progress progress = nodeState.view().progress();
         Long lag = progress == null ? null : progress.lag();
         return lag == null ? "-" : String.valueOf(lag);
     }
 
     String contact() {
-        Progress progress = sight.view().progress();
+        Progress progress = nodeState.view().progress();
         if (progress == null || isLeader()) {
             return "-";
         }
@@ -131,17 +131,17 @@ record NodeItem(NodeState sight, DashboardState dashboard) implements ViewItem {
     }
 
     String disk() {
-        return say(status -> Text.size(status.getDiskFreeBytes()));
+        return field(status -> Text.size(status.getDiskFreeBytes()));
     }
 
-    String force() {
-        return say(status ->
+    String fsync() {
+        return field(status ->
                 status.hasForceP99Us() ? ShortText.micros((double) status.getForceP99Us()) : null);
     }
 
     /** Returns the node's most important problem in one line, or an empty string if it has none. */
     String note() {
-        String error = sight.view().error();
+        String error = nodeState.view().error();
         List<String> problems = problems();
         if (error != null) {
             return error;
@@ -156,27 +156,27 @@ record NodeItem(NodeState sight, DashboardState dashboard) implements ViewItem {
     }
 
     List<String> alarms() {
-        Status status = sight.view().status();
+        Status status = nodeState.view().status();
         return status == null ? List.of() : status.getAlarmsList();
     }
 
     /** Returns the node's failed peer connections, such as {@code n3: connection refused}. */
     List<String> problems() {
-        Status status = sight.view().status();
+        Status status = nodeState.view().status();
         return status == null ? List.of() : status.getProblemsList();
     }
 
     @Override
     public Details details() {
-        Long age = sight.ageMs(dashboard.nowMs());
+        Long age = nodeState.ageMs(dashboard.nowMs());
         Details.Builder all = new Details.Builder("Node " + name())
-                .put("id", sight.view().id())
-                .put("address", sight.view().address())
-                .put("disk id", sight.view().diskId())
-                .put("membership", ShortText.name(sight.view().membership()))
-                .put("answers", sight.isLive() ? "yes" : "no, " + ShortText.dashboard(age));
-        if (sight.view().error() != null) {
-            all.put(sight.isLive() ? "hint" : "error", sight.view().error());
+                .put("id", nodeState.view().id())
+                .put("address", nodeState.view().address())
+                .put("disk id", nodeState.view().diskId())
+                .put("membership", ShortText.name(nodeState.view().membership()))
+                .put("answers", nodeState.isLive() ? "yes" : "no, " + ShortText.lastSeen(age));
+        if (nodeState.view().error() != null) {
+            all.put(nodeState.isLive() ? "hint" : "error", nodeState.view().error());
         }
         all.putAll("alarm", alarms()).putAll("no connection to", problems());
         consensus(all);
@@ -187,24 +187,24 @@ record NodeItem(NodeState sight, DashboardState dashboard) implements ViewItem {
 
     private void consensus(Details.Builder all) {
         all.put("role", role())
-                .put("state", say(Status::getState))
-                .put("term", say(Status::getTerm))
-                .put("vote", say(Status::getVotedFor))
-                .put("leader", say(Status::getLeader))
-                .put("configuration", say(Status::getConfigIndex) + (isJoint() ? ", joint" : ""))
-                .put("commit index", say(Status::getCommitIndex))
-                .put("applied index", say(Status::getAppliedIndex))
+                .put("state", field(Status::getState))
+                .put("term", field(Status::getTerm))
+                .put("vote", field(Status::getVotedFor))
+                .put("leader", field(Status::getLeader))
+                .put("configuration", field(Status::getConfigIndex) + (isJoint() ? ", joint" : ""))
+                .put("commit index", field(Status::getCommitIndex))
+                .put("applied index", field(Status::getAppliedIndex))
                 .put(
                         "log",
-                        say(s -> "from " + s.getFirstIndex() + " to " + s.getLastIndex()
+                        field(s -> "from " + s.getFirstIndex() + " to " + s.getLastIndex()
                                 + ", last of term " + s.getLastTerm() + ", "
                                 + Text.size(s.getLogBytes())))
-                .put("snapshot", say(NodeItem::snapshot))
-                .put("digest", say(NodeItem::digest));
+                .put("snapshot", field(NodeItem::snapshot))
+                .put("digest", field(NodeItem::digest));
     }
 
     private boolean isJoint() {
-        return sight.status() != null && sight.status().getJoint();
+        return nodeState.status() != null && nodeState.status().getJoint();
     }
 
     private static @Nullable Object snapshot(Status status) {
@@ -220,8 +220,8 @@ record NodeItem(NodeState sight, DashboardState dashboard) implements ViewItem {
     }
 
     private void progress(Details.Builder all) {
-        Progress progress = sight.view().progress();
-        Transfer transfer = sight.view().transfer();
+        Progress progress = nodeState.view().progress();
+        Transfer transfer = nodeState.view().transfer();
         all.put("match index", progress == null ? null : progress.matchIndex())
                 .put("lag", progress == null ? null : lag() + " entries")
                 .put("last contact", contact())
@@ -240,17 +240,17 @@ record NodeItem(NodeState sight, DashboardState dashboard) implements ViewItem {
     }
 
     private void machine(Details.Builder all) {
-        Long offset = sight.view().clockOffsetMs();
-        Status status = sight.status();
+        Long offset = nodeState.view().clockOffsetMs();
+        Status status = nodeState.status();
         if (status != null && status.getStateLimit() > 0) {
             all.put("state size", new StateSize(status.getStateSize(), status.getStateLimit()));
         }
         all.put("disk free", disk())
-                .put("force p99", force())
-                .put("ops", say(s -> ShortText.rate((Double) s.getOpsPerSecond())))
+                .put("force p99", fsync())
+                .put("ops", field(s -> ShortText.rate((Double) s.getOpsPerSecond())))
                 .put("clock offset", offset == null ? null : offset + "ms")
-                .put("up for", say(s -> Text.duration(s.getUptimeMs())))
-                .put("version", say(Status::getVersion));
+                .put("up for", field(s -> Text.duration(s.getUptimeMs())))
+                .put("version", field(Status::getVersion));
         if (status != null && status.hasFaults()) {
             all.put(
                     "faults",

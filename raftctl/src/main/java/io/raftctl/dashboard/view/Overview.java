@@ -29,60 +29,60 @@ final class Overview implements View<NodeItem> {
     private static final int NORMAL_HEIGHT = 20;
 
     @Override
-    public List<NodeItem> items(DashboardState seen, int columns) {
-        return NodeItem.all(seen);
+    public List<NodeItem> items(DashboardState state, int columns) {
+        return NodeItem.all(state);
     }
 
     @Override
-    public void draw(Canvas canvas, ViewInput<NodeItem> scene) {
+    public void draw(Canvas canvas, ViewInput<NodeItem> input) {
         int below = canvas.rows() < NORMAL_HEIGHT ? BELOW_ON_SMALL : BELOW;
         Canvas upper = canvas.part(0, 0, canvas.columns(), Math.max(4, canvas.rows() - below));
-        NodeCards cards = new NodeCards(upper, scene);
+        NodeCards cards = new NodeCards(upper, input);
         int used = canvas.columns() >= MIN_WIDTH_FOR_CARDS && cards.fit()
                 ? cards.draw()
-                : new Grid<>(columns(canvas)).draw(upper, scene.items(), scene.selected());
+                : new Grid<>(columns(canvas)).draw(upper, input.items(), input.selected());
         Canvas rest = canvas.below(used + 1);
-        int row = reasons(rest, scene.seen());
-        row = leadership(rest.below(row), scene.seen()) + row;
-        latest(rest.below(row), scene.seen());
+        int row = reasons(rest, input.state());
+        row = leadership(rest.below(row), input.state()) + row;
+        latest(rest.below(row), input.state());
     }
 
     private static List<GridColumn<NodeItem>> columns(Canvas canvas) {
         return List.of(
                 NodeItem.nameColumn(canvas),
                 left("ROLE", 0, NodeItem::role),
-                GridColumn.left("STATE", 0, NodeItem::state).toned(NodeItem::stateTone),
-                right("TERM", 2, item -> item.say(Status::getTerm)),
-                left("VOTE", 9, item -> item.say(Status::getVotedFor)),
-                left("LEADER", 5, item -> item.say(Status::getLeader)),
-                right("COMMIT", 3, item -> item.say(Status::getCommitIndex)),
-                right("APPLIED", 6, item -> item.say(Status::getAppliedIndex)),
+                GridColumn.left("STATE", 0, NodeItem::state).styled(NodeItem::stateStyle),
+                right("TERM", 2, item -> item.field(Status::getTerm)),
+                left("VOTE", 9, item -> item.field(Status::getVotedFor)),
+                left("LEADER", 5, item -> item.field(Status::getLeader)),
+                right("COMMIT", 3, item -> item.field(Status::getCommitIndex)),
+                right("APPLIED", 6, item -> item.field(Status::getAppliedIndex)),
                 right("LAG", 1, NodeItem::lag),
                 right("CONTACT", 4, NodeItem::contact),
-                right("FORCE P99", 7, NodeItem::force),
+                right("FORCE P99", 7, NodeItem::fsync),
                 right("DISK FREE", 8, NodeItem::disk));
     }
 
     private static GridColumn<NodeItem> left(
             String header, int rank, Function<NodeItem, String> text) {
-        return GridColumn.left(header, rank, text).toned(NodeItem::age);
+        return GridColumn.left(header, rank, text).styled(NodeItem::valueStyle);
     }
 
     private static GridColumn<NodeItem> right(
             String header, int rank, Function<NodeItem, String> text) {
-        return GridColumn.right(header, rank, text).toned(NodeItem::age);
+        return GridColumn.right(header, rank, text).styled(NodeItem::valueStyle);
     }
 
     /** Draws the health problems and returns the number of rows used. */
-    private static int reasons(Canvas canvas, DashboardState seen) {
-        List<String> reasons = problems(seen);
+    private static int reasons(Canvas canvas, DashboardState state) {
+        List<String> reasons = problems(state);
         canvas.put(0, 0, "Health", CellStyle.STRONG);
         if (reasons.isEmpty()) {
             canvas.put(2, 1, "nothing to complain of", CellStyle.PLAIN);
             return 3;
         }
-        int room = Math.max(1, canvas.rows() - 2);
-        int shown = reasons.size() <= room ? reasons.size() : room - 1;
+        int space = Math.max(1, canvas.rows() - 2);
+        int shown = reasons.size() <= space ? reasons.size() : space - 1;
         int row = 1;
         for (String reason : reasons.subList(0, shown)) {
             canvas.put(2, row++, canvas.glyph(Glyph.WARNING) + " " + reason, CellStyle.WARNING);
@@ -93,10 +93,10 @@ final class Overview implements View<NodeItem> {
         return row + 1;
     }
 
-    private static List<String> problems(DashboardState seen) {
-        ClusterView cluster = seen.looked();
-        if (seen.isSilent()) {
-            return NodeItem.all(seen).stream()
+    private static List<String> problems(DashboardState state) {
+        ClusterView cluster = state.polled();
+        if (state.isSilent()) {
+            return NodeItem.all(state).stream()
                     .map(node -> node.name() + " does not answer: " + node.note())
                     .toList();
         }
@@ -105,17 +105,17 @@ final class Overview implements View<NodeItem> {
                 : cluster.reasons().stream().map(Reason::message).toList();
     }
 
-    private static int leadership(Canvas canvas, DashboardState seen) {
+    private static int leadership(Canvas canvas, DashboardState state) {
         if (canvas.rows() < 2) {
             return canvas.rows();
         }
         canvas.put(0, 0, "Last change of leader", CellStyle.STRONG);
-        if (seen.changes().isEmpty()) {
+        if (state.changes().isEmpty()) {
             canvas.put(2, 1, "none that is known", CellStyle.PLAIN);
             return 3;
         }
-        var last = seen.changes().get(seen.changes().size() - 1);
-        String line = ShortText.clock(last.timeMs(), seen.nowMs()) + "  " + last.sentence();
+        var last = state.changes().get(state.changes().size() - 1);
+        String line = ShortText.clock(last.timeMs(), state.nowMs()) + "  " + last.sentence();
         int row = 1;
         for (String part : canvas.wrap(line, canvas.columns() - 2)) {
             canvas.put(2, row++, part, CellStyle.PLAIN);
@@ -123,22 +123,22 @@ final class Overview implements View<NodeItem> {
         return row + 1;
     }
 
-    private static void latest(Canvas canvas, DashboardState seen) {
-        List<NodeEvent> events = seen.events();
-        int room = Math.min(canvas.rows() - 1, events.size());
-        if (room < 1) {
+    private static void latest(Canvas canvas, DashboardState state) {
+        List<NodeEvent> events = state.events();
+        int space = Math.min(canvas.rows() - 1, events.size());
+        if (space < 1) {
             return;
         }
         canvas.put(0, 0, "Latest events", CellStyle.STRONG);
         List<GridColumn<NodeEvent>> columns = List.of(
-                GridColumn.left("TIME", 0, e -> ShortText.clock(e.timeMs(), seen.nowMs())),
+                GridColumn.left("TIME", 0, e -> ShortText.clock(e.timeMs(), state.nowMs())),
                 GridColumn.left("NODE", 0, NodeEvent::node),
                 GridColumn.left("TYPE", 0, NodeEvent::type),
                 GridColumn.rest("DETAIL", EventText::of));
         new Grid<>(columns)
                 .draw(
                         canvas.below(1),
-                        events.subList(events.size() - room, events.size()),
+                        events.subList(events.size() - space, events.size()),
                         events.size());
     }
 }

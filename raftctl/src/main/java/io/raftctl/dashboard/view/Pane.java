@@ -62,8 +62,8 @@ public final class Pane<T extends ViewItem> {
     }
 
     /** Moves the selection down, or up if {@code by} is negative. It stops at either end. */
-    public void move(DashboardState seen, int columns, long by) {
-        List<T> items = filtered(seen, columns);
+    public void move(DashboardState state, int columns, long by) {
+        List<T> items = filtered(state, columns);
         int last = items.size() - 1;
         if (last >= 0) {
             selectedIndex = (int) Math.max(0, Math.min(last, index(items) + by));
@@ -73,14 +73,14 @@ public final class Pane<T extends ViewItem> {
     }
 
     /** Returns the selected item, or null if no item is shown. */
-    public @Nullable ViewItem selected(DashboardState seen, int columns) {
-        List<T> items = filtered(seen, columns);
+    public @Nullable ViewItem selected(DashboardState state, int columns) {
+        List<T> items = filtered(state, columns);
         return items.isEmpty() ? null : items.get(index(items));
     }
 
     /** Returns the current version of an item, or {@code old} if the item has disappeared. */
-    public ViewItem updated(ViewItem old, DashboardState seen, int columns) {
-        for (T item : items(seen, columns)) {
+    public ViewItem updated(ViewItem old, DashboardState state, int columns) {
+        for (T item : items(state, columns)) {
             if (item.key().equals(old.key())) {
                 return item;
             }
@@ -89,33 +89,33 @@ public final class Pane<T extends ViewItem> {
     }
 
     /** Returns a heading with the position of the selection and the filter. */
-    public String heading(DashboardState seen, int columns) {
-        List<T> items = filtered(seen, columns);
+    public String heading(DashboardState state, int columns) {
+        List<T> items = filtered(state, columns);
         String position = items.isEmpty() ? "no" : (index(items) + 1) + " of " + items.size();
         boolean follows = followsEnd && selectedKey == null && !items.isEmpty();
         return position + " " + itemNoun + (follows ? ", follows the end" : "")
                 + (filter.isEmpty() ? "" : ", with \"" + filter + "\"");
     }
 
-    public void draw(Canvas canvas, DashboardState seen, long refreshMs) {
-        List<T> items = filtered(seen, canvas.columns());
-        view.draw(canvas, new ViewInput<>(seen, items, index(items), refreshMs));
+    public void draw(Canvas canvas, DashboardState state, long refreshMs) {
+        List<T> items = filtered(state, canvas.columns());
+        view.draw(canvas, new ViewInput<>(state, items, index(items), refreshMs));
     }
 
     /** Returns all items. The cache compares states by identity because equals() is expensive. */
     @SuppressWarnings("ReferenceEquality")
-    private List<T> items(DashboardState seen, int columns) {
-        if (cachedState != seen || cachedColumns != columns) {
-            cachedState = seen;
+    private List<T> items(DashboardState state, int columns) {
+        if (cachedState != state || cachedColumns != columns) {
+            cachedState = state;
             cachedColumns = columns;
-            cachedItems = view.items(seen, columns);
+            cachedItems = view.items(state, columns);
         }
         return cachedItems;
     }
 
-    private List<T> filtered(DashboardState seen, int columns) {
+    private List<T> filtered(DashboardState state, int columns) {
         String wanted = filter.toLowerCase(Locale.ROOT);
-        List<T> all = items(seen, columns);
+        List<T> all = items(state, columns);
         return wanted.isEmpty()
                 ? all
                 : all.stream()

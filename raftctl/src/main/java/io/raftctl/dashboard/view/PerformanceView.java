@@ -37,40 +37,40 @@ final class PerformanceView implements View<NodeItem> {
 
         /** Returns the largest of the last {@code columns} values, or null if none is positive. */
         @Nullable
-        Double most(int columns) {
+        Double max(int columns) {
             List<@Nullable Double> shown =
                     values.subList(Math.max(0, values.size() - columns), values.size());
-            double most = Sparkline.most(shown);
-            return most > 0 ? (Double) most : null;
+            double max = Sparkline.max(shown);
+            return max > 0 ? (Double) max : null;
         }
     }
 
     @Override
-    public List<NodeItem> items(DashboardState seen, int columns) {
-        return NodeItem.all(seen);
+    public List<NodeItem> items(DashboardState state, int columns) {
+        return NodeItem.all(state);
     }
 
     @Override
-    public void draw(Canvas canvas, ViewInput<NodeItem> scene) {
-        DashboardState seen = scene.seen();
-        reads(canvas, series(seen, PerformanceSample::readUs));
+    public void draw(Canvas canvas, ViewInput<NodeItem> input) {
+        DashboardState state = input.state();
+        reads(canvas, series(state, PerformanceSample::readUs));
         int names = 8;
-        for (NodeItem item : scene.items()) {
+        for (NodeItem item : input.items()) {
             names = Math.max(names, canvas.width(item.name()) + 2);
         }
         int widest = canvas.columns() / 4;
-        int room = (canvas.columns() - NUMBERS - Math.min(names, widest)) / 2;
-        int bars = Math.max(4, Math.min(room, widest));
+        int space = (canvas.columns() - NUMBERS - Math.min(names, widest)) / 2;
+        int bars = Math.max(4, Math.min(space, widest));
         Canvas nodes = canvas.part(0, 4, canvas.columns(), canvas.rows() - 6);
-        int used = new Grid<>(columns(canvas, bars)).draw(nodes, scene.items(), scene.selected());
+        int used = new Grid<>(columns(canvas, bars)).draw(nodes, input.items(), input.selected());
         canvas.put(
                 2,
                 4 + used + 1,
-                "A bar is a look (every " + Text.duration(scene.refreshMs())
+                "A bar is a look (every " + Text.duration(input.refreshMs())
                         + "), the latest at the right; MOST: of those shown",
                 CellStyle.FAINT);
-        if (scene.selected() >= 0) {
-            charts(canvas.below(4 + used + 3), scene.items().get(scene.selected()));
+        if (input.selected() >= 0) {
+            charts(canvas.below(4 + used + 3), input.items().get(input.selected()));
         }
     }
 
@@ -82,7 +82,7 @@ final class PerformanceView implements View<NodeItem> {
         int half = canvas.columns() / 2;
         int rows = Math.min(MAX_CHART_ROWS, canvas.rows());
         chart(canvas.part(0, 0, half - 2, rows), item.name() + ": operations a second", ops(item));
-        chart(canvas.part(half, 0, half, rows), item.name() + ": force p99", forces(item));
+        chart(canvas.part(half, 0, half, rows), item.name() + ": force p99", fsyncs(item));
     }
 
     private static void chart(Canvas canvas, String title, Series series) {
@@ -106,7 +106,7 @@ final class PerformanceView implements View<NodeItem> {
                 1,
                 Sparkline.of(reads.values, bars, canvas.glyph(Glyph.RAMP)),
                 CellStyle.GOOD);
-        canvas.putRight(0, 1, "most " + ShortText.micros(reads.most(bars)), CellStyle.PLAIN);
+        canvas.putRight(0, 1, "most " + ShortText.micros(reads.max(bars)), CellStyle.PLAIN);
         canvas.put(0, 3, "Nodes", CellStyle.STRONG);
     }
 
@@ -118,16 +118,16 @@ final class PerformanceView implements View<NodeItem> {
                 GridColumn.<NodeItem>right(
                         "OPS", 0, item -> ShortText.rate(ops(item).latest())),
                 GridColumn.<NodeItem>left("", 0, item -> Sparkline.of(ops(item).values, bars, ramp))
-                        .toned(item -> CellStyle.GOOD),
+                        .styled(item -> CellStyle.GOOD),
                 GridColumn.<NodeItem>right(
-                        "MOST", 1, item -> ShortText.rate(ops(item).most(bars))),
+                        "MOST", 1, item -> ShortText.rate(ops(item).max(bars))),
                 GridColumn.<NodeItem>right(
-                        "FORCE P99", 0, item -> ShortText.micros(forces(item).latest())),
+                        "FORCE P99", 0, item -> ShortText.micros(fsyncs(item).latest())),
                 GridColumn.<NodeItem>left(
-                                "", 0, item -> Sparkline.of(forces(item).values, bars, ramp))
-                        .toned(item -> CellStyle.GOOD),
+                                "", 0, item -> Sparkline.of(fsyncs(item).values, bars, ramp))
+                        .styled(item -> CellStyle.GOOD),
                 GridColumn.<NodeItem>right(
-                        "MOST", 2, item -> ShortText.micros(forces(item).most(bars))));
+                        "MOST", 2, item -> ShortText.micros(fsyncs(item).max(bars))));
     }
 
     /** Returns a node's operations per second at each poll. */
@@ -135,22 +135,22 @@ final class PerformanceView implements View<NodeItem> {
         return nodeSeries(item, Speed::opsPerSecond);
     }
 
-    private static Series forces(NodeItem item) {
-        return nodeSeries(item, Speed::forceP99Us);
+    private static Series fsyncs(NodeItem item) {
+        return nodeSeries(item, Speed::fsyncP99Us);
     }
 
     private static Series nodeSeries(NodeItem item, Function<Speed, @Nullable Number> field) {
         String key = item.key();
-        return series(item.seen(), sample -> {
+        return series(item.dashboard(), sample -> {
             Speed speed = sample.nodes().get(key);
             return speed == null ? null : field.apply(speed);
         });
     }
 
     private static Series series(
-            DashboardState seen, Function<PerformanceSample, @Nullable Number> field) {
+            DashboardState state, Function<PerformanceSample, @Nullable Number> field) {
         List<@Nullable Double> values = new ArrayList<>();
-        for (PerformanceSample sample : seen.samples()) {
+        for (PerformanceSample sample : state.samples()) {
             Number value = field.apply(sample);
             values.add(value == null ? null : (Double) value.doubleValue());
         }

@@ -9,9 +9,8 @@ import java.util.List;
  * is stateless: its {@link Pane} holds the selection and the filter.
  */
 interface View<T extends ViewItem> {
-
     /** Returns all items in display order, for a screen of the given width. */
-    List<T> items(DashboardState seen, int columns);
+    List<T> items(DashboardState state, int columns);
 
-    void draw(Canvas canvas, ViewInput<T> scene);
+    void draw(Canvas canvas, ViewInput<T> input);
 }

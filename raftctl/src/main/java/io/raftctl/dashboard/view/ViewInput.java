@@ -10,4 +10,4 @@ import java.util.List;
  * @param selected the index of the selected item, or -1 if there are no items
  * @param refreshMs the poll interval
  */
-record ViewInput<T>(DashboardState seen, List<T> items, int selected, long refreshMs) {}
+record ViewInput<T>(DashboardState state, List<T> items, int selected, long refreshMs) {}

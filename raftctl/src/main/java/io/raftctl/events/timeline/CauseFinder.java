@@ -301,9 +301,9 @@ final class CauseFinder {
 
     /** Applies if no earlier term had a leader. */
     private @Nullable ElectionCause firstElection() {
-        JournalCoverage witnesses = new JournalCoverage(terms);
+        JournalCoverage coverage = new JournalCoverage(terms);
         for (long number = 1; number < term.number; number++) {
-            if (!witnesses.nobodyLed(number)) {
+            if (!coverage.nobodyLed(number)) {
                 return null;
             }
         }

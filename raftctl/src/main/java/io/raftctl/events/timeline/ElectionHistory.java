@@ -45,13 +45,13 @@ public final class ElectionHistory {
         Long electedMs = leadership.number("electedMs");
         List<Refusal> refusals = refusals(term, leader);
         Long electionMs = leadership.number("electionMs");
-        ElectionCause origin = new CauseFinder(terms, before, term, leader).origin();
+        ElectionCause reason = new CauseFinder(terms, before, term, leader).find();
         LeaderChangeText sentence = new LeaderChangeText(term, leader)
                 .won(electionMs)
                 .votes(votes, won)
-                .origin(origin)
+                .reason(reason)
                 .refusals(refusals);
-        if (before != null || origin.cause() == Cause.FIRST_ELECTION) {
+        if (before != null || reason.cause() == Cause.FIRST_ELECTION) {
             sentence.between(before == null ? 1 : before.number + 1, terms);
         }
         return new LeaderChange(
@@ -60,7 +60,7 @@ public final class ElectionHistory {
                 leader,
                 votes,
                 refusals,
-                origin.cause(),
+                reason.cause(),
                 electionMs,
                 sentence.toString());
     }

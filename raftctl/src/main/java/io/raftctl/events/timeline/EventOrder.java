@@ -31,7 +31,7 @@ public final class EventOrder {
         final NodeEvent event;
         final List<Vertex> effects = new ArrayList<>();
         int causes;
-        boolean told;
+        boolean emitted;
 
         Vertex(NodeEvent event) {
             this.event = event;
@@ -62,7 +62,7 @@ public final class EventOrder {
         vertices.stream().filter(s -> s.causes == 0).forEach(ready::add);
         for (Vertex oldest : vertices) {
             emit(ready, into);
-            if (!oldest.told) {
+            if (!oldest.emitted) {
                 ready.add(oldest);
             }
         }
@@ -71,8 +71,8 @@ public final class EventOrder {
 
     private static void emit(PriorityQueue<Vertex> ready, List<NodeEvent> into) {
         for (Vertex next = ready.poll(); next != null; next = ready.poll()) {
-            if (!next.told) {
-                next.told = true;
+            if (!next.emitted) {
+                next.emitted = true;
                 into.add(next.event);
                 for (Vertex effect : next.effects) {
                     if (--effect.causes == 0) {
@@ -88,7 +88,7 @@ public final class EventOrder {
         Map<List<@Nullable Object>, List<Vertex>> causes = new HashMap<>();
         for (Vertex s : vertices) {
             nodes.computeIfAbsent(s.event.node(), node -> new ArrayList<>()).add(s);
-            causes.computeIfAbsent(told(s.event), what -> new ArrayList<>()).add(s);
+            causes.computeIfAbsent(ownKey(s.event), what -> new ArrayList<>()).add(s);
         }
         for (List<Vertex> own : nodes.values()) {
             own.sort(Comparator.comparingLong(s -> s.event.seq()));
@@ -100,12 +100,12 @@ public final class EventOrder {
         for (List<Vertex> own : nodes.values()) {
             for (Vertex s : own) {
                 List<@Nullable Object> wanted = causeKey(s.event);
-                List<Vertex> told = causes.getOrDefault(wanted, List.of());
-                if (!wanted.isEmpty() && !told.isEmpty()) {
+                List<Vertex> matches = causes.getOrDefault(wanted, List.of());
+                if (!wanted.isEmpty() && !matches.isEmpty()) {
                     int number = s.event.node().equals(s.event.text("candidate"))
                             ? heard.merge(wanted, 1, Integer::sum)
                             : 1;
-                    link(told.get(Math.min(number, told.size()) - 1), s);
+                    link(matches.get(Math.min(number, matches.size()) - 1), s);
                 }
             }
         }
@@ -122,7 +122,7 @@ public final class EventOrder {
      * Returns the key under which effects on other nodes find this event. The key is empty if the
      * event has no such effects.
      */
-    private static List<@Nullable Object> told(NodeEvent e) {
+    private static List<@Nullable Object> ownKey(NodeEvent e) {
         return switch (e.type()) {
             case EventTypes.PREVOTE_REQUESTED, EventTypes.VOTE_REQUESTED -> key(e.type(), e.node());
             case EventTypes.PREVOTE, EventTypes.VOTE -> {

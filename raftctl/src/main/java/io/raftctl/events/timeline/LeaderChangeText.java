@@ -48,8 +48,8 @@ public final class LeaderChangeText {
         return this;
     }
 
-    LeaderChangeText origin(ElectionCause origin) {
-        text.append(", ").append(origin.words());
+    LeaderChangeText reason(ElectionCause reason) {
+        text.append(", ").append(reason.words());
         return this;
     }
 
@@ -95,13 +95,13 @@ public final class LeaderChangeText {
 
     /** Appends the leaderless terms from {@code first} on, with their candidates. */
     LeaderChangeText between(long first, NavigableMap<Long, TermEvents> known) {
-        JournalCoverage witnesses = new JournalCoverage(known);
+        JournalCoverage coverage = new JournalCoverage(known);
         if (term.number - first > MAX_LISTED_TERMS) {
             text.append("; terms ").append(first).append(" to ").append(term.number - 1);
             text.append(" had no leader that is known");
         } else {
             for (long number = first; number < term.number; number++) {
-                boolean sure = witnesses.nobodyLed(number);
+                boolean sure = coverage.nobodyLed(number);
                 text.append("; ").append(lost(number, known.get(number), sure));
             }
         }

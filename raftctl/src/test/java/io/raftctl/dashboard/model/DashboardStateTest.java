@@ -38,80 +38,80 @@ class DashboardStateTest {
         return Sighting.failed("h:" + node, "refused");
     }
 
-    private static Poll look(long timeMs, Sighting... sightings) {
-        return look(timeMs, List.of(), sightings);
+    private static Poll poll(long timeMs, Sighting... sightings) {
+        return poll(timeMs, List.of(), sightings);
     }
 
-    private static Poll look(long timeMs, List<NodeEvent> events, Sighting... sightings) {
+    private static Poll poll(long timeMs, List<NodeEvent> events, Sighting... sightings) {
         ClusterView view = ClusterView.of(List.of(sightings), 10);
         return new Poll(timeMs, List.of(sightings), view, events, Map.of(), 5L, null);
     }
 
     @Test
     void keepsLastStatusOfUnreachableNode() {
-        DashboardState seen = DashboardState.NOTHING
-                .with(look(1000, answered(1), answered(2), silent(3)))
-                .with(look(4000, answered(1), silent(2), silent(3)))
+        DashboardState state = DashboardState.EMPTY
+                .with(poll(1000, answered(1), answered(2), silent(3)))
+                .with(poll(4000, answered(1), silent(2), silent(3)))
                 .at(9000);
-        assertThat(seen.nodes()).extracting(NodeState::isLive).containsExactly(true, false, false);
-        NodeState stale = seen.nodes().get(1);
-        assertThat(stale.ageMs(seen.nowMs())).isEqualTo(8000);
+        assertThat(state.nodes()).extracting(NodeState::isLive).containsExactly(true, false, false);
+        NodeState stale = state.nodes().get(1);
+        assertThat(stale.ageMs(state.nowMs())).isEqualTo(8000);
         assertThat(stale.status()).isNotNull();
         assertThat(stale.view().error()).isEqualTo("refused");
-        assertThat(seen.nodes().get(2).ageMs(seen.nowMs())).isNull();
-        assertThat(seen.isSilent()).isFalse();
-        assertThat(seen.silentMs()).isZero();
+        assertThat(state.nodes().get(2).ageMs(state.nowMs())).isNull();
+        assertThat(state.isSilent()).isFalse();
+        assertThat(state.silentMs()).isZero();
     }
 
     @Test
     void keepsNodesWhileClusterIsUnreachable() {
-        DashboardState seen = DashboardState.NOTHING
-                .with(look(1000, answered(1), answered(2), answered(3)))
-                .with(look(2000, silent(1), silent(2)))
+        DashboardState state = DashboardState.EMPTY
+                .with(poll(1000, answered(1), answered(2), answered(3)))
+                .with(poll(2000, silent(1), silent(2)))
                 .at(7000);
-        assertThat(seen.nodes()).extracting(NodeState::name).containsExactly("n1", "n2", "n3");
-        assertThat(seen.nodes())
+        assertThat(state.nodes()).extracting(NodeState::name).containsExactly("n1", "n2", "n3");
+        assertThat(state.nodes())
                 .extracting(node -> node.view().error())
                 .containsExactly("refused", "refused", "was not asked");
-        assertThat(seen.isSilent()).isTrue();
-        assertThat(seen.silentMs()).isEqualTo(6000);
-        assertThat(seen.answered()).isNotEqualTo(seen.looked());
+        assertThat(state.isSilent()).isTrue();
+        assertThat(state.silentMs()).isEqualTo(6000);
+        assertThat(state.answered()).isNotEqualTo(state.polled());
     }
 
     @Test
     void countsOutageFromFirstPollIfNoNodeEverAnswered() {
-        DashboardState seen = DashboardState.NOTHING
-                .with(look(1000, silent(1)))
-                .with(look(3000, silent(1)))
+        DashboardState state = DashboardState.EMPTY
+                .with(poll(1000, silent(1)))
+                .with(poll(3000, silent(1)))
                 .at(3500);
-        assertThat(seen.silentMs()).isEqualTo(2500);
-        assertThat(seen.nodes()).extracting(NodeState::name).containsExactly("h:1");
+        assertThat(state.silentMs()).isEqualTo(2500);
+        assertThat(state.nodes()).extracting(NodeState::name).containsExactly("h:1");
     }
 
     @Test
     void agesAreNotNegativeWhenClockGoesBack() {
-        DashboardState seen = DashboardState.NOTHING
-                .with(look(5000, answered(1)))
-                .with(look(4000, silent(1)))
+        DashboardState state = DashboardState.EMPTY
+                .with(poll(5000, answered(1)))
+                .with(poll(4000, silent(1)))
                 .at(10);
-        assertThat(seen.silentMs()).isZero();
-        assertThat(seen.nodes().get(0).ageMs(seen.nowMs())).isZero();
+        assertThat(state.silentMs()).isZero();
+        assertThat(state.nodes().get(0).ageMs(state.nowMs())).isZero();
     }
 
     @Test
     void eventsAndSamplesAreBounded() {
-        DashboardState seen = DashboardState.NOTHING;
+        DashboardState state = DashboardState.EMPTY;
         long seq = 0;
         for (int i = 0; i < DashboardState.SAMPLES + 10; i++) {
             List<NodeEvent> events = new ArrayList<>();
             for (int j = 0; j < 5; j++) {
                 events.add(new NodeEvent(i, "n1", ++seq, "started", 1, Map.of()));
             }
-            seen = seen.with(look(i, events, answered(1)));
+            state = state.with(poll(i, events, answered(1)));
         }
-        assertThat(seen.samples()).hasSize(DashboardState.SAMPLES);
-        assertThat(seen.events()).hasSize(DashboardState.EVENTS);
-        assertThat(seen.events().get(DashboardState.EVENTS - 1).seq()).isEqualTo(seq);
+        assertThat(state.samples()).hasSize(DashboardState.SAMPLES);
+        assertThat(state.events()).hasSize(DashboardState.EVENTS);
+        assertThat(state.events().get(DashboardState.EVENTS - 1).seq()).isEqualTo(seq);
     }
 
     @Test
@@ -120,9 +120,9 @@ class DashboardStateTest {
         for (int i = 1; i <= DashboardState.EVENTS + 7; i++) {
             events.add(new NodeEvent(i, "n1", i, "started", 1, Map.of()));
         }
-        DashboardState seen = DashboardState.NOTHING.with(look(1, events, answered(1)));
-        assertThat(seen.events()).hasSize(DashboardState.EVENTS);
-        assertThat(seen.events().get(0).seq()).isEqualTo(8);
+        DashboardState state = DashboardState.EMPTY.with(poll(1, events, answered(1)));
+        assertThat(state.events()).hasSize(DashboardState.EVENTS);
+        assertThat(state.events().get(0).seq()).isEqualTo(8);
     }
 
     @Test
@@ -130,11 +130,11 @@ class DashboardStateTest {
         ClusterView all = ClusterView.of(List.of(answered(1), answered(2)), 10);
         LogTail tail = new LogTail(3, List.of());
         Map<String, LogTail> logs = Map.of("n1", tail, "n2", tail, "n9", tail);
-        DashboardState seen = DashboardState.NOTHING.with(
-                new Poll(1, List.of(), all, List.of(), logs, null, null));
-        assertThat(seen.logs()).containsOnlyKeys("n1", "n2");
-        seen = seen.with(look(2, answered(1), silent(2))).with(look(3, silent(1)));
-        assertThat(seen.logs()).containsOnlyKeys("n1", "n2");
-        assertThat(seen.logs().get("n2")).isEqualTo(new NodeLog("n2", tail, 1));
+        DashboardState state =
+                DashboardState.EMPTY.with(new Poll(1, List.of(), all, List.of(), logs, null, null));
+        assertThat(state.logs()).containsOnlyKeys("n1", "n2");
+        state = state.with(poll(2, answered(1), silent(2))).with(poll(3, silent(1)));
+        assertThat(state.logs()).containsOnlyKeys("n1", "n2");
+        assertThat(state.logs().get("n2")).isEqualTo(new NodeLog("n2", tail, 1));
     }
 }

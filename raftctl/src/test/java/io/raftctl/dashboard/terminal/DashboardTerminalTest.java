@@ -34,23 +34,23 @@ class DashboardTerminalTest {
 
     private final ByteArrayOutputStream screen = new ByteArrayOutputStream();
     private final PipedOutputStream keys = new PipedOutputStream();
-    private final UiEventQueue occasions = new UiEventQueue();
-    private final CompletableFuture<DashboardTerminal.End> end = new CompletableFuture<>();
+    private final UiEventQueue queue = new UiEventQueue();
+    private final CompletableFuture<DashboardTerminal.ExitReason> end = new CompletableFuture<>();
 
     private FakeTerminal system;
-    private DashboardTerminal stage;
+    private DashboardTerminal terminal;
 
     @BeforeEach
     void open() throws IOException {
         system = new FakeTerminal();
         system.setSize(new Size(80, 24));
-        stage = new DashboardTerminal(system, new PipedInputStream(keys), screen, occasions);
-        stage.begin();
+        terminal = new DashboardTerminal(system, new PipedInputStream(keys), screen, queue);
+        terminal.begin();
     }
 
     @AfterEach
     void close() {
-        stage.close();
+        terminal.close();
         assertThat(screen.toString(UTF_8)).endsWith(RESTORED).containsOnlyOnce("\033[?1049l");
         assertThat(system.modes().getLocalFlag(LocalFlag.ICANON)).isTrue();
     }
@@ -66,12 +66,12 @@ class DashboardTerminalTest {
         }
     }
 
-    private void play() {
+    private void run() {
         Dashboard dashboard =
                 new Dashboard(new DashboardOptions(true, false, true, false, 100), new NoActions());
         end.completeAsync(() -> {
             try {
-                return stage.play(dashboard, System::currentTimeMillis, 50);
+                return terminal.run(dashboard, System::currentTimeMillis, 50);
             } catch (IOException | InterruptedException e) {
                 throw new IllegalStateException(e);
             }
@@ -80,13 +80,13 @@ class DashboardTerminalTest {
 
     private record NoActions() implements ActionRunner {
         @Override
-        public void plan(Action deed) {
-            throw new AssertionError(deed);
+        public void plan(Action action) {
+            throw new AssertionError(action);
         }
 
         @Override
-        public void perform(Action deed) {
-            throw new AssertionError(deed);
+        public void perform(Action action) {
+            throw new AssertionError(action);
         }
     }
 
@@ -95,7 +95,7 @@ class DashboardTerminalTest {
         keys.flush();
     }
 
-    private void awaitEnd(DashboardTerminal.End wanted) {
+    private void awaitEnd(DashboardTerminal.ExitReason wanted) {
         assertThat(end).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(wanted);
     }
 
@@ -106,60 +106,60 @@ class DashboardTerminalTest {
         assertThat(attributes.getLocalFlag(LocalFlag.ECHO)).isFalse();
         assertThat(attributes.getLocalFlag(LocalFlag.ISIG)).isFalse();
         assertThat(screen.toString(UTF_8)).startsWith(ENTERED);
-        play();
+        run();
         press("q");
-        awaitEnd(DashboardTerminal.End.LEFT);
+        awaitEnd(DashboardTerminal.ExitReason.QUIT);
     }
 
     @Test
     void ctrlCInterrupts() throws IOException {
-        play();
+        run();
         press("\003");
-        awaitEnd(DashboardTerminal.End.INTERRUPTED);
+        awaitEnd(DashboardTerminal.ExitReason.INTERRUPTED);
     }
 
     @Test
     void sigintInterrupts() {
-        play();
+        run();
         system.raise(Signal.INT);
-        awaitEnd(DashboardTerminal.End.INTERRUPTED);
+        awaitEnd(DashboardTerminal.ExitReason.INTERRUPTED);
     }
 
     @Test
     void exitsWhenInputCloses() throws IOException {
-        play();
+        run();
         keys.close();
-        awaitEnd(DashboardTerminal.End.CUT_OFF);
+        awaitEnd(DashboardTerminal.ExitReason.DISCONNECTED);
     }
 
     @Test
     void redrawsWholeScreenAfterResize() throws IOException {
-        play();
+        run();
         await().atMost(Duration.ofSeconds(30)).until(() -> screen.size() > 200);
         system.setSize(new Size(120, 40));
         system.raise(Signal.WINCH);
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> screen.toString(UTF_8).contains("\033[40;"));
         press("q");
-        awaitEnd(DashboardTerminal.End.LEFT);
+        awaitEnd(DashboardTerminal.ExitReason.QUIT);
     }
 
     @Test
     void reentersRawModeAfterSigcont() throws IOException {
-        play();
+        run();
         Attributes shell = system.getAttributes();
         shell.setLocalFlag(LocalFlag.ICANON, true);
         system.setAttributes(shell);
         system.raise(Signal.CONT);
         assertThat(system.getAttributes().getLocalFlag(LocalFlag.ICANON)).isFalse();
         press("q");
-        awaitEnd(DashboardTerminal.End.LEFT);
+        awaitEnd(DashboardTerminal.ExitReason.QUIT);
     }
 
     @Test
     void rethrowsFailureFromAnotherThread() {
-        play();
-        occasions.fail(new IllegalStateException("a bug"));
+        run();
+        queue.fail(new IllegalStateException("a bug"));
         assertThat(end)
                 .failsWithin(Duration.ofSeconds(30))
                 .withThrowableThat()

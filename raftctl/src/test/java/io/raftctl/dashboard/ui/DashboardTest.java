@@ -19,10 +19,10 @@ import org.junit.jupiter.api.Test;
  * screen.
  */
 class DashboardTest {
-    private final FakeActionRunner deeds = new FakeActionRunner();
-    private final PollFixture scenario = new PollFixture(3).elect().logs();
+    private final FakeActionRunner actions = new FakeActionRunner();
+    private final PollFixture cluster = new PollFixture(3).elect().logs();
     private final TestScreen screen =
-            new TestScreen(TestScreen.plain(), deeds, 80, 24).on(scenario.look());
+            new TestScreen(TestScreen.plain(), actions, 80, 24).on(cluster.poll());
 
     private String row(int row) {
         return screen.lines().get(row);
@@ -46,7 +46,7 @@ class DashboardTest {
         for (KeyMap.Binding binding : KeyMap.ALL) {
             assertThat(binding.strokes()).isNotEmpty().allMatch(strokes::add);
             assertThat(binding.keys()).hasSizeLessThanOrEqualTo(11);
-            assertThat(binding.does()).isNotEmpty().hasSizeLessThanOrEqualTo(25);
+            assertThat(binding.description()).isNotEmpty().hasSizeLessThanOrEqualTo(25);
         }
     }
 
@@ -54,7 +54,7 @@ class DashboardTest {
     void helpListsEveryKey() {
         screen.type("?");
         for (KeyMap.Binding binding : KeyMap.ALL) {
-            assertThat(screen.text()).contains(binding.keys(), binding.does());
+            assertThat(screen.text()).contains(binding.keys(), binding.description());
         }
         screen.type("?");
         assertThat(screen.text()).doesNotContain("hand leadership over");
@@ -118,12 +118,12 @@ class DashboardTest {
     void selectionFollowsNewEventsUntilMoved() {
         screen.type("5");
         assertThat(row(2)).contains("15 of 15 events, follows the end");
-        screen.on(scenario.tell("n2", "stopping", 3).look());
+        screen.on(cluster.event("n2", "stopping", 3).poll());
         assertThat(selected()).contains("stopping");
         screen.type("k");
         assertThat(row(2)).contains("15 of 16 events ");
         String kept = selected();
-        screen.on(scenario.tell("n2", "started", 3).look());
+        screen.on(cluster.event("n2", "started", 3).poll());
         assertThat(selected()).isEqualTo(kept);
         screen.type("G");
         assertThat(row(2)).contains("17 of 17 events, follows the end");
@@ -134,9 +134,9 @@ class DashboardTest {
         screen.type("5k");
         String kept = selected();
         for (int i = 0; i < 1990; i++) {
-            scenario.tell("n2", "snapshot_taken", 3);
+            cluster.event("n2", "snapshot_taken", 3);
         }
-        screen.on(scenario.look());
+        screen.on(cluster.poll());
         assertThat(selected()).isEqualTo(kept);
         assertThat(row(2)).contains("of 2000 events");
     }
@@ -152,7 +152,7 @@ class DashboardTest {
         assertThat(row(23)).startsWith("? help");
         assertThat(selected()).contains("n3");
         screen.type("q");
-        assertThat(screen.isOver()).isTrue();
+        assertThat(screen.hasQuit()).isTrue();
     }
 
     @Test
@@ -189,14 +189,14 @@ class DashboardTest {
     void openDetailsUpdateWithEachPoll() {
         screen.press(KeyType.Enter);
         assertThat(screen.text()).contains("commit index     120");
-        screen.on(scenario.change("n1", status -> status.setCommitIndex(121)).look());
+        screen.on(cluster.change("n1", status -> status.setCommitIndex(121)).poll());
         assertThat(screen.text()).contains("commit index     121");
     }
 
     @Test
     void wideAndControlCharactersKeepBorderAligned() {
         screen.on(
-                scenario.tell("n2", "started", 3, "version", "日本語\u0007é\ttext").look());
+                cluster.event("n2", "started", 3, "version", "日本語\u0007é\ttext").poll());
         screen.type("5").press(KeyType.Enter);
         List<String> frame =
                 screen.lines().stream().filter(line -> line.startsWith("  │")).toList();
@@ -234,9 +234,9 @@ class DashboardTest {
         screen.type("p");
         String held = screen.text();
         assertThat(row(1)).endsWith(" paused");
-        scenario.lead("n2", 4).pass(5000);
-        screen.on(scenario.tell("n2", "leader_elected", 4).look());
-        screen.on(new UiEvent.Ticked(scenario.now() + 9000));
+        cluster.lead("n2", 4).pass(5000);
+        screen.on(cluster.event("n2", "leader_elected", 4).poll());
+        screen.on(new UiEvent.Ticked(cluster.now() + 9000));
         assertThat(screen.text()).isEqualTo(held);
         screen.type("p");
         assertThat(row(0)).contains("leader n2  term 4").endsWith("12:04:10Z");
@@ -244,38 +244,38 @@ class DashboardTest {
 
     @Test
     void tickUpdatesAges() {
-        screen.on(scenario.silence("n3", "connection refused").pass(1000).look());
+        screen.on(cluster.silence("n3", "connection refused").pass(1000).poll());
         assertThat(screen.text()).contains("seen 1s ago");
-        screen.on(new UiEvent.Ticked(scenario.now() + 4000));
+        screen.on(new UiEvent.Ticked(cluster.now() + 4000));
         assertThat(screen.text()).contains("seen 5s ago");
     }
 
     @Test
     void recoveredNodesAreNoLongerStale() {
-        screen.on(scenario.silenceAll().look())
-                .on(new PollFixture(3).pass(90_000).look());
+        screen.on(cluster.silenceAll().poll())
+                .on(new PollFixture(3).pass(90_000).poll());
         assertThat(screen.text()).contains("● healthy").doesNotContain("seen ", "Nothing has");
     }
 
     @Test
     void qAndCtrlCQuit() {
         screen.type("q");
-        assertThat(screen.isOver()).isTrue();
+        assertThat(screen.hasQuit()).isTrue();
         for (KeyStroke key : List.of(ctrl('c'), ctrl('C'), new KeyStroke(KeyType.EOF))) {
             TestScreen other =
-                    new TestScreen(TestScreen.plain(), deeds, 80, 24).on(scenario.look());
-            assertThat(other.type("?").press(key).isOver()).isTrue();
+                    new TestScreen(TestScreen.plain(), actions, 80, 24).on(cluster.poll());
+            assertThat(other.type("?").press(key).hasQuit()).isTrue();
         }
     }
 
     @Test
     void ctrlCQuitsDuringTextInputButQDoesNot() {
         screen.type("/q");
-        assertThat(screen.isOver()).isFalse();
+        assertThat(screen.hasQuit()).isFalse();
         screen.press(KeyType.Enter).type("Aq");
-        assertThat(screen.isOver()).isFalse();
+        assertThat(screen.hasQuit()).isFalse();
         screen.press(ctrl('c'));
-        assertThat(screen.isOver()).isTrue();
+        assertThat(screen.hasQuit()).isTrue();
     }
 
     @Test
@@ -286,22 +286,22 @@ class DashboardTest {
                 .press(new KeyStroke('q', false, true))
                 .press(ctrl('q'));
         assertThat(screen.text()).isEqualTo(before);
-        assertThat(screen.isOver()).isFalse();
+        assertThat(screen.hasQuit()).isFalse();
     }
 
     @Test
     void tooSmallScreenAcceptsOnlyQuit() {
-        TestScreen small = new TestScreen(TestScreen.plain(), deeds, 59, 24).on(scenario.look());
+        TestScreen small = new TestScreen(TestScreen.plain(), actions, 59, 24).on(cluster.poll());
         small.type("jjT").press(KeyType.Tab, KeyType.Enter);
-        assertThat(deeds.planned).isEmpty();
+        assertThat(actions.planned).isEmpty();
         assertThat(small.text()).contains("needs 60x15", "this is 59x24");
-        assertThat(small.type("q").isOver()).isTrue();
+        assertThat(small.type("q").hasQuit()).isTrue();
     }
 
     @Test
     void usesOnlyBoldAndReverseWithoutColours() {
-        scenario.silence("n3", "connection refused");
-        screen.on(scenario.look());
+        cluster.silence("n3", "connection refused");
+        screen.on(cluster.poll());
         assertThat(screen.characters()).allSatisfy(character -> {
             assertThat(character.getForegroundColor()).isEqualTo(ANSI.DEFAULT);
             assertThat(character.getBackgroundColor()).isEqualTo(ANSI.DEFAULT);
@@ -312,8 +312,8 @@ class DashboardTest {
     @Test
     void usesOnlyBasicColours() {
         DashboardOptions colored = new DashboardOptions(false, false, true, false, 500);
-        scenario.silence("n3", "connection refused");
-        TestScreen other = new TestScreen(colored, deeds, 120, 40).on(scenario.look());
+        cluster.silence("n3", "connection refused");
+        TestScreen other = new TestScreen(colored, actions, 120, 40).on(cluster.poll());
         assertThat(other.characters())
                 .extracting(character -> character.getForegroundColor())
                 .contains(ANSI.GREEN, ANSI.RED)
@@ -324,9 +324,9 @@ class DashboardTest {
     void asciiModeDrawsOnlyAscii() {
         DashboardOptions ascii = new DashboardOptions(false, true, false, false, 500);
         for (int[] size : new int[][] {{80, 24}, {120, 40}, {200, 50}}) {
-            TestScreen other = new TestScreen(ascii, deeds, size[0], size[1]);
-            scenario.tell("日本", "started", 3, "version", "ü").silence("n3", "réfusé");
-            other.on(scenario.look());
+            TestScreen other = new TestScreen(ascii, actions, size[0], size[1]);
+            cluster.event("日本", "started", 3, "version", "ü").silence("n3", "réfusé");
+            other.on(cluster.poll());
             for (String keys : List.of("1", "2", "3", "4", "5", "6", "?", "?A")) {
                 assertThat(other.type(keys).text())
                         .matches(text ->

@@ -17,20 +17,20 @@ import org.junit.jupiter.api.Test;
 class DialogTest {
     private static final Action REMOVE = new Action.Remove("n3");
 
-    private final FakeActionRunner deeds = new FakeActionRunner();
-    private final PollFixture scenario = new PollFixture(3);
+    private final FakeActionRunner actions = new FakeActionRunner();
+    private final PollFixture cluster = new PollFixture(3);
     private final TestScreen screen = open(TestScreen.plain());
 
-    private TestScreen open(DashboardOptions manner) {
-        return new TestScreen(manner, deeds, 80, 24).on(scenario.look());
+    private TestScreen open(DashboardOptions options) {
+        return new TestScreen(options, actions, 80, 24).on(cluster.poll());
     }
 
-    private static UiEvent planned(Action deed, int exit, String... lines) {
-        return new UiEvent.Answered(new Answer(deed, true, exit, List.of(lines)));
+    private static UiEvent planned(Action action, int exit, String... lines) {
+        return new UiEvent.Answered(new Answer(action, true, exit, List.of(lines)));
     }
 
-    private static UiEvent done(Action deed, int exit, String... lines) {
-        return new UiEvent.Answered(new Answer(deed, false, exit, List.of(lines)));
+    private static UiEvent done(Action action, int exit, String... lines) {
+        return new UiEvent.Answered(new Answer(action, false, exit, List.of(lines)));
     }
 
     private String bottom() {
@@ -40,15 +40,15 @@ class DialogTest {
     @Test
     void showsPlanWithCancelFocused() {
         screen.type("jT");
-        assertThat(deeds.planned).containsExactly(new Action.Transfer("n2"));
+        assertThat(actions.planned).containsExactly(new Action.TransferLeadership("n2"));
         assertThat(screen.text())
                 .contains("Finding out", "▸[ Cancel ]")
                 .doesNotContain("[ Transfer ]");
-        screen.on(planned(new Action.Transfer("n2"), 0, "n2 would lead"));
+        screen.on(planned(new Action.TransferLeadership("n2"), 0, "n2 would lead"));
         assertThat(screen.text()).contains("n2 would lead", "▸[ Cancel ]", " [ Transfer ]");
         screen.press(KeyType.Enter);
         assertThat(screen.text()).doesNotContain("Cancel");
-        assertThat(deeds.performed).isEmpty();
+        assertThat(actions.performed).isEmpty();
     }
 
     @Test
@@ -56,21 +56,21 @@ class DialogTest {
         screen.type("jjR").type("n3").press(KeyType.Enter, KeyType.Enter);
         assertThat(screen.text()).doesNotContain("Cancel");
         screen.on(planned(REMOVE, 0, "free"));
-        assertThat(deeds.performed).isEmpty();
+        assertThat(actions.performed).isEmpty();
         assertThat(screen.text()).doesNotContain("free");
     }
 
     @Test
     void repeatedEnterRunsActionOnce() {
-        Action transfer = new Action.Transfer("n2");
+        Action transfer = new Action.TransferLeadership("n2");
         screen.type("jT").on(planned(transfer, 0, "n2 would lead"));
         screen.press(KeyType.Tab, KeyType.Enter, KeyType.Enter);
-        assertThat(deeds.performed).containsExactly(transfer);
+        assertThat(actions.performed).containsExactly(transfer);
     }
 
     @Test
     void showsOutcomeWithExitCode() {
-        Action transfer = new Action.Transfer("n2");
+        Action transfer = new Action.TransferLeadership("n2");
         for (int[] exit : new int[][] {{0}, {6}, {10}, {11}, {77}}) {
             screen.type("gjT").on(planned(transfer, 0)).press(KeyType.ArrowRight, KeyType.Enter);
             assertThat(screen.text()).contains("Being done", "▸[ Close ]");
@@ -79,50 +79,51 @@ class DialogTest {
             screen.press(KeyType.Enter);
             assertThat(screen.text()).doesNotContain("Close");
         }
-        assertThat(deeds.performed).hasSize(5);
+        assertThat(actions.performed).hasSize(5);
     }
 
     @Test
     void showsOutcomeOnBottomLineAfterDialogCloses() {
-        Action transfer = new Action.Transfer("n2");
+        Action transfer = new Action.TransferLeadership("n2");
         screen.type("jT").on(planned(transfer, 0)).press(KeyType.ArrowRight, KeyType.Enter);
         screen.press(KeyType.Escape);
         assertThat(bottom()).isEqualTo("transfer to n2 is under way");
         screen.type("S");
         assertThat(bottom()).isEqualTo("transfer to n2 is under way still");
-        assertThat(deeds.planned).hasSize(1);
+        assertThat(actions.planned).hasSize(1);
         screen.on(done(transfer, 10));
         assertThat(bottom()).startsWith("transfer to n2: unknown");
         screen.type("S");
-        assertThat(deeds.planned).hasSize(2);
+        assertThat(actions.planned).hasSize(2);
     }
 
     @Test
     void changingChoiceRequestsNewPlan() {
         screen.type("jT").press(KeyType.ReverseTab).type(" ");
-        assertThat(deeds.planned)
-                .containsExactly(new Action.Transfer("n2"), new Action.Transfer(null));
-        screen.on(planned(new Action.Transfer("n2"), 0, "old"));
+        assertThat(actions.planned)
+                .containsExactly(
+                        new Action.TransferLeadership("n2"), new Action.TransferLeadership(null));
+        screen.on(planned(new Action.TransferLeadership("n2"), 0, "old"));
         assertThat(screen.text()).doesNotContain("old").contains("Finding out");
-        screen.on(planned(new Action.Transfer(null), 0, "n3 suits best"));
+        screen.on(planned(new Action.TransferLeadership(null), 0, "n3 suits best"));
         assertThat(screen.text()).contains("n3 suits best", "(x) the one that suits best");
         screen.press(KeyType.Tab, KeyType.Tab, KeyType.Enter);
-        assertThat(deeds.performed).containsExactly(new Action.Transfer(null));
+        assertThat(actions.performed).containsExactly(new Action.TransferLeadership(null));
     }
 
     @Test
     void leaderIsNotOfferedAsTransferTarget() {
         screen.type("T");
-        assertThat(deeds.planned).containsExactly(new Action.Transfer(null));
+        assertThat(actions.planned).containsExactly(new Action.TransferLeadership(null));
         assertThat(screen.text()).contains("To: (x) the one that suits best").doesNotContain("( )");
     }
 
     @Test
     void snapshotTargetsSelectedNodeOrAllNodes() {
         screen.type("jjS");
-        assertThat(deeds.planned).containsExactly(new Action.TakeSnapshot("n3"));
+        assertThat(actions.planned).containsExactly(new Action.TakeSnapshot("n3"));
         screen.press(KeyType.Escape).type("/nobody").press(KeyType.Enter).type("S");
-        assertThat(deeds.planned).endsWith(new Action.TakeSnapshot(null));
+        assertThat(actions.planned).endsWith(new Action.TakeSnapshot(null));
     }
 
     @Test
@@ -131,13 +132,13 @@ class DialogTest {
         screen.press(KeyType.ArrowRight, KeyType.Enter);
         assertThat(screen.text()).contains("Type n3 to agree first.", "▸ Type n3");
         screen.type("n2").press(KeyType.Tab, KeyType.Tab, KeyType.Enter);
-        assertThat(deeds.performed).isEmpty();
+        assertThat(actions.performed).isEmpty();
         screen.press(KeyType.Backspace).type("3").press(KeyType.Enter, KeyType.Enter);
-        assertThat(deeds.performed).isEmpty();
+        assertThat(actions.performed).isEmpty();
         assertThat(screen.text()).doesNotContain("Cancel");
         screen.type("R").on(planned(REMOVE, 0)).type("n3");
         screen.press(KeyType.Tab, KeyType.ArrowRight, KeyType.Enter);
-        assertThat(deeds.performed).containsExactly(REMOVE);
+        assertThat(actions.performed).containsExactly(REMOVE);
     }
 
     @Test
@@ -145,8 +146,8 @@ class DialogTest {
         screen.type("jjR").on(planned(REMOVE, 6, "2 needed"));
         assertThat(screen.text()).contains("refused by a safety check (6)", "2 needed");
         screen.type("n3").press(KeyType.Tab, KeyType.Tab, KeyType.Enter);
-        assertThat(deeds.performed).isEmpty();
-        assertThat(deeds.planned).containsExactly(REMOVE, REMOVE);
+        assertThat(actions.performed).isEmpty();
+        assertThat(actions.planned).containsExactly(REMOVE, REMOVE);
         screen.on(planned(REMOVE, 0, "free"));
         assertThat(screen.text()).contains(" [ Remove ]", "▸[ Cancel ]");
     }
@@ -155,7 +156,7 @@ class DialogTest {
     void removeRequiresSelectedMember() {
         screen.type("/nobody").press(KeyType.Enter).type("R");
         assertThat(bottom()).isEqualTo("No member is selected.");
-        assertThat(deeds.planned).isEmpty();
+        assertThat(actions.planned).isEmpty();
     }
 
     @Test
@@ -165,9 +166,9 @@ class DialogTest {
                 "n1",
                 status -> status.addLearners(status.getVoters(2).toBuilder()
                         .setDisk(status.getVoters(1).getDisk())));
-        TestScreen other = new TestScreen(TestScreen.plain(), deeds, 80, 24).on(replaced.look());
+        TestScreen other = new TestScreen(TestScreen.plain(), actions, 80, 24).on(replaced.poll());
         other.type("jjjR");
-        assertThat(deeds.planned).containsExactly(new Action.Remove("n3/12345678"));
+        assertThat(actions.planned).containsExactly(new Action.Remove("n3/12345678"));
     }
 
     @Test
@@ -175,16 +176,16 @@ class DialogTest {
         screen.type("A");
         assertThat(screen.text()).contains("▸ Id:", "[ Plan ]");
         screen.press(KeyType.Enter, KeyType.Enter, KeyType.Tab, KeyType.Tab, KeyType.Enter);
-        assertThat(deeds.planned).isEmpty();
+        assertThat(actions.planned).isEmpty();
         assertThat(screen.text()).contains("Something has to be filled in first.");
         screen.type("n4").press(KeyType.Enter).type("h:7");
         screen.press(KeyType.Tab).type(" ").press(KeyType.Tab, KeyType.Tab, KeyType.Enter);
         Action add = new Action.Add("n4", "h:7", true);
-        assertThat(deeds.planned).containsExactly(add);
+        assertThat(actions.planned).containsExactly(add);
         screen.on(planned(add, 0, "4 members"));
         assertThat(screen.text()).contains("▸[ Cancel ]", "4 members");
         screen.press(KeyType.ArrowRight, KeyType.Enter);
-        assertThat(deeds.performed).containsExactly(add);
+        assertThat(actions.performed).containsExactly(add);
     }
 
     @Test
@@ -195,7 +196,7 @@ class DialogTest {
         screen.type("5");
         assertThat(screen.text()).contains("Id: [n45_]", "[ Plan ]").doesNotContain("4 members");
         screen.press(KeyType.ReverseTab, KeyType.Enter);
-        assertThat(deeds.performed).isEmpty();
+        assertThat(actions.performed).isEmpty();
     }
 
     @Test
@@ -204,7 +205,7 @@ class DialogTest {
         for (int i = 0; i < lines.length; i++) {
             lines[i] = "line " + i + ".";
         }
-        screen.type("jT").on(planned(new Action.Transfer("n2"), 0, lines));
+        screen.type("jT").on(planned(new Action.TransferLeadership("n2"), 0, lines));
         assertThat(screen.text()).contains("line 0.").doesNotContain("line 39.");
         for (int i = 0; i < 60; i++) {
             screen.press(KeyType.ArrowDown);
@@ -216,10 +217,10 @@ class DialogTest {
 
     @Test
     void readonlyAndReplayModesRunNoActions() {
-        for (DashboardOptions manner : List.of(
+        for (DashboardOptions options : List.of(
                 new DashboardOptions(true, false, false, false, 500),
                 new DashboardOptions(false, false, false, true, 500))) {
-            TestScreen other = open(manner);
+            TestScreen other = open(options);
             for (String key : List.of("T", "S", "A", "R")) {
                 other.type(key);
                 assertThat(other.lines().get(23)).endsWith("changes nothing.");
@@ -227,7 +228,7 @@ class DialogTest {
             }
             assertThat(other.text()).doesNotContain("T transfer");
         }
-        assertThat(deeds.planned).isEmpty();
-        assertThat(deeds.performed).isEmpty();
+        assertThat(actions.planned).isEmpty();
+        assertThat(actions.performed).isEmpty();
     }
 }

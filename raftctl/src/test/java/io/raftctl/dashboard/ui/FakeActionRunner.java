@@ -13,12 +13,12 @@ final class FakeActionRunner implements ActionRunner {
     final List<Action> performed = new ArrayList<>();
 
     @Override
-    public void plan(Action deed) {
-        planned.add(deed);
+    public void plan(Action action) {
+        planned.add(action);
     }
 
     @Override
-    public void perform(Action deed) {
-        performed.add(deed);
+    public void perform(Action action) {
+        performed.add(action);
     }
 }

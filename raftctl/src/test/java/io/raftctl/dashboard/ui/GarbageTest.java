@@ -38,25 +38,25 @@ class GarbageTest {
 
     @TestFactory
     Stream<DynamicTest> drawsMalformedDataAtAnySize() {
-        Map<String, UiEvent> looks = new LinkedHashMap<>();
-        looks.put("no nodes", look(view(List.of(), null)));
-        looks.put("one", new PollFixture(1).look());
-        looks.put("seven", new PollFixture(7).elect().logs().look());
-        looks.put("all silent", new PollFixture(5).silenceAll().look());
-        looks.put("nameless", look(view(List.of(nameless("a:1"), nameless("a:1")), null)));
-        looks.put("nasty", look(view(List.of(nasty(NASTY), nasty("x".repeat(200))), NASTY)));
-        looks.put("wide", look(view(List.of(nasty("日".repeat(100))), "日")));
-        looks.put("many", look(view(many(), "n7")));
-        return looks.entrySet().stream()
-                .map(look -> dynamicTest(look.getKey(), () -> check(look.getValue())));
+        Map<String, UiEvent> polls = new LinkedHashMap<>();
+        polls.put("no nodes", poll(view(List.of(), null)));
+        polls.put("one", new PollFixture(1).poll());
+        polls.put("seven", new PollFixture(7).elect().logs().poll());
+        polls.put("all silent", new PollFixture(5).silenceAll().poll());
+        polls.put("nameless", poll(view(List.of(nameless("a:1"), nameless("a:1")), null)));
+        polls.put("nasty", poll(view(List.of(nasty(NASTY), nasty("x".repeat(200))), NASTY)));
+        polls.put("wide", poll(view(List.of(nasty("日".repeat(100))), "日")));
+        polls.put("many", poll(view(many(), "n7")));
+        return polls.entrySet().stream()
+                .map(poll -> dynamicTest(poll.getKey(), () -> check(poll.getValue())));
     }
 
-    private static void check(UiEvent look) {
+    private static void check(UiEvent poll) {
         for (boolean ascii : new boolean[] {false, true}) {
             Dashboard dashboard = new Dashboard(
                     new DashboardOptions(false, ascii, true, false, 500), new FakeActionRunner());
             dashboard.on(new UiEvent.Resized(200, 50));
-            dashboard.on(look);
+            dashboard.on(poll);
             dashboard.on(new UiEvent.Ticked(Long.MAX_VALUE));
             for (char view = '1'; view <= '6'; view++) {
                 press(dashboard, view);
@@ -80,7 +80,7 @@ class GarbageTest {
             }
             dashboard.on(new UiEvent.Pressed(new KeyStroke(KeyType.Escape)));
         }
-        assertThat(dashboard.isOver()).isFalse();
+        assertThat(dashboard.hasQuit()).isFalse();
     }
 
     private static void press(Dashboard dashboard, char key) {
@@ -108,7 +108,7 @@ class GarbageTest {
         assertThat(all.chars().noneMatch(Character::isISOControl)).isTrue();
     }
 
-    private static UiEvent look(ClusterView view) {
+    private static UiEvent poll(ClusterView view) {
         Map<String, @Nullable Object> fields = new HashMap<>();
         fields.put(NASTY, NASTY);
         fields.put("voter", null);
@@ -126,7 +126,7 @@ class GarbageTest {
             logs.put(node.name(), new LogTail(Long.MAX_VALUE, List.of(line)));
         }
         logs.put("gone", new LogTail(-1, List.of()));
-        return new UiEvent.Looked(new Poll(0, List.of(), view, events, logs, Long.MAX_VALUE, null));
+        return new UiEvent.Polled(new Poll(0, List.of(), view, events, logs, Long.MAX_VALUE, null));
     }
 
     private static ClusterView view(List<NodeView> nodes, @Nullable String leader) {

@@ -90,14 +90,14 @@ class GoldenTest {
 
     /** Feeds the screen 40 polls of a healthy three-node cluster under varying load. */
     private static TestScreen busy(TestScreen screen) {
-        PollFixture scenario = new PollFixture(3).elect().logs();
+        PollFixture cluster = new PollFixture(3).elect().logs();
         for (int i = 0; i < 40; i++) {
             double ops = 1000 + 40 * (i * 7 % 23);
-            long force = 700 + 90L * (i * 5 % 11);
-            scenario.change("n1", status -> status.setOpsPerSecond(ops).setForceP99Us(force));
-            scenario.change("n2", status -> status.setForceP99Us(2 * force));
-            scenario.read(i == 20 ? null : (Long) (600 + 50L * (i * 3 % 17)));
-            screen.on(scenario.pass(500).look());
+            long fsync = 700 + 90L * (i * 5 % 11);
+            cluster.change("n1", status -> status.setOpsPerSecond(ops).setForceP99Us(fsync));
+            cluster.change("n2", status -> status.setForceP99Us(2 * fsync));
+            cluster.read(i == 20 ? null : (Long) (600 + 50L * (i * 3 % 17)));
+            screen.on(cluster.pass(500).poll());
         }
         return screen;
     }
@@ -123,7 +123,7 @@ class GoldenTest {
         screens.put(
                 "unreachable-from-the-start",
                 small(TestScreen.plain())
-                        .on(new PollFixture(3).silenceAll().look())
+                        .on(new PollFixture(3).silenceAll().poll())
                         .on(new UiEvent.Ticked(PollFixture.NOON + 4000)));
         screens.put("stale", stale(small(TestScreen.plain())));
         screens.put(
@@ -135,23 +135,23 @@ class GoldenTest {
         screens.put(
                 "dead-cards",
                 dead(new TestScreen(TestScreen.plain(), new FakeActionRunner(), 120, 40)));
-        screens.put("no-leader", small(TestScreen.plain()).on(leaderless().look()));
-        screens.put("split-matrix", small(TestScreen.plain()).on(split().look()).type("3"));
-        screens.put("conflict", small(TestScreen.plain()).on(forked(121).look()).type("4"));
-        screens.put("diverged", small(TestScreen.plain()).on(forked(115).look()).type("4"));
+        screens.put("no-leader", small(TestScreen.plain()).on(leaderless().poll()));
+        screens.put("split-matrix", small(TestScreen.plain()).on(split().poll()).type("3"));
+        screens.put("conflict", small(TestScreen.plain()).on(forked(121).poll()).type("4"));
+        screens.put("diverged", small(TestScreen.plain()).on(forked(115).poll()).type("4"));
         screens.put(
                 "conflict-200x50",
                 new TestScreen(TestScreen.plain(), new FakeActionRunner(), 200, 50)
-                        .on(forked(121).look())
+                        .on(forked(121).poll())
                         .type("4"));
-        screens.put("seven", small(TestScreen.plain()).on(new PollFixture(7).look()));
+        screens.put("seven", small(TestScreen.plain()).on(new PollFixture(7).poll()));
         screens.put(
                 "seven-matrix",
-                small(TestScreen.plain()).on(new PollFixture(7).look()).type("3"));
+                small(TestScreen.plain()).on(new PollFixture(7).poll()).type("3"));
         screens.put(
                 "seven-cards",
                 new TestScreen(TestScreen.plain(), new FakeActionRunner(), 120, 40)
-                        .on(new PollFixture(7).look()));
+                        .on(new PollFixture(7).poll()));
         screens.put(
                 "paused",
                 busy(small(new DashboardOptions(true, false, true, false, 500))).type("p"));
@@ -168,37 +168,35 @@ class GoldenTest {
         }
     }
 
-    private static TestScreen small(DashboardOptions manner) {
-        return new TestScreen(manner, new FakeActionRunner(), 80, 24);
+    private static TestScreen small(DashboardOptions options) {
+        return new TestScreen(options, new FakeActionRunner(), 80, 24);
     }
 
     private static TestScreen stale(TestScreen screen) {
-        PollFixture scenario = new PollFixture(3).elect().logs();
-        screen.on(scenario.look());
-        scenario.silence("n3", "connection refused")
-                .log("n1", 92, 124, 123)
-                .log("n2", 92, 124, 122);
-        return screen.on(scenario.pass(12_400).look());
+        PollFixture cluster = new PollFixture(3).elect().logs();
+        screen.on(cluster.poll());
+        cluster.silence("n3", "connection refused").log("n1", 92, 124, 123).log("n2", 92, 124, 122);
+        return screen.on(cluster.pass(12_400).poll());
     }
 
     private static TestScreen dead(TestScreen screen) {
-        PollFixture scenario = new PollFixture(3).elect();
-        screen.on(scenario.look());
-        screen.on(scenario.silenceAll().pass(500).look());
-        return screen.on(new UiEvent.Ticked(scenario.pass(31_000).now()));
+        PollFixture cluster = new PollFixture(3).elect();
+        screen.on(cluster.poll());
+        screen.on(cluster.silenceAll().pass(500).poll());
+        return screen.on(new UiEvent.Ticked(cluster.pass(31_000).now()));
     }
 
     private static PollFixture leaderless() {
-        PollFixture scenario = new PollFixture(3).silence("n1", "connection refused");
+        PollFixture cluster = new PollFixture(3).silence("n1", "connection refused");
         for (String node : List.of("n2", "n3")) {
-            scenario.change(
+            cluster.change(
                     node,
                     status -> status.clearLeader()
                             .setTerm(4)
                             .setRole("precandidate")
                             .clearVotedFor());
         }
-        return scenario;
+        return cluster;
     }
 
     private static PollFixture split() {
@@ -241,11 +239,11 @@ class GoldenTest {
                 busy(small(TestScreen.plain())).type("2kkk").press(KeyType.Enter));
         screens.put(
                 "details-entry",
-                small(TestScreen.plain()).on(forked(121).look()).type("4k").press(KeyType.Enter));
+                small(TestScreen.plain()).on(forked(121).poll()).type("4k").press(KeyType.Enter));
     }
 
     private void transferAndSnapshotDialogs() {
-        Action transfer = new Action.Transfer("n2");
+        Action transfer = new Action.TransferLeadership("n2");
         Action snapshot = new Action.TakeSnapshot("n1");
         String plan = "n1 leads term 3; n2 would lead";
         screens.put("transfer-planning", busy(small(TestScreen.plain())).type("jT"));
@@ -306,7 +304,7 @@ class GoldenTest {
                         .on(answer(new Action.Add("n4", "127.0.0.1:7004", true), true, 0, PLAN)));
     }
 
-    private static UiEvent answer(Action deed, boolean planned, int exit, List<String> lines) {
-        return new UiEvent.Answered(new Answer(deed, planned, exit, lines));
+    private static UiEvent answer(Action action, boolean planned, int exit, List<String> lines) {
+        return new UiEvent.Answered(new Answer(action, planned, exit, lines));
     }
 }

@@ -154,7 +154,7 @@ final class PollFixture {
     }
 
     /** Adds a journal event. {@code pairs} alternates field names and values. */
-    PollFixture tell(String node, String type, long term, @Nullable Object... pairs) {
+    PollFixture event(String node, String type, long term, @Nullable Object... pairs) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         for (int i = 0; i < pairs.length; i += 2) {
             Object value = pairs[i + 1];
@@ -169,7 +169,7 @@ final class PollFixture {
 
     private PollFixture vote(String voter, String candidate, long term, @Nullable String reason) {
         for (String node : List.of(voter, candidate)) {
-            tell(
+            event(
                     node,
                     "vote",
                     term,
@@ -189,8 +189,8 @@ final class PollFixture {
      * Adds an election: n2 leads term 2 and falls silent, n3 and n1 campaign, and n1 wins term 3.
      */
     PollFixture elect() {
-        tell("n2", "config_changed", 1, "voters", List.of("n1", "n2", "n3"));
-        tell(
+        event("n2", "config_changed", 1, "voters", List.of("n1", "n2", "n3"));
+        event(
                 "n2",
                 "leader_elected",
                 2,
@@ -200,16 +200,16 @@ final class PollFixture {
                 List.of("n1", "n2"),
                 "electionMs",
                 7);
-        tell("n1", "leader_changed", 2, "leader", "n2");
-        tell("n2", "snapshot_taken", 2, "index", 100, "snapshotTerm", 2, "bytes", 8192);
+        event("n1", "leader_changed", 2, "leader", "n2");
+        event("n2", "snapshot_taken", 2, "index", 100, "snapshotTerm", 2, "bytes", 8192);
         pass(61_000);
-        tell("n3", "election_timeout", 2, "leader", "n2", "silentMs", 1320);
-        tell("n3", "prevote_requested", 3, "lastIndex", 118, "lastTerm", 2);
-        tell("n1", "election_timeout", 2, "leader", "n2", "silentMs", 1411);
-        tell("n1", "vote_requested", 3, "candidate", "n1", "lastIndex", 119, "lastTerm", 2);
+        event("n3", "election_timeout", 2, "leader", "n2", "silentMs", 1320);
+        event("n3", "prevote_requested", 3, "lastIndex", 118, "lastTerm", 2);
+        event("n1", "election_timeout", 2, "leader", "n2", "silentMs", 1411);
+        event("n1", "vote_requested", 3, "candidate", "n1", "lastIndex", 119, "lastTerm", 2);
         vote("n3", "n1", 3, null);
         vote("n1", "n3", 3, "log_behind");
-        tell(
+        event(
                 "n1",
                 "leader_elected",
                 3,
@@ -219,8 +219,8 @@ final class PollFixture {
                 List.of("n1", "n3"),
                 "electionMs",
                 213);
-        tell("n1", "leader_changed", 3, "leader", "n1");
-        tell("n3", "leader_changed", 3, "leader", "n1");
+        event("n1", "leader_changed", 3, "leader", "n1");
+        event("n3", "leader_changed", 3, "leader", "n1");
         return this;
     }
 
@@ -277,9 +277,9 @@ final class PollFixture {
     }
 
     /** Returns a poll of the current state, with the events added since the previous poll. */
-    UiEvent.Looked look() {
+    UiEvent.Polled poll() {
         List<NodeEvent> news = List.copyOf(events);
         events.clear();
-        return new UiEvent.Looked(Poll.of(now, sightings(), news, logs, readUs, null));
+        return new UiEvent.Polled(Poll.of(now, sightings(), news, logs, readUs, null));
     }
 }

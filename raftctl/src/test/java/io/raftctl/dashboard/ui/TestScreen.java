@@ -16,8 +16,8 @@ final class TestScreen {
     private final int columns;
     private final int rows;
 
-    TestScreen(DashboardOptions manner, ActionRunner deeds, int columns, int rows) {
-        this.dashboard = new Dashboard(manner, deeds);
+    TestScreen(DashboardOptions options, ActionRunner actions, int columns, int rows) {
+        this.dashboard = new Dashboard(options, actions);
         this.columns = columns;
         this.rows = rows;
         dashboard.on(new UiEvent.Resized(columns, rows));
@@ -27,8 +27,8 @@ final class TestScreen {
         return new DashboardOptions(false, false, false, false, 500);
     }
 
-    TestScreen on(UiEvent occasion) {
-        dashboard.on(occasion);
+    TestScreen on(UiEvent event) {
+        dashboard.on(event);
         return this;
     }
 
@@ -50,8 +50,8 @@ final class TestScreen {
         return this;
     }
 
-    boolean isOver() {
-        return dashboard.isOver();
+    boolean hasQuit() {
+        return dashboard.hasQuit();
     }
 
     private BasicTextImage image() {

@@ -31,7 +31,7 @@ class ElectionHistoryTest {
                 .firstTerm()
                 .pause(5000)
                 .silence("n2", 1, "n1", 1400)
-                .stands("n2", 2, false)
+                .campaigns("n2", 2, false)
                 .cast("n3", "n2", 2, "log_behind", "n1", 1380, false)
                 .vote("n4", "n2", 2, null)
                 .wins("n2", 2, 213, "n2", "n4")
@@ -57,10 +57,10 @@ class ElectionHistoryTest {
     /** The journal omits repeated timeouts, so the vote request has the more accurate duration. */
     @Test
     void takesSilenceDurationFromVoteRequest() {
-        JournalFixture story = new JournalFixture()
+        JournalFixture journals = new JournalFixture()
                 .firstTerm()
                 .silence("n2", 1, "n1", 1400)
-                .tell(
+                .event(
                         "n2",
                         "vote_requested",
                         2,
@@ -73,7 +73,7 @@ class ElectionHistoryTest {
                         "transfer",
                         false)
                 .wins("n2", 2, 3, "n2", "n3");
-        assertThat(last(story.all()).sentence()).endsWith(", after n1 was silent for 9.0 s");
+        assertThat(last(journals.all()).sentence()).endsWith(", after n1 was silent for 9.0 s");
     }
 
     @Test
@@ -88,20 +88,21 @@ class ElectionHistoryTest {
 
     @Test
     void mentionsLaterRestartOfKilledLeader() {
-        JournalFixture story = killed().pause(9000).tell("n1", "started", 1).follows("n1", "n2", 2);
-        assertThat(last(story.all()).sentence())
+        JournalFixture journals =
+                killed().pause(9000).event("n1", "started", 1).follows("n1", "n2", 2);
+        assertThat(last(journals.all()).sentence())
                 .contains("after n1 was silent for 1.4 s (it was started again later)");
     }
 
     @Test
     void explainsLeaderRestart() {
-        JournalFixture story = new JournalFixture()
+        JournalFixture journals = new JournalFixture()
                 .firstTerm()
-                .tell("n1", "started", 1)
+                .event("n1", "started", 1)
                 .silence("n2", 1, "n1", 1100)
-                .stands("n2", 2, false)
+                .campaigns("n2", 2, false)
                 .wins("n2", 2, 9, "n2", "n3");
-        LeaderChange change = last(story.all());
+        LeaderChange change = last(journals.all());
         assertThat(change.cause()).isEqualTo(Cause.RESTART);
         assertThat(change.sentence()).contains("after n1 was restarted, silent for 1.1 s");
     }
@@ -109,8 +110,8 @@ class ElectionHistoryTest {
     /** n1 was down during the election, and only its journal is available. */
     @Test
     void explainsRestartFromFormerLeadersJournalAlone() {
-        JournalFixture story = killed().tell("n1", "started", 1).follows("n1", "n2", 2);
-        LeaderChange change = last(story.of("n1"));
+        JournalFixture journals = killed().event("n1", "started", 1).follows("n1", "n2", 2);
+        LeaderChange change = last(journals.of("n1"));
         assertThat(change.cause()).isEqualTo(Cause.RESTART);
         assertThat(change.sentence())
                 .isEqualTo("n2 won term 2 with votes that are not known, about when n1, the leader"
@@ -128,9 +129,9 @@ class ElectionHistoryTest {
 
     @Test
     void explainsMissedElectionFromLogAlone() {
-        JournalFixture story = killed().pause(700_000).tell("n1", "started", 1);
-        learned(story, false, "heard", "n1", "silentMs", 1400);
-        LeaderChange change = last(story.follows("n1", "n2", 2).of("n1"));
+        JournalFixture journals = killed().pause(700_000).event("n1", "started", 1);
+        learned(journals, false, "heard", "n1", "silentMs", 1400);
+        LeaderChange change = last(journals.follows("n1", "n2", 2).of("n1"));
         assertThat(change.cause()).isEqualTo(Cause.LEADER_SILENT);
         assertThat(change.sentence())
                 .isEqualTo(
@@ -143,7 +144,7 @@ class ElectionHistoryTest {
                 .containsExactly(
                         new Refusal("n3", "log_behind"), new Refusal("n5", "disk_stalled"));
         assertThat(change.electionMs()).isEqualTo(213);
-        assertThat(change.timeMs()).isLessThan(story.of("n1").get(0).timeMs() + 700_000);
+        assertThat(change.timeMs()).isLessThan(journals.of("n1").get(0).timeMs() + 700_000);
     }
 
     @Test
@@ -160,9 +161,9 @@ class ElectionHistoryTest {
 
     @Test
     void explainsExitedLeader() {
-        JournalFixture story = new JournalFixture()
+        JournalFixture journals = new JournalFixture()
                 .firstTerm()
-                .tell(
+                .event(
                         "n2",
                         "vote_requested",
                         2,
@@ -174,7 +175,7 @@ class ElectionHistoryTest {
                         true,
                         "transfer",
                         false)
-                .tell(
+                .event(
                         "n3",
                         "vote",
                         2,
@@ -192,26 +193,27 @@ class ElectionHistoryTest {
                         true)
                 .wins("n2", 2, 9, "n2", "n3")
                 .follows("n3", "n2", 2);
-        assertThat(last(story.all()).cause()).isEqualTo(Cause.LEADER_GONE);
-        assertThat(last(story.all()).sentence())
+        assertThat(last(journals.all()).cause()).isEqualTo(Cause.LEADER_GONE);
+        assertThat(last(journals.all()).sentence())
                 .endsWith(", after n1 was gone, its connections refused");
-        assertThat(last(story.of("n3")).cause()).isEqualTo(Cause.LEADER_GONE);
-        assertThat(last(story.of("n3")).sentence()).endsWith(", when n3 knew that n1 was gone");
+        assertThat(last(journals.of("n3")).cause()).isEqualTo(Cause.LEADER_GONE);
+        assertThat(last(journals.of("n3")).sentence()).endsWith(", when n3 knew that n1 was gone");
     }
 
     @Test
     void prefersWinnersJournalToLog() {
-        JournalFixture story =
+        JournalFixture journals =
                 killed().learns("n1", "n2", 2, 0, "refusals", List.of("n3 already_voted"));
-        assertThat(last(story.all())).isEqualTo(last(killed().all()));
+        assertThat(last(journals.all())).isEqualTo(last(killed().all()));
     }
 
     @Test
     void quorumLossIsUncertainFromFormerLeadersJournalAlone() {
-        JournalFixture story = killed().tell("n1", "quorum_lost", 1, "silent", List.of("n2", "n3"))
-                .tell("n1", "stepped_down", 1, "reason", "quorum_lost", "to", null)
+        JournalFixture journals = killed().event(
+                        "n1", "quorum_lost", 1, "silent", List.of("n2", "n3"))
+                .event("n1", "stepped_down", 1, "reason", "quorum_lost", "to", null)
                 .follows("n1", "n2", 2);
-        LeaderChange change = last(story.of("n1"));
+        LeaderChange change = last(journals.of("n1"));
         assertThat(change.cause()).isEqualTo(Cause.UNKNOWN);
         assertThat(change.sentence())
                 .endsWith(", about when n1, the leader before, heard no quorum, or was halted");
@@ -219,36 +221,38 @@ class ElectionHistoryTest {
 
     @Test
     void startBeforeLeadershipIsNotARestart() {
-        JournalFixture story =
-                new JournalFixture().tell("n1", "started", 0).firstTerm().follows("n1", "n2", 2);
-        assertThat(last(story.of("n1")).cause()).isEqualTo(Cause.UNKNOWN);
+        JournalFixture journals =
+                new JournalFixture().event("n1", "started", 0).firstTerm().follows("n1", "n2", 2);
+        assertThat(last(journals.of("n1")).cause()).isEqualTo(Cause.UNKNOWN);
     }
 
     @Test
     void explainsRestartOfAllNodes() {
-        JournalFixture story = new JournalFixture().firstTerm();
+        JournalFixture journals = new JournalFixture().firstTerm();
         for (String node : List.of("n2", "n3")) {
-            story.tell(node, "started", 1);
+            journals.event(node, "started", 1);
         }
-        story.silence("n2", 1, null, 1300).stands("n2", 2, false).wins("n2", 2, 9, "n2", "n3");
-        LeaderChange change = last(story.all());
+        journals.silence("n2", 1, null, 1300)
+                .campaigns("n2", 2, false)
+                .wins("n2", 2, 9, "n2", "n3");
+        LeaderChange change = last(journals.all());
         assertThat(change.cause()).isEqualTo(Cause.RESTART);
         assertThat(change.sentence())
                 .contains(", having heard no leader for 1.3 s since its start");
     }
 
     private static JournalFixture transferred(String... before) {
-        JournalFixture story = new JournalFixture().firstTerm();
+        JournalFixture journals = new JournalFixture().firstTerm();
         for (String type : before) {
-            story.tell("n1", type, 1);
+            journals.event("n1", type, 1);
         }
-        return transferred(story, false);
+        return transferred(journals, false);
     }
 
-    private static JournalFixture transferred(JournalFixture story, boolean full) {
-        return story.tell("n1", "transfer_started", 1, "target", "n3", "diskFull", full)
-                .stands("n3", 2, true)
-                .tell("n1", "stepped_down", 1, "reason", "handed_over", "to", "n3")
+    private static JournalFixture transferred(JournalFixture journals, boolean full) {
+        return journals.event("n1", "transfer_started", 1, "target", "n3", "diskFull", full)
+                .campaigns("n3", 2, true)
+                .event("n1", "stepped_down", 1, "reason", "handed_over", "to", "n3")
                 .cast("n1", "n3", 2, null, "n1", 0, true)
                 .wins("n3", 2, 7, "n1", "n3")
                 .follows("n1", "n3", 2)
@@ -266,8 +270,8 @@ class ElectionHistoryTest {
 
     @Test
     void explainsTransferCausedByFullDisk() {
-        JournalFixture story = transferred(new JournalFixture().firstTerm(), true);
-        assertThat(last(story.all()).sentence())
+        JournalFixture journals = transferred(new JournalFixture().firstTerm(), true);
+        assertThat(last(journals.all()).sentence())
                 .endsWith("after n1, its disk full, handed over to it");
     }
 
@@ -290,24 +294,24 @@ class ElectionHistoryTest {
 
     @Test
     void ignoresFailedTransfer() {
-        JournalFixture story = new JournalFixture()
+        JournalFixture journals = new JournalFixture()
                 .firstTerm()
-                .tell("n1", "transfer_started", 1, "target", "n2")
-                .tell("n1", "transfer_failed", 1, "target", "n2")
+                .event("n1", "transfer_started", 1, "target", "n2")
+                .event("n1", "transfer_failed", 1, "target", "n2")
                 .silence("n2", 1, "n1", 1500)
-                .stands("n2", 2, false)
+                .campaigns("n2", 2, false)
                 .wins("n2", 2, 3, "n2", "n3");
-        assertThat(last(story.all()).cause()).isEqualTo(Cause.LEADER_SILENT);
+        assertThat(last(journals.all()).cause()).isEqualTo(Cause.LEADER_SILENT);
     }
 
     @Test
     void explainsLeaderRemoval() {
-        JournalFixture story = new JournalFixture()
+        JournalFixture journals = new JournalFixture()
                 .firstTerm()
-                .tell("n1", "stepped_down", 1, "reason", "removed", "to", "n2")
-                .stands("n2", 2, true)
+                .event("n1", "stepped_down", 1, "reason", "removed", "to", "n2")
+                .campaigns("n2", 2, true)
                 .wins("n2", 2, 3, "n2", "n3");
-        LeaderChange change = last(story.all());
+        LeaderChange change = last(journals.all());
         assertThat(change.cause()).isEqualTo(Cause.LEADER_REMOVED);
         assertThat(change.sentence())
                 .contains("after n1 had left the voters and asked it to take over");
@@ -318,23 +322,23 @@ class ElectionHistoryTest {
      * steps down only after the election.
      */
     private static JournalFixture withoutQuorum(boolean resumed) {
-        JournalFixture story = new JournalFixture().firstTerm().pause(3000);
+        JournalFixture journals = new JournalFixture().firstTerm().pause(3000);
         if (!resumed) {
-            lose(story);
+            lose(journals);
         }
-        story.silence("n2", 1, "n1", 1900)
-                .stands("n2", 2, false)
+        journals.silence("n2", 1, "n1", 1900)
+                .campaigns("n2", 2, false)
                 .cast("n3", "n2", 2, null, "n1", 1800, false)
                 .wins("n2", 2, 30, "n2", "n3");
         if (resumed) {
-            lose(story.pause(2000)).follows("n1", "n2", 2);
+            lose(journals.pause(2000)).follows("n1", "n2", 2);
         }
-        return story;
+        return journals;
     }
 
-    private static JournalFixture lose(JournalFixture story) {
-        return story.tell("n1", "quorum_lost", 1, "silent", List.of("n2", "n3"))
-                .tell("n1", "stepped_down", 1, "reason", "quorum_lost", "to", null);
+    private static JournalFixture lose(JournalFixture journals) {
+        return journals.event("n1", "quorum_lost", 1, "silent", List.of("n2", "n3"))
+                .event("n1", "stepped_down", 1, "reason", "quorum_lost", "to", null);
     }
 
     @Test
@@ -348,10 +352,10 @@ class ElectionHistoryTest {
 
     @Test
     void pausedLeaderCountsAsSilent() {
-        JournalFixture story = withoutQuorum(true);
-        assertThat(last(story.all()).cause()).isEqualTo(Cause.LEADER_SILENT);
-        assertThat(last(story.of("n1")).cause()).isEqualTo(Cause.UNKNOWN);
-        LeaderChange byVoter = last(story.of("n3", "n1"));
+        JournalFixture journals = withoutQuorum(true);
+        assertThat(last(journals.all()).cause()).isEqualTo(Cause.LEADER_SILENT);
+        assertThat(last(journals.of("n1")).cause()).isEqualTo(Cause.UNKNOWN);
+        LeaderChange byVoter = last(journals.of("n3", "n1"));
         assertThat(byVoter.cause()).isEqualTo(Cause.LEADER_SILENT);
         assertThat(byVoter.sentence())
                 .isEqualTo("n2 won term 2 with the votes of n2 and n3 at least, when n3 had heard"
@@ -362,54 +366,55 @@ class ElectionHistoryTest {
     /** The paused leader answers the queued vote request long after the election was decided. */
     @Test
     void lateVoteOfPausedLeaderDoesNotHideSilence() {
-        JournalFixture story = new JournalFixture()
+        JournalFixture journals = new JournalFixture()
                 .firstTerm()
-                .stands("n2", 2, false)
+                .campaigns("n2", 2, false)
                 .cast("n3", "n2", 2, null, "n1", 1800, false)
                 .wins("n2", 2, 9, "n2", "n3")
                 .pause(2000);
-        lose(story).cast("n1", "n2", 2, null, null, 0, false).follows("n1", "n2", 2);
-        LeaderChange change = last(story.of("n1", "n3"));
+        lose(journals).cast("n1", "n2", 2, null, null, 0, false).follows("n1", "n2", 2);
+        LeaderChange change = last(journals.of("n1", "n3"));
         assertThat(change.cause()).isEqualTo(Cause.LEADER_SILENT);
         assertThat(change.sentence()).contains("when n3 had heard nothing of n1 for 1.8 s");
-        assertThat(last(story.of("n1")).cause()).isEqualTo(Cause.QUORUM_LOST);
+        assertThat(last(journals.of("n1")).cause()).isEqualTo(Cause.QUORUM_LOST);
     }
 
     @Test
     void mentionsTermWithSplitVote() {
-        JournalFixture story = new JournalFixture()
+        JournalFixture journals = new JournalFixture()
                 .firstTerm()
                 .silence("n2", 1, "n1", 1200)
-                .stands("n2", 2, false)
+                .campaigns("n2", 2, false)
                 .silence("n3", 1, "n1", 1210)
-                .stands("n3", 2, false)
+                .campaigns("n3", 2, false)
                 .vote("n3", "n2", 2, "already_voted")
                 .vote("n2", "n3", 2, "already_voted")
                 .silence("n3", 2, "n1", 2500)
-                .stands("n3", 3, false)
+                .campaigns("n3", 3, false)
                 .vote("n2", "n3", 3, null)
                 .wins("n3", 3, 12, "n2", "n3")
                 .follows("n1", "n3", 3);
-        assertThat(ElectionHistory.of(story.all())).hasSize(2);
-        assertThat(last(story.all()).sentence())
+        assertThat(ElectionHistory.of(journals.all())).hasSize(2);
+        assertThat(last(journals.all()).sentence())
                 .isEqualTo("n3 won term 3 in 12 ms with the votes of n2 and n3, after n1 was silent"
                         + " for 2.5 s; nobody won term 2, for which n2 and n3 stood");
-        assertThat(last(story.of("n3")).sentence())
+        assertThat(last(journals.of("n3")).sentence())
                 .endsWith("; nobody is known to have won term 2, for which n2 and n3 stood");
-        assertThat(last(story.of("n1", "n3")).sentence())
+        assertThat(last(journals.of("n1", "n3")).sentence())
                 .endsWith("; nobody is known to have won term 2, for which n2 and n3 stood");
     }
 
     @Test
     void mentionsTermsWithoutEvents() {
-        JournalFixture story = new JournalFixture()
+        JournalFixture journals = new JournalFixture()
                 .firstTerm()
-                .stands("n2", 3, false)
+                .campaigns("n2", 3, false)
                 .wins("n2", 3, 4, "n2", "n3");
-        assertThat(last(story.all()).sentence()).endsWith("; nobody is known to have won term 2");
+        assertThat(last(journals.all()).sentence())
+                .endsWith("; nobody is known to have won term 2");
         JournalFixture many = new JournalFixture()
                 .firstTerm()
-                .stands("n2", 9, false)
+                .campaigns("n2", 9, false)
                 .wins("n2", 9, 4, "n2", "n3");
         assertThat(last(many.all()).sentence())
                 .endsWith("; terms 2 to 8 had no leader that is known");
@@ -417,26 +422,26 @@ class ElectionHistoryTest {
 
     @Test
     void firstElectionMayTakeSeveralTerms() {
-        JournalFixture story = new JournalFixture()
-                .born()
-                .stands("n1", 1, false)
-                .stands("n2", 1, false)
-                .stands("n2", 2, false)
+        JournalFixture journals = new JournalFixture()
+                .bootstrap()
+                .campaigns("n1", 1, false)
+                .campaigns("n2", 1, false)
+                .campaigns("n2", 2, false)
                 .wins("n2", 2, 4, "n2", "n3")
                 .follows("n1", "n2", 2)
                 .follows("n3", "n2", 2);
-        LeaderChange change = last(story.all());
+        LeaderChange change = last(journals.all());
         assertThat(change.cause()).isEqualTo(Cause.FIRST_ELECTION);
         assertThat(change.sentence()).endsWith("; nobody won term 1, for which n1 and n2 stood");
-        assertThat(last(story.of("n2")).cause()).isEqualTo(Cause.UNKNOWN);
+        assertThat(last(journals.of("n2")).cause()).isEqualTo(Cause.UNKNOWN);
     }
 
     @Test
     void listsRefusalsWithReasons() {
-        JournalFixture story = new JournalFixture()
+        JournalFixture journals = new JournalFixture()
                 .firstTerm()
                 .silence("n2", 1, "n1", 1200)
-                .tell(
+                .event(
                         "n5",
                         "prevote",
                         2,
@@ -450,7 +455,7 @@ class ElectionHistoryTest {
                         "leader_alive",
                         "leader",
                         "n1")
-                .tell(
+                .event(
                         "n6",
                         "prevote",
                         2,
@@ -464,15 +469,15 @@ class ElectionHistoryTest {
                         "leader_alive",
                         "leader",
                         "n1")
-                .stands("n2", 2, false)
-                .stands("n4", 2, false)
+                .campaigns("n2", 2, false)
+                .campaigns("n4", 2, false)
                 .vote("n3", "n4", 2, null)
                 .vote("n3", "n2", 2, "already_voted")
                 .vote("n4", "n2", 2, "already_voted")
                 .vote("n6", "n2", 2, null)
                 .vote("n7", "n2", 2, "rebuilding")
                 .wins("n2", 2, 4, "n2", "n6");
-        assertThat(last(story.all()).sentence())
+        assertThat(last(journals.all()).sentence())
                 .contains("; n5 refused: it still heard n1")
                 .contains("; n3 refused: it had voted for n4")
                 .contains("; n4 refused: it had voted for itself")
@@ -482,8 +487,9 @@ class ElectionHistoryTest {
 
     @Test
     void explainsSingleNodeElection() {
-        JournalFixture story = new JournalFixture().stands("n1", 1, false).wins("n1", 1, 0, "n1");
-        assertThat(last(story.all()).sentence())
+        JournalFixture journals =
+                new JournalFixture().campaigns("n1", 1, false).wins("n1", 1, 0, "n1");
+        assertThat(last(journals.all()).sentence())
                 .isEqualTo("n1 won term 1 in 0 ms with its own vote, in the first election of the"
                         + " cluster");
     }
@@ -491,12 +497,12 @@ class ElectionHistoryTest {
     @Test
     void ignoresDuplicatesAndInputOrder() {
         List<NodeEvent> events = new ArrayList<>(killed().all());
-        List<LeaderChange> told = ElectionHistory.of(events);
-        assertThat(told).extracting(LeaderChange::term).containsExactly(1L, 2L);
+        List<LeaderChange> expected = ElectionHistory.of(events);
+        assertThat(expected).extracting(LeaderChange::term).containsExactly(1L, 2L);
         events.addAll(List.copyOf(events));
         for (int seed = 0; seed < 20; seed++) {
             Collections.shuffle(events, new Random(seed));
-            assertThat(ElectionHistory.of(events)).isEqualTo(told);
+            assertThat(ElectionHistory.of(events)).isEqualTo(expected);
         }
     }
 
@@ -520,7 +526,7 @@ class ElectionHistoryTest {
     void historyIsEmptyWithoutLeader() {
         assertThat(ElectionHistory.of(List.of())).isEmpty();
         assertThat(ElectionHistory.of(
-                        new JournalFixture().stands("n1", 1, false).all()))
+                        new JournalFixture().campaigns("n1", 1, false).all()))
                 .isEmpty();
     }
 }

@@ -21,10 +21,10 @@ class EventOrderTest {
         return new JournalFixture()
                 .skew("n2", skew)
                 .silence("n1", 1, "n3", 1000)
-                .tell("n1", "prevote_requested", 2, "candidate", "n1")
-                .tell("n2", "prevote", 2, "candidate", "n1", "voter", "n2", "granted", true)
-                .tell("n1", "prevote", 2, "candidate", "n1", "voter", "n2", "granted", true)
-                .stands("n1", 2, false)
+                .event("n1", "prevote_requested", 2, "candidate", "n1")
+                .event("n2", "prevote", 2, "candidate", "n1", "voter", "n2", "granted", true)
+                .event("n1", "prevote", 2, "candidate", "n1", "voter", "n2", "granted", true)
+                .campaigns("n1", 2, false)
                 .vote("n2", "n1", 2, null)
                 .wins("n1", 2, 4, "n1", "n2")
                 .follows("n1", "n1", 2)
@@ -48,23 +48,23 @@ class EventOrderTest {
 
     @Test
     void ordersByTermBeforeTime() {
-        JournalFixture story = new JournalFixture()
+        JournalFixture journals = new JournalFixture()
                 .skew("n2", -500_000)
-                .tell("n1", "snapshot_taken", 3)
-                .tell("n2", "snapshot_taken", 4)
-                .tell("n1", "snapshot_taken", 2);
-        assertThat(EventOrder.ordered(story.all()))
+                .event("n1", "snapshot_taken", 3)
+                .event("n2", "snapshot_taken", 4)
+                .event("n1", "snapshot_taken", 2);
+        assertThat(EventOrder.ordered(journals.all()))
                 .extracting(NodeEvent::term)
                 .containsExactly(2L, 3L, 4L);
     }
 
     @Test
     void ordersIndependentEventsByTime() {
-        JournalFixture story = new JournalFixture()
-                .tell("n2", "started", 1)
-                .tell("n1", "started", 1)
-                .tell("n3", "started", 1);
-        assertThat(labels(EventOrder.ordered(story.all())))
+        JournalFixture journals = new JournalFixture()
+                .event("n2", "started", 1)
+                .event("n1", "started", 1)
+                .event("n3", "started", 1);
+        assertThat(labels(EventOrder.ordered(journals.all())))
                 .containsExactly("n2 started", "n1 started", "n3 started");
     }
 
@@ -72,9 +72,9 @@ class EventOrderTest {
     @Test
     void breaksCausalCycles() {
         List<NodeEvent> all = new JournalFixture()
-                .tell("n1", "vote", 2, "candidate", "n1", "voter", "n2")
-                .tell("n1", "vote_requested", 2, "candidate", "n1")
-                .tell("n2", "vote", 2, "candidate", "n1", "voter", "n2")
+                .event("n1", "vote", 2, "candidate", "n1", "voter", "n2")
+                .event("n1", "vote_requested", 2, "candidate", "n1")
+                .event("n2", "vote", 2, "candidate", "n1", "voter", "n2")
                 .all();
         assertThat(EventOrder.ordered(all)).containsExactlyInAnyOrderElementsOf(all);
     }
@@ -82,33 +82,33 @@ class EventOrderTest {
     @Test
     void reorderBufferDelaysEventsByOnePoll() {
         List<NodeEvent> all = election(0).all();
-        ReorderBuffer arrivals = new ReorderBuffer();
+        ReorderBuffer buffer = new ReorderBuffer();
         // The nodes are polled at different moments, so event 3 arrives before its cause, event 2.
-        assertThat(arrivals.next(all.subList(0, 2))).isEmpty();
-        assertThat(arrivals.next(List.of(all.get(3)))).isEqualTo(all.subList(0, 2));
-        assertThat(arrivals.next(List.of(all.get(2)))).isEqualTo(all.subList(2, 4));
-        assertThat(arrivals.next(all.subList(4, 6))).isEmpty();
-        assertThat(arrivals.next(List.of())).isEqualTo(all.subList(4, 6));
-        assertThat(arrivals.next(List.of())).isEmpty();
+        assertThat(buffer.next(all.subList(0, 2))).isEmpty();
+        assertThat(buffer.next(List.of(all.get(3)))).isEqualTo(all.subList(0, 2));
+        assertThat(buffer.next(List.of(all.get(2)))).isEqualTo(all.subList(2, 4));
+        assertThat(buffer.next(all.subList(4, 6))).isEmpty();
+        assertThat(buffer.next(List.of())).isEqualTo(all.subList(4, 6));
+        assertThat(buffer.next(List.of())).isEmpty();
     }
 
     @Test
     void everyEventTypeHasSummary() {
-        JournalFixture story = new JournalFixture();
-        EventTypes.ELECTIONS.forEach(type -> story.tell("n1", type, 1));
-        EventTypes.OTHERS.forEach(type -> story.tell("n1", type, 1, "file", "a", "from", 3));
-        assertThat(story.all()).allSatisfy(e -> assertThat(EventText.of(e)).isNotNull());
+        JournalFixture journals = new JournalFixture();
+        EventTypes.ELECTIONS.forEach(type -> journals.event("n1", type, 1));
+        EventTypes.OTHERS.forEach(type -> journals.event("n1", type, 1, "file", "a", "from", 3));
+        assertThat(journals.all()).allSatisfy(e -> assertThat(EventText.of(e)).isNotNull());
         assertThat(EventText.of(
                         new JournalFixture().silence("n1", 1, "n2", 1400).all().get(0)))
                 .isEqualTo("n2 silent for 1.4 s");
         assertThat(EventText.of(new JournalFixture()
-                        .tell("n1", "snapshot_sent", 1, "to", "n2")
+                        .event("n1", "snapshot_sent", 1, "to", "n2")
                         .all()
                         .get(0)))
                 .isEqualTo("to=n2");
         JournalFixture changed = new JournalFixture()
-                .tell("n1", "config_changed", 1, "voters", List.of("n1", "n2"), "leaseMs", null)
-                .tell("n1", "config_changed", 1, "voters", List.of("n1", "n2"), "leaseMs", 1500L);
+                .event("n1", "config_changed", 1, "voters", List.of("n1", "n2"), "leaseMs", null)
+                .event("n1", "config_changed", 1, "voters", List.of("n1", "n2"), "leaseMs", 1500L);
         assertThat(changed.all().stream().map(EventText::of))
                 .containsExactly("voters n1 n2", "voters n1 n2; a lease of 1.5 s");
     }

@@ -29,7 +29,7 @@ final class JournalFixture {
     }
 
     /** Adds an event. {@code pairs} alternates field names and values. */
-    JournalFixture tell(String node, String type, long term, @Nullable Object... pairs) {
+    JournalFixture event(String node, String type, long term, @Nullable Object... pairs) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         for (int i = 0; i < pairs.length; i += 2) {
             Object value = pairs[i + 1];
@@ -44,11 +44,11 @@ final class JournalFixture {
     }
 
     JournalFixture silence(String node, long term, @Nullable String leader, long ms) {
-        return tell(node, "election_timeout", term, "leader", leader, "silentMs", ms);
+        return event(node, "election_timeout", term, "leader", leader, "silentMs", ms);
     }
 
-    JournalFixture stands(String node, long term, boolean transfer) {
-        return tell(node, "vote_requested", term, "candidate", node, "transfer", transfer);
+    JournalFixture campaigns(String node, long term, boolean transfer) {
+        return event(node, "vote_requested", term, "candidate", node, "transfer", transfer);
     }
 
     /**
@@ -56,7 +56,7 @@ final class JournalFixture {
      */
     JournalFixture vote(String voter, String candidate, long term, @Nullable String reason) {
         cast(voter, candidate, term, reason, null, 0, false);
-        return tell(
+        return event(
                 candidate,
                 "vote",
                 term,
@@ -82,7 +82,7 @@ final class JournalFixture {
             @Nullable String leader,
             long silentMs,
             boolean transfer) {
-        return tell(
+        return event(
                 voter,
                 "vote",
                 term,
@@ -103,7 +103,7 @@ final class JournalFixture {
     }
 
     JournalFixture wins(String node, long term, long ms, String... votes) {
-        return tell(
+        return event(
                 node,
                 "leader_elected",
                 term,
@@ -130,25 +130,25 @@ final class JournalFixture {
                 "electedMs",
                 now - agoMs));
         fields.addAll(Arrays.asList(more));
-        return tell(node, "election_learned", term, fields.toArray());
+        return event(node, "election_learned", term, fields.toArray());
     }
 
     JournalFixture follows(String node, String leader, long term) {
-        return tell(node, "leader_changed", term, "leader", leader);
+        return event(node, "leader_changed", term, "leader", leader);
     }
 
     /** Records the bootstrap of a cluster of n1, n2 and n3. */
-    JournalFixture born() {
+    JournalFixture bootstrap() {
         for (String node : List.of("n1", "n2", "n3")) {
-            tell(node, "config_changed", 0, "voters", List.of("n1", "n2", "n3"));
+            event(node, "config_changed", 0, "voters", List.of("n1", "n2", "n3"));
         }
         return this;
     }
 
     /** Records that n1 wins term 1 and that all nodes follow it. */
     JournalFixture firstTerm() {
-        born().silence("n1", 0, null, 1200);
-        return stands("n1", 1, false)
+        bootstrap().silence("n1", 0, null, 1200);
+        return campaigns("n1", 1, false)
                 .vote("n2", "n1", 1, null)
                 .wins("n1", 1, 5, "n1", "n2")
                 .follows("n1", "n1", 1)
