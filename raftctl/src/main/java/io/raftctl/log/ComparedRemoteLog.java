@@ -41,10 +41,11 @@ final class ComparedRemoteLog implements ComparedLog {
 
     @Override
     public Fingerprint at(long index) {
-        return cache.computeIfAbsent(index, i -> fingerprint(log.entry(i)));
+        return cache.computeIfAbsent(index, this::fetch);
     }
 
-    private static Fingerprint fingerprint(LogEntry entry) {
+    private Fingerprint fetch(long index) {
+        LogEntry entry = log.read(index, 1).get(0);
         return new Fingerprint(entry.term(), entry.crc());
     }
 }

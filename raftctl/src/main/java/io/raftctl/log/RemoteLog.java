@@ -52,11 +52,6 @@ final class RemoteLog implements Closeable {
         return read(from, PAGE_BYTES);
     }
 
-    /** Reads and verifies a single entry. */
-    LogEntry entry(long index) {
-        return read(index, 1).get(0);
-    }
-
     /** Reads and verifies up to {@code maxBytes} of entries, but at least one entry. */
     List<LogEntry> read(long from, int maxBytes) {
         LogRead read = LogRead.newBuilder().setFrom(from).setMaxBytes(maxBytes).build();

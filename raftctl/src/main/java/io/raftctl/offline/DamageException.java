@@ -3,7 +3,7 @@ package io.raftctl.offline;
 import io.raftctl.cli.CodedException;
 import io.raftd.protocol.ErrorCode;
 
-/** Bytes of a log or of a snapshot are not what was written. */
+/** Reports corrupt data in a log, a snapshot or another file of a data directory. */
 public final class DamageException extends CodedException {
     public DamageException(String message) {
         super(ErrorCode.CORRUPT, message);

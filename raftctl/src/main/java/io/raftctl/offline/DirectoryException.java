@@ -3,34 +3,15 @@ package io.raftctl.offline;
 import io.raftctl.cli.CodedException;
 import io.raftd.protocol.ErrorCode;
 
-/** A data directory, or a file, could not be looked at. */
+/** Reports that a data directory or a snapshot file cannot be used. */
 public final class DirectoryException extends CodedException {
-    /** Why not. */
-    public enum Kind {
-        /** A running node holds it. */
-        IN_USE(ErrorCode.REFUSED),
-        /** There is none. */
-        MISSING(ErrorCode.NOT_FOUND),
-        /** It is not the expected one, or not as it was, or not empty where it must be. */
-        UNFIT(ErrorCode.REFUSED),
-        /** The disk, or a permission. */
-        UNREADABLE(ErrorCode.FAILED);
-
-        private final ErrorCode code;
-
-        Kind(ErrorCode code) {
-            this.code = code;
-        }
-    }
-
-    private final Kind kind;
-
-    public DirectoryException(Kind kind, String message) {
-        super(kind.code, message);
-        this.kind = kind;
-    }
-
-    public Kind kind() {
-        return kind;
+    /**
+     * Creates the exception.
+     *
+     * @param code NOT_FOUND if the path is missing, FAILED after an I/O or permission error, or
+     *     REFUSED if the directory is in use or is not in the state that the operation needs
+     */
+    public DirectoryException(ErrorCode code, String message) {
+        super(code, message);
     }
 }

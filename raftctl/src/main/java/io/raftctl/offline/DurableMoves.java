@@ -1,6 +1,6 @@
 package io.raftctl.offline;
 
-import io.raftctl.offline.DirectoryException.Kind;
+import io.raftd.protocol.ErrorCode;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
@@ -54,7 +54,7 @@ public final class DurableMoves {
         Path parent = path.getParent();
         if (parent == null || !Files.getFileStore(path).equals(Files.getFileStore(parent))) {
             throw new DirectoryException(
-                    Kind.UNFIT,
+                    ErrorCode.REFUSED,
                     path + " is where a file system is mounted, and can't be moved; mount it"
                             + " elsewhere, or move its files into a directory of it");
         }

@@ -1,8 +1,8 @@
 package io.raftctl.offline;
 
-import io.raftctl.offline.DirectoryException.Kind;
 import io.raftd.files.FileProblem;
 import io.raftd.node.StorageFailure;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.Snapshot;
 import io.raftd.storage.Defect;
 import io.raftd.storage.DiskFiles;
@@ -77,7 +77,7 @@ public final class LogMaintenance implements Closeable {
             throw StoppedDirectory.inaccessible(e);
         } catch (IOException e) {
             throw new DirectoryException(
-                    Kind.UNREADABLE,
+                    ErrorCode.FAILED,
                     "can't open " + directory + ": " + FileProblem.reason(directory, e));
         }
     }
@@ -143,7 +143,7 @@ public final class LogMaintenance implements Closeable {
         LogRebuild found = guarded(() -> LogRebuild.find(files));
         String whyUnchanged = switch (found.verdict()) {
             case TOO_MUCH_LOST -> throw new DamageException(found.reason());
-            case REFUSED -> throw new DirectoryException(Kind.UNFIT, found.reason());
+            case REFUSED -> throw new DirectoryException(ErrorCode.REFUSED, found.reason());
             case UNCHANGED -> found.reason();
             case READY -> null;
         };
@@ -170,7 +170,7 @@ public final class LogMaintenance implements Closeable {
             files.close();
         } catch (IOException e) {
             throw new DirectoryException(
-                    Kind.UNREADABLE,
+                    ErrorCode.FAILED,
                     "can't close " + directory + ": " + FileProblem.reason(directory, e));
         }
     }

@@ -1,7 +1,7 @@
 package io.raftctl.offline;
 
-import io.raftctl.offline.DirectoryException.Kind;
 import io.raftctl.offline.SnapshotFile.Contents;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.ReplicaId;
 import io.raftd.storage.DiskFiles;
 import io.raftd.storage.RestoredCluster;
@@ -42,7 +42,7 @@ public record NewCluster(String id, String disk) {
         List<String> found = RestoredCluster.contents(files);
         if (!found.isEmpty()) {
             throw new DirectoryException(
-                    Kind.UNFIT,
+                    ErrorCode.REFUSED,
                     directory + " is not empty: " + String.join(", ", found)
                             + "; name another directory, or delete what is in it");
         }

@@ -1,9 +1,9 @@
 package io.raftctl.offline;
 
-import io.raftctl.offline.DirectoryException.Kind;
 import io.raftd.files.FileProblem;
 import io.raftd.kv.StateCodec;
 import io.raftd.kv.StateSummary;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.Configuration;
 import io.raftd.raft.Member;
 import io.raftd.raft.Snapshot;
@@ -69,10 +69,10 @@ public final class SnapshotFile {
         try (InputStream in = Files.newInputStream(file)) {
             return read(file.toString(), in, items);
         } catch (NoSuchFileException e) {
-            throw new DirectoryException(Kind.MISSING, "no file " + file);
+            throw new DirectoryException(ErrorCode.NOT_FOUND, "no file " + file);
         } catch (IOException e) {
             throw new DirectoryException(
-                    Kind.UNREADABLE, "can't read " + file + ": " + FileProblem.reason(e));
+                    ErrorCode.FAILED, "can't read " + file + ": " + FileProblem.reason(e));
         }
     }
 

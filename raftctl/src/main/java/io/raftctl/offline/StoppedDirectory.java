@@ -1,8 +1,8 @@
 package io.raftctl.offline;
 
-import io.raftctl.offline.DirectoryException.Kind;
 import io.raftd.files.FileProblem;
 import io.raftd.node.StorageFailure;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.storage.DamagedSnapshotException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,14 +18,15 @@ public final class StoppedDirectory {
         if (!Files.exists(directory.resolve("identity"))
                 && !Files.exists(directory.resolve("log"))) {
             throw new DirectoryException(
-                    Kind.MISSING, directory + " is no data directory of a node");
+                    ErrorCode.NOT_FOUND, directory + " is no data directory of a node");
         }
     }
 
     /** Converts a failure to open or read a directory, and keeps its message. */
     static DirectoryException inaccessible(StorageFailure e) {
-        Kind kind = e.kind() == StorageFailure.Kind.IN_USE ? Kind.IN_USE : Kind.UNREADABLE;
-        return new DirectoryException(kind, String.valueOf(e.getMessage()));
+        ErrorCode code =
+                e.kind() == StorageFailure.Kind.IN_USE ? ErrorCode.REFUSED : ErrorCode.FAILED;
+        return new DirectoryException(code, String.valueOf(e.getMessage()));
     }
 
     /** An operation on files. */
@@ -43,21 +44,21 @@ public final class StoppedDirectory {
         try {
             return work.run();
         } catch (NoSuchFileException e) {
-            throw new DirectoryException(Kind.MISSING, "no file " + e.getMessage());
+            throw new DirectoryException(ErrorCode.NOT_FOUND, "no file " + e.getMessage());
         } catch (StorageFailure e) {
             throw switch (e.kind()) {
                 case CORRUPT -> new DamageException(directory + ": " + e.getMessage());
                 case IN_USE -> inaccessible(e);
                 case FOREIGN, REMOVED ->
-                    new DirectoryException(Kind.UNFIT, directory + ": " + e.getMessage());
+                    new DirectoryException(ErrorCode.REFUSED, directory + ": " + e.getMessage());
                 case FAILED ->
-                    new DirectoryException(Kind.UNREADABLE, directory + ": " + e.getMessage());
+                    new DirectoryException(ErrorCode.FAILED, directory + ": " + e.getMessage());
             };
         } catch (DamagedSnapshotException e) {
             throw new DamageException("offset " + e.offset() + ": " + e.reason());
         } catch (IOException e) {
             throw new DirectoryException(
-                    Kind.UNREADABLE, directory + ": " + FileProblem.reason(directory, e));
+                    ErrorCode.FAILED, directory + ": " + FileProblem.reason(directory, e));
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.raftctl.offline;
 
-import io.raftctl.offline.DirectoryException.Kind;
 import io.raftd.files.FileProblem;
 import io.raftd.node.StorageFailure;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.Entry;
 import io.raftd.raft.Snapshot;
 import io.raftd.storage.DataDirectory;
@@ -89,12 +89,12 @@ public final class StoppedNode {
             Inspected inspected = DataDirectory.inspect(files, collector);
             return collector.contents(inspected);
         } catch (NoSuchFileException e) {
-            throw new DirectoryException(Kind.MISSING, "no file " + e.getMessage());
+            throw new DirectoryException(ErrorCode.NOT_FOUND, "no file " + e.getMessage());
         } catch (StorageFailure e) {
             throw StoppedDirectory.inaccessible(e);
         } catch (IOException e) {
             throw new DirectoryException(
-                    Kind.UNREADABLE,
+                    ErrorCode.FAILED,
                     "can't read " + directory + ": " + FileProblem.reason(directory, e));
         }
     }

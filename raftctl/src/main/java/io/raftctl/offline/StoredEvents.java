@@ -1,7 +1,7 @@
 package io.raftctl.offline;
 
-import io.raftctl.offline.DirectoryException.Kind;
 import io.raftd.node.journal.JournalPage;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.storage.DiskFiles;
 import io.raftd.storage.Files;
 import io.raftd.storage.journal.JournalReader;
@@ -28,7 +28,8 @@ public final class StoredEvents {
      */
     public static Contents read(Path directory) {
         if (!java.nio.file.Files.isDirectory(directory.resolve(JournalReader.DIRECTORY))) {
-            throw new DirectoryException(Kind.MISSING, directory + " holds no journal of events");
+            throw new DirectoryException(
+                    ErrorCode.NOT_FOUND, directory + " holds no journal of events");
         }
         return StoppedDirectory.translated(directory, () -> {
             try (Files files = DiskFiles.openUnlocked(directory)) {

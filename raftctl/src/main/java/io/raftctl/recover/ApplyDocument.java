@@ -6,6 +6,7 @@ import io.raftctl.output.TextPage;
 import io.raftctl.recover.RecoverApply.Instructions;
 import io.raftctl.recover.RecoverApply.Step;
 import io.raftctl.recover.Survivor.MemberInfo;
+import io.raftctl.recover.Survivor.Position;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +16,10 @@ import java.util.Locale;
  * next steps.
  */
 record ApplyDocument(PlanFile plan, RecoverApply recovery, boolean dryRun) implements Document {
+    private Position last() {
+        return plan.instructions().chosen().last();
+    }
+
     private boolean createsCluster() {
         return recovery.step() == Step.FOUND || recovery.step() == Step.FINISH;
     }
@@ -37,8 +42,7 @@ record ApplyDocument(PlanFile plan, RecoverApply recovery, boolean dryRun) imple
             "cluster " + plan.instructions().parent()
                     + " is given up: its members must never start again",
             plan.mayHaveLost()
-                    ? "whatever was acknowledged after index "
-                            + plan.instructions().chosen().last().index() + " may be lost"
+                    ? "whatever was acknowledged after index " + last().index() + " may be lost"
                     : "nothing that was acknowledged is lost",
             moves + ", and the new one takes its place"
         };
@@ -57,8 +61,8 @@ record ApplyDocument(PlanFile plan, RecoverApply recovery, boolean dryRun) imple
                         + instructions.cluster());
                 page.line(
                         "of " + recovery.node() + " at " + instructions.address() + ", from index "
-                                + instructions.chosen().last().index() + ", term "
-                                + instructions.chosen().last().term());
+                                + last().index() + ", term "
+                                + last().term());
                 page.line("in " + recovery.directory());
             }
             case LEAVE ->
@@ -71,37 +75,34 @@ record ApplyDocument(PlanFile plan, RecoverApply recovery, boolean dryRun) imple
     }
 
     private List<String> next() {
-        Instructions instructions = plan.instructions();
+        String address = plan.instructions().address();
         String start = "raftd --id %s --listen %s --data %s";
         if (!createsCluster()) {
-            return List.of(
-                    "start " + recovery.node() + " again, with --join " + instructions.address());
+            return List.of("start " + recovery.node() + " again, with --join " + address);
         }
         List<String> lines = new ArrayList<>();
-        lines.add(start.formatted(recovery.node(), instructions.address(), recovery.directory()));
+        lines.add(start.formatted(recovery.node(), address, recovery.directory()));
         for (MemberInfo other : plan.others()) {
-            lines.add(start.formatted(other.id(), other.address(), "DIR") + " --join "
-                    + instructions.address());
+            lines.add(start.formatted(other.id(), other.address(), "DIR") + " --join " + address);
         }
         for (MemberInfo other : plan.others()) {
-            lines.add("raftctl -e " + instructions.address() + " member add " + other.id() + " "
-                    + other.address());
+            lines.add(
+                    "raftctl -e " + address + " member add " + other.id() + " " + other.address());
         }
         return lines;
     }
 
     @Override
     public void json(Json json) {
-        Instructions instructions = plan.instructions();
         json.put("action", recovery.step().name().toLowerCase(Locale.ROOT))
                 .put("changed", recovery.step() != Step.NOTHING && !dryRun)
                 .put("dryRun", dryRun)
                 .put("node", recovery.node())
-                .put("clusterId", instructions.cluster())
+                .put("clusterId", plan.instructions().cluster())
                 .put("dataDir", recovery.directory().toString())
                 .put("movedTo", recovery.backup().toString())
-                .put("index", instructions.chosen().last().index())
-                .put("term", instructions.chosen().last().term())
+                .put("index", last().index())
+                .put("term", last().term())
                 .strings("next", recovery.step() == Step.NOTHING ? List.of() : next());
     }
 }

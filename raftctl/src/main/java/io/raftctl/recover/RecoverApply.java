@@ -2,12 +2,12 @@ package io.raftctl.recover;
 
 import io.raftctl.offline.DamageException;
 import io.raftctl.offline.DirectoryException;
-import io.raftctl.offline.DirectoryException.Kind;
 import io.raftctl.offline.DurableMoves;
 import io.raftctl.offline.StoppedDirectory;
 import io.raftctl.recover.Survivor.Position;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.node.StateMachine;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.ReplicaId;
 import io.raftd.storage.DiskFiles;
 import io.raftd.storage.Identity;
@@ -134,7 +134,8 @@ final class RecoverApply implements AutoCloseable {
         files = DiskFiles.openToRead(dataDir);
         Identity identity = Identity.read(files);
         if (identity == null) {
-            throw new DirectoryException(Kind.MISSING, dataDir + " is no data directory of a node");
+            throw new DirectoryException(
+                    ErrorCode.NOT_FOUND, dataDir + " is no data directory of a node");
         }
         node = identity.node();
         String cluster = String.valueOf(identity.cluster());
@@ -161,14 +162,14 @@ final class RecoverApply implements AutoCloseable {
         Identity old = identity(backup);
         SurveyedNode survivor = old == null ? null : instructions.survivor(old);
         if (survivor == null) {
-            throw new DirectoryException(Kind.MISSING, "no data directory " + dataDir);
+            throw new DirectoryException(ErrorCode.NOT_FOUND, "no data directory " + dataDir);
         }
         node = survivor.node;
         if (survivor.equals(instructions.chosen)) {
             Identity staged = identity(staging);
             if (staged == null || !instructions.cluster.equals(String.valueOf(staged.cluster()))) {
                 throw new DirectoryException(
-                        Kind.MISSING,
+                        ErrorCode.NOT_FOUND,
                         "no data directory " + dataDir + "; the old one is " + backup);
             }
             step = Step.FINISH;
@@ -212,7 +213,7 @@ final class RecoverApply implements AutoCloseable {
     }
 
     private DirectoryException unfit(String why) {
-        return new DirectoryException(Kind.UNFIT, dataDir + ": " + why);
+        return new DirectoryException(ErrorCode.REFUSED, dataDir + ": " + why);
     }
 
     Step step() {

@@ -2,8 +2,8 @@ package io.raftctl.recover;
 
 import io.raftctl.offline.DamageException;
 import io.raftctl.offline.DirectoryException;
-import io.raftctl.offline.DirectoryException.Kind;
 import io.raftctl.offline.StoppedDirectory;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.Configuration;
 import io.raftd.raft.HardState;
 import io.raftd.raft.Member;
@@ -162,7 +162,7 @@ record Survivor(
         Identity identity = Identity.read(files);
         if (identity != null && identity.cluster() == null) {
             throw new DirectoryException(
-                    Kind.MISSING,
+                    ErrorCode.NOT_FOUND,
                     directory + ": " + identity.node() + " belongs to no cluster, and has nothing");
         }
         OfflineReplica stored = OfflineReplica.read(files);

@@ -42,6 +42,11 @@ final class RemoteSnapshots {
         return node;
     }
 
+    /** Returns the name of a snapshot of this node, for messages. */
+    String name(SnapshotInfo snapshot) {
+        return "snapshot (" + snapshot.getIndex() + "," + snapshot.getTerm() + ") of " + node;
+    }
+
     List<SnapshotInfo> list() {
         return ask(LIST).response().getSnapshotsListed().getSnapshotsList();
     }

@@ -59,18 +59,14 @@ final class SnapshotDownload extends InputStream {
             at = 0;
             to.write(part);
             done += part.length;
-            show(snapshot.getBytes() - done);
+            long left = snapshot.getBytes() - done;
+            if (left > 0) {
+                progress.show(
+                        done,
+                        snapshot.getBytes(),
+                        snapshots.name(snapshot) + ", " + Text.size(left) + " left");
+            }
         }
         return at < part.length;
-    }
-
-    private void show(long left) {
-        if (left > 0) {
-            progress.show(
-                    done,
-                    snapshot.getBytes(),
-                    "snapshot (" + snapshot.getIndex() + "," + snapshot.getTerm() + ") of "
-                            + snapshots.node() + ", " + Text.size(left) + " left");
-        }
     }
 }

@@ -62,7 +62,10 @@ final class SnapshotInstallCommand implements Verb, Callable<Integer> {
         Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
         try (ClusterProbe probe = new ClusterProbe(globals, timeout)) {
             ClusterView view = probe.look(ClusterProbe.MAX_LAG, timeout);
-            NodeView member = member(view);
+            NodeView member = view.member(name);
+            if (member == null) {
+                throw new Failure(ErrorCode.NOT_FOUND, "no member " + name + " is known");
+            }
             SnapshotSent sent = send(probe, member);
             if (!sent.getUnchanged()) {
                 await(probe, member, sent.getSnapshot());
@@ -70,14 +73,6 @@ final class SnapshotInstallCommand implements Verb, Callable<Integer> {
             globals.output().print(document(member.name(), sent));
             return 0;
         }
-    }
-
-    private NodeView member(ClusterView view) {
-        NodeView member = view.member(name);
-        if (member == null) {
-            throw new Failure(ErrorCode.NOT_FOUND, "no member " + name + " is known");
-        }
-        return member;
     }
 
     private static SnapshotSent send(ClusterProbe probe, NodeView member) {

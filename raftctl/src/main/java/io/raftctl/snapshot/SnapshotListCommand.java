@@ -54,12 +54,11 @@ final class SnapshotListCommand implements Verb, Callable<Integer> {
     public Integer call() {
         if (directory == null) {
             listRunning();
-            return 0;
-        }
-        if (node != null) {
+        } else if (node != null) {
             throw Failure.usage("--node and --data-dir exclude each other");
+        } else {
+            listStopped(directory);
         }
-        listStopped(directory);
         return 0;
     }
 

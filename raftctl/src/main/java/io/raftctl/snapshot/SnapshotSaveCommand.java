@@ -10,7 +10,6 @@ import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.DamageException;
 import io.raftctl.offline.SnapshotFile;
 import io.raftctl.offline.SnapshotFile.Contents;
-import io.raftctl.output.Document;
 import io.raftd.client.view.ClusterView;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.SnapshotInfo;
@@ -68,18 +67,11 @@ final class SnapshotSaveCommand implements Verb, Callable<Integer> {
             Contents saved = save(snapshots, SnapshotNodeSelector.commit(view), target);
             SnapshotDocument document = new SnapshotDocument(file.toString(), saved);
             globals.output()
-                    .print(Document.line(
+                    .print(
                             "saved " + source + "'s snapshot to " + file + ": "
                                     + document.summary(),
-                            document::json));
+                            document::json);
             return 0;
-        }
-    }
-
-    private Contents save(RemoteSnapshots snapshots, long commit, Path target) {
-        try (ProgressReporter progress = globals.progress()) {
-            snapshots.awaitApplied(commit, progress);
-            return save(snapshots, commit, target, progress);
         }
     }
 
@@ -87,31 +79,32 @@ final class SnapshotSaveCommand implements Verb, Callable<Integer> {
      * Takes and downloads a snapshot. Starts over if the node replaces the snapshot, which it may
      * do when the download pauses for a while.
      */
-    private Contents save(
-            RemoteSnapshots snapshots, long commit, Path target, ProgressReporter progress) {
-        for (int attempt = 1; ; attempt++) {
-            SnapshotInfo taken = snapshots.take(commit, progress);
-            if (taken.getIndex() < commit) {
-                throw new Failure(
-                        ErrorCode.FAILED,
-                        snapshots.node() + " has taken a snapshot of index " + taken.getIndex()
-                                + ", although it had applied " + commit);
-            }
-            try {
-                return download(snapshots, taken, target, progress);
-            } catch (Failure e) {
-                if (e.code() != ErrorCode.NOT_FOUND || attempt == ATTEMPTS) {
-                    throw e;
+    private Contents save(RemoteSnapshots snapshots, long commit, Path target) {
+        try (ProgressReporter progress = globals.progress()) {
+            snapshots.awaitApplied(commit, progress);
+            for (int attempt = 1; ; attempt++) {
+                SnapshotInfo taken = snapshots.take(commit, progress);
+                if (taken.getIndex() < commit) {
+                    throw new Failure(
+                            ErrorCode.FAILED,
+                            snapshots.node() + " has taken a snapshot of index " + taken.getIndex()
+                                    + ", although it had applied " + commit);
                 }
-                globals.say(e.getMessage() + "; begins anew");
+                try {
+                    return download(snapshots, taken, target, progress);
+                } catch (Failure e) {
+                    if (e.code() != ErrorCode.NOT_FOUND || attempt == ATTEMPTS) {
+                        throw e;
+                    }
+                    globals.say(e.getMessage() + "; begins anew");
+                }
             }
         }
     }
 
     private static Contents download(
             RemoteSnapshots snapshots, SnapshotInfo taken, Path target, ProgressReporter progress) {
-        String name = "snapshot (" + taken.getIndex() + "," + taken.getTerm() + ") of "
-                + snapshots.node();
+        String name = snapshots.name(taken);
         try (AtomicFile out = AtomicFile.create(target)) {
             Contents contents =
                     SnapshotFile.read(name, new SnapshotDownload(snapshots, taken, out, progress));

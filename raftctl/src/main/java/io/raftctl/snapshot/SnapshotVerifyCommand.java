@@ -4,7 +4,6 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.offline.SnapshotFile;
-import io.raftctl.output.Document;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
@@ -32,8 +31,7 @@ final class SnapshotVerifyCommand implements Verb, Callable<Integer> {
     @Override
     public Integer call() {
         SnapshotDocument intact = new SnapshotDocument(file.toString(), SnapshotFile.read(file));
-        globals.output()
-                .print(Document.line(file + " is sound: " + intact.summary(), intact::json));
+        globals.output().print(file + " is sound: " + intact.summary(), intact::json);
         return 0;
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftctl.offline.SnapshotFile.MemberInfo;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.Configuration;
 import io.raftd.raft.ConfigurationCodec;
 import io.raftd.raft.Member;
@@ -102,11 +103,11 @@ class SnapshotFileTest {
         assertThatThrownBy(() -> SnapshotFile.read(dir.resolve("none")))
                 .isInstanceOfSatisfying(
                         DirectoryException.class,
-                        e -> assertThat(e.kind()).isEqualTo(DirectoryException.Kind.MISSING));
+                        e -> assertThat(e.code()).isEqualTo(ErrorCode.NOT_FOUND));
         assertThatThrownBy(() -> SnapshotFile.read(dir))
                 .isInstanceOfSatisfying(
                         DirectoryException.class,
-                        e -> assertThat(e.kind()).isEqualTo(DirectoryException.Kind.UNREADABLE));
+                        e -> assertThat(e.code()).isEqualTo(ErrorCode.FAILED));
         IOException failure = new IOException("Input/output error");
         InputStream failing = new InputStream() {
             @Override

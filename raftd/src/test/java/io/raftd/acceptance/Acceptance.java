@@ -47,26 +47,26 @@ record Acceptance(
     }
 
     /** Returns all inconsistencies between the cases, the pending list and the tests. */
-    List<String> flaws() {
-        List<String> flaws = new ArrayList<>();
+    List<String> problems() {
+        List<String> problems = new ArrayList<>();
         IntStream.rangeClosed(1, LAST)
                 .mapToObj(number -> "S" + number)
                 .filter(name -> !rules.containsKey(name))
-                .forEach(name -> flaws.add(name + " has no rule"));
+                .forEach(name -> problems.add(name + " has no rule"));
         pending.keySet().stream()
                 .filter(name -> !rules.containsKey(name))
-                .forEach(name -> flaws.add(name + " is pending and no case"));
+                .forEach(name -> problems.add(name + " is pending and no case"));
         proofs.forEach((name, tests) -> {
             if (!rules.containsKey(name)) {
-                flaws.add(name + " is no case, but named by " + tests);
+                problems.add(name + " is no case, but named by " + tests);
             } else if (pending.containsKey(name)) {
-                flaws.add(name + " is proven, strike it from the pending: " + tests);
+                problems.add(name + " is proven, strike it from the pending: " + tests);
             }
         });
         rules.keySet().stream()
                 .filter(name -> !proofs.containsKey(name) && !pending.containsKey(name))
-                .forEach(name -> flaws.add(name + " is neither proven nor pending"));
-        return flaws;
+                .forEach(name -> problems.add(name + " is neither proven nor pending"));
+        return problems;
     }
 
     /** Returns a Markdown table of all cases and their tests. */

@@ -43,7 +43,7 @@ class AcceptanceTest {
         Acceptance acceptance =
                 Acceptance.of(lines("cases.txt"), lines("pending.txt"), Proof.in(testClasses()));
         Files.writeString(Path.of("target", "acceptance.md"), acceptance.table());
-        assertThat(acceptance.flaws()).isEmpty();
+        assertThat(acceptance.problems()).isEmpty();
     }
 
     @Test
@@ -52,7 +52,7 @@ class AcceptanceTest {
                 .mapToObj(n -> new Proof("S" + n, "T.t"))
                 .toList();
         List<String> pending = List.of("S1 a feature", "S4 another", "S99 none");
-        assertThat(Acceptance.of(RULES.subList(1, 55), pending, proofs).flaws())
+        assertThat(Acceptance.of(RULES.subList(1, 55), pending, proofs).problems())
                 .containsExactlyInAnyOrder(
                         "S1 has no rule",
                         "S1 is pending and no case",

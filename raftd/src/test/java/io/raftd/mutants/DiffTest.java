@@ -24,16 +24,16 @@ class DiffTest {
     @Test
     void everyMutantAppliesAndCompilesAndItsTestsExist(@TempDir Path directory) {
         List<Mutant> mutants = Mutant.all();
-        List<String> flaws = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
         for (Mutant mutant : mutants) {
             try {
                 mutant.compileTo(directory.resolve(mutant.name()));
                 mutant.killers().forEach(TestProcess::selector);
             } catch (IllegalArgumentException e) {
-                flaws.add(mutant + ": " + e.getMessage());
+                problems.add(mutant + ": " + e.getMessage());
             }
         }
-        assertThat(flaws).isEmpty();
+        assertThat(problems).isEmpty();
         assertThat(mutants).hasSizeGreaterThan(240).allSatisfy(mutant -> {
             assertThat(mutant.name()).matches("S[0-9][0-9]-[a-z0-9-]+");
             assertThat(mutant.fault()).endsWith(".");

@@ -34,16 +34,16 @@ class DiskScenarioTest {
     @Test
     void leaderWithUnreadableLogSendsNoEntriesAndStops() {
         Scenario cluster = Scenario.of(3);
-        SimNode behind = cluster.followers().get(0);
-        cluster.isolate(behind);
+        SimNode lagging = cluster.followers().get(0);
+        cluster.isolate(lagging);
         for (int i = 0; i < 20; i++) {
             cluster.write();
         }
-        cluster.nodes().stream().filter(n -> n != behind).forEach(SimNode::kill);
+        cluster.nodes().stream().filter(n -> n != lagging).forEach(SimNode::kill);
         cluster.nodes().forEach(SimNode::startIfDown);
         cluster.run(10 * ELECTION_TIMEOUT);
         SimNode leader = cluster.leader();
-        long last = lastIndex(behind);
+        long last = lastIndex(lagging);
         assertThat(appliedIndex(leader)).isEqualTo(lastIndex(leader)).isGreaterThan(last + 20);
 
         leader.files().fail(Set.of(Operation.READ), () -> {});
@@ -51,11 +51,11 @@ class DiskScenarioTest {
         ReplicaId failing = replica(leader);
         List<Message> sent = cluster.watch(m -> m instanceof AppendEntries a
                 && a.from().equals(failing)
-                && a.to().equals(replica(behind))
+                && a.to().equals(replica(lagging))
                 && !a.entries().isEmpty());
         cluster.await("it stops", SECOND, () -> !leader.isUp());
         assertThat(sent).isEmpty();
-        assertThat(lastIndex(behind)).isEqualTo(last);
+        assertThat(lastIndex(lagging)).isEqualTo(last);
 
         leader.files().fail(Set.of(), () -> {});
         leader.startIfDown();

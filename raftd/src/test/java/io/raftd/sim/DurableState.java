@@ -49,6 +49,7 @@ final class DurableState {
     /** The newest snapshot that is known to be durable. */
     private @Nullable SnapshotPoint snapshot;
 
+    /** The last snapshot whose write has started. It may or may not be on disk. */
     private @Nullable SnapshotPoint pendingSnapshot;
 
     DurableState(ReplicaId self, EntryTree entryTree) {
@@ -152,7 +153,8 @@ final class DurableState {
     }
 
     void form(UUID id, @Nullable Entry genesis, Storage storage) {
-        Violation.unless(cluster == null, "%s is born into %s, but is of %s", self, id, cluster);
+        Violation.unless(
+                cluster == null, "%s bootstraps cluster %s, but is in %s", self, id, cluster);
         forming = id;
         storage.form(id, genesis);
         cluster = id;
@@ -234,7 +236,7 @@ final class DurableState {
             checkRebuildingFlag(recovered.rebuilding());
             Violation.unless(
                     cluster == null ? whole.size() <= 1 : isLegal(recovered.hardState(), whole),
-                    "%s comes back with %s, %s and a log up to %s; had %s, %s up to %s, under way"
+                    "%s comes back with %s, %s and a log up to %s; had %s, %s up to %s, in flight"
                             + " %s",
                     self,
                     recovered.hardState(),

@@ -95,7 +95,7 @@ final class Incarnation {
                 world.settings(),
                 world.inboxBytes(),
                 world.plan().snapshots(),
-                MixedReleases.traits(machine.release()),
+                MixedReleases.capabilities(machine.release()),
                 world.state());
         node = new Node(recovered, options, random.fork("core"), ports, localNow());
     }
@@ -223,7 +223,7 @@ final class Incarnation {
     /** Handles a handshake in which a peer announces its feature level. */
     void met(ReplicaId peer, int release) {
         peerLevels.put(peer, release);
-        offer(new Input.Met(peer, MixedReleases.traits(release)));
+        offer(new Input.Met(peer, MixedReleases.capabilities(release)));
     }
 
     void stallUntil(long time, Runnable onEffect) {

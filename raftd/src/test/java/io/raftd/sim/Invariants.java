@@ -281,7 +281,7 @@ final class Invariants {
         }
         unless(
                 cluster != null && cluster.equals(status.cluster()),
-                "One birth: %s is of cluster %s, others of %s",
+                "One cluster: %s is in cluster %s, others in %s",
                 status.self(),
                 status.cluster(),
                 cluster);

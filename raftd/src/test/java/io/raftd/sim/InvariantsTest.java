@@ -65,7 +65,7 @@ class InvariantsTest {
     }
 
     private static NodeStatus with(
-            NodeStatus s, long term, LogPosition log, List<Peer> peers, PendingWork inHand) {
+            NodeStatus s, long term, LogPosition log, List<Peer> peers, PendingWork pending) {
         return new NodeStatus(
                 s.self(),
                 s.address(),
@@ -85,7 +85,7 @@ class InvariantsTest {
                 s.snapshots(),
                 s.machine(),
                 s.alarms(),
-                inHand);
+                pending);
     }
 
     /** A storage on which every operation succeeds without doing anything. */
@@ -135,7 +135,7 @@ class InvariantsTest {
         "bytes of the tail,        0,        0, 33554433,  0, 0,       0",
         "messages held,            0,        0,        0, 43, 0,       0",
         "fetches,                  0,        0,        0,  0, 4,       0",
-        "bytes under way,          0,        0,        0,  0, 0, 9437185",
+        "bytes in flight,          0,        0,        0,  0, 0, 9437185",
     })
     void detectsExceededMemoryBound(
             String what,
@@ -146,10 +146,10 @@ class InvariantsTest {
             int fetches,
             long inFlight) {
         NodeStatus s = leader();
-        PendingWork inHand =
+        PendingWork pending =
                 new PendingWork(commands, 0, new Backlog(undurable, tail, held, fetches));
         List<Peer> peers = List.of(new Peer(follower().self(), 1, 0L, true, inFlight, null));
-        assertThatThrownBy(() -> invariants.turned(with(s, s.term(), s.log(), peers, inHand)))
+        assertThatThrownBy(() -> invariants.turned(with(s, s.term(), s.log(), peers, pending)))
                 .hasMessageContaining("Bounds: ")
                 .hasMessageContaining(what);
     }

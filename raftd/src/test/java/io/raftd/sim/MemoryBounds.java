@@ -45,7 +45,7 @@ record MemoryBounds(Settings settings, long inboxBytes, Supplier<StateBudget> st
         long maxState = state.get().maxBytes();
         atMost(s, "bytes of state", s.machine().size().bytes(), maxState + maxState / 16);
         for (NodeStatus.Peer peer : s.membership().peers()) {
-            atMost(s, "bytes under way to a peer", peer.windowBytes(), maxInFlight());
+            atMost(s, "bytes in flight to a peer", peer.windowBytes(), maxInFlight());
         }
     }
 

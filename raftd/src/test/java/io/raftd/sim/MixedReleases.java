@@ -36,7 +36,7 @@ final class MixedReleases {
         return mixed;
     }
 
-    static PeerCapabilities traits(int release) {
+    static PeerCapabilities capabilities(int release) {
         return new PeerCapabilities(release, 0);
     }
 

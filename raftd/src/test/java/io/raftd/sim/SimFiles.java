@@ -63,16 +63,16 @@ final class SimFiles implements Files {
     }
 
     /** A write at offset {@code at}, or a truncation to that size if {@code data} is null. */
-    private record Change(int at, byte @Nullable [] data) {}
+    private record ContentChange(int at, byte @Nullable [] data) {}
 
     private static final class Content {
         private byte[] bytes = new byte[0];
         private int size;
         private byte[] durable = new byte[0];
         private int durableSize;
-        private final List<Change> changes = new ArrayList<>();
+        private final List<ContentChange> changes = new ArrayList<>();
 
-        void change(Change c) {
+        void change(ContentChange c) {
             changes.add(c);
             if (c.data == null) {
                 cut(c.at);
@@ -97,7 +97,7 @@ final class SimFiles implements Files {
         }
 
         void fsync() {
-            for (Change c : changes) {
+            for (ContentChange c : changes) {
                 int from = Math.min(c.at, durableSize);
                 if (c.data == null) {
                     Arrays.fill(durable, from, durableSize, (byte) 0);
@@ -144,7 +144,7 @@ final class SimFiles implements Files {
             changes.clear();
         }
 
-        private void keep(Change c, SeededRandom random, Surviving surviving, boolean last) {
+        private void keep(ContentChange c, SeededRandom random, Surviving surviving, boolean last) {
             if (c.data == null) {
                 if (surviving != Surviving.ANY || random.withProbability(0.5)) {
                     cut(c.at);
@@ -299,7 +299,7 @@ final class SimFiles implements Files {
         names.clear();
         image.forEach((name, bytes) -> {
             Content content = new Content();
-            content.change(new Change(0, bytes.clone()));
+            content.change(new ContentChange(0, bytes.clone()));
             content.fsync();
             names.put(name, content);
         });
@@ -421,7 +421,7 @@ final class SimFiles implements Files {
         attempt(Operation.CREATE, file);
         Content existing = names.get(file);
         if (existing != null) {
-            existing.change(new Change(0, null));
+            existing.change(new ContentChange(0, null));
         } else {
             name(new DirectoryChange(file, new Content(), null));
         }
@@ -434,8 +434,8 @@ final class SimFiles implements Files {
         from.get(data);
         boolean dies = dies(Operation.WRITE, file);
         if (dies || failing.contains(Operation.WRITE)) {
-            content.change(
-                    new Change((int) position, Arrays.copyOf(data, random.below(data.length + 1))));
+            content.change(new ContentChange(
+                    (int) position, Arrays.copyOf(data, random.below(data.length + 1))));
         }
         if (dies) {
             throw new Killed();
@@ -448,7 +448,7 @@ final class SimFiles implements Files {
             throw new NoSpaceException(file, new IOException("No space left on device"));
         }
         free -= more;
-        content.change(new Change((int) position, data));
+        content.change(new ContentChange((int) position, data));
     }
 
     @Override
@@ -474,7 +474,7 @@ final class SimFiles implements Files {
                     "cut " + file + " of " + content.size + " to " + size);
         }
         free += content.size - size;
-        content.change(new Change((int) size, null));
+        content.change(new ContentChange((int) size, null));
     }
 
     @Override

@@ -549,7 +549,7 @@ public final class Simulator {
                         && status.membership().peers().stream()
                                 .allMatch(p -> p.windowBytes() == 0
                                         || node(p.replica().node()).isLost()),
-                "Bounds: at rest %s has %s in hand, and of its peers knows %s",
+                "Bounds: idle node %s has pending work %s and peers %s",
                 node.id(),
                 status.pending(),
                 status.membership().peers());

@@ -72,17 +72,17 @@ class SnapshotScenarioTest {
     @Case("S27")
     @Test
     void pendingReadCoveredBySnapshotIsAnswered() {
-        SimNode behind = cluster.followers().get(0);
+        SimNode lagging = cluster.followers().get(0);
         cluster.network()
                 .drop(m -> m instanceof AppendEntries a
-                        && a.to().equals(replica(behind))
+                        && a.to().equals(replica(lagging))
                         && !a.entries().isEmpty());
         cluster.write();
-        CapturedReply<Answer> read = cluster.get(behind, "k");
+        CapturedReply<Answer> read = cluster.get(lagging, "k");
         cluster.run(10 * ROUND_TRIP);
         assertThat(read.isAnswered()).isFalse();
-        long missing = appliedIndex(behind) + 1;
-        cluster.isolate(behind);
+        long missing = appliedIndex(lagging) + 1;
+        cluster.isolate(lagging);
         cluster.run(LONGEST_TIMEOUT);
         write(100);
         // Leave no entry after the snapshot, so that only the snapshot can complete the read.
@@ -96,7 +96,7 @@ class SnapshotScenarioTest {
         cluster.network().heal();
         cluster.await("an answer", LONGEST_TIMEOUT, read::isAnswered);
         assertThat(read.value()).isNotNull();
-        assertThat(status(behind).snapshots().newest()).isNotNull();
+        assertThat(status(lagging).snapshots().newest()).isNotNull();
     }
 
     /** A transfer blocks log compaction until the leader notices that the follower is dead. */
