@@ -93,8 +93,7 @@ record JoiningNode(Endpoint address, Status status) {
                     id() + " at " + address + " is about to form a cluster of its own: "
                             + status.getHint() + advice);
         }
-        if (clusterId != null) {
-            // The node has data of this cluster but is not a member, so it may have been removed.
+        if (changes.view().removed().stream().anyMatch(r -> r.diskId().equals(diskId()))) {
             changes.checkConflict(asLearner(inPlace));
         }
         return this;

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftctl.cli.Cli.Result;
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode;
+import io.raftctl.cli.FakeNode.Answer;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.ChangeMembers.ChangeCase;
+import io.raftd.protocol.wire.Request.OpCase;
+import io.raftd.protocol.wire.Response;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -200,5 +203,21 @@ class MemberReplaceCommandTest {
         FakeNode n4 = cluster.start("n4");
         refused(replace("n3", "n4", n4.address(), "--if-config", "9"), 6, "not 9");
         assertThat(replace("n3", "n4", n4.address(), "--if-config", "1").exit()).isZero();
+    }
+
+    @Test
+    void refusesRemovedReplicaBeforeAskingForConfirmation() {
+        FakeNode n4 = cluster.start("n4");
+        cluster.cli().run("member", "add", "n4", n4.address(), "--no-wait");
+        cluster.cli().run("member", "remove", "n4", "--yes");
+        // n4 was removed before it learned the cluster id.
+        cluster.on(
+                OpCase.STATUS,
+                (node, request, body) -> Answer.of(Response.newBuilder()
+                        .setStatus(node == n4 ? node.status().clearCluster() : node.status())));
+        refused(
+                cluster.cli().run("member", "replace", "n3", "n4", n4.address()),
+                6,
+                "n4 was removed");
     }
 }
