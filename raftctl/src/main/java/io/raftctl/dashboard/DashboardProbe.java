@@ -14,6 +14,7 @@ import java.io.Closeable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -46,7 +47,8 @@ final class DashboardProbe implements Closeable {
     Poll poll(Duration timeout) {
         List<Sighting> sightings = probe.sight(timeout);
         long timeMs = System.currentTimeMillis();
-        ClusterView view = ClusterView.of(sightings, ClusterProbe.MAX_LAG);
+        UUID clusterId = probe.client().cluster();
+        ClusterView view = ClusterView.of(clusterId, sightings, ClusterProbe.MAX_LAG);
         List<String> answering = view.nodes().stream()
                 .filter(NodeView::isReachable)
                 .map(NodeView::address)
@@ -61,7 +63,7 @@ final class DashboardProbe implements Closeable {
         }
         var events = journals.next(answering);
         Map<String, LogTail> logs = tails.read(view);
-        return Poll.of(timeMs, sightings, events, logs, readUs, readError);
+        return Poll.of(clusterId, timeMs, sightings, events, logs, readUs, readError);
     }
 
     @Override

@@ -16,8 +16,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /**
  * Converts dashboard polls to and from the lines of a recording. Each line is a JSON object.
@@ -35,6 +37,7 @@ final class RecordingCodec {
         Map<String, LogTail> old = previousLogs;
         previousLogs = poll.logs();
         return Json.object(json -> json.put("timeMs", poll.timeMs())
+                .put("clusterId", Objects.toString(poll.cluster().clusterId(), null))
                 .put("readUs", poll.readUs())
                 .put("unserved", poll.readError())
                 .array("nodes", poll.sightings(), RecordingCodec::sighting)
@@ -110,7 +113,10 @@ final class RecordingCodec {
             logs.put(log.string("node"), log(log));
         }
         previousLogs = logs;
+        // Recordings of the first release do not name the cluster.
+        String clusterId = poll.has("clusterId") ? poll.stringOrNull("clusterId") : null;
         return Poll.of(
+                clusterId == null ? null : UUID.fromString(clusterId),
                 poll.number("timeMs"),
                 sightings,
                 events,

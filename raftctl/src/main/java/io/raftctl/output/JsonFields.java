@@ -31,6 +31,10 @@ public final class JsonFields {
         }
     }
 
+    public boolean has(String name) {
+        return object.has(name);
+    }
+
     public String string(String name) {
         JsonPrimitive value = primitive(present(name), name);
         if (!value.isString()) {

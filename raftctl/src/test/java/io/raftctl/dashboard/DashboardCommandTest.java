@@ -7,6 +7,7 @@ import io.raftctl.cli.Cli.Result;
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode.Answer;
 import io.raftctl.dashboard.model.Poll;
+import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.EventsPage;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,8 +54,8 @@ class DashboardCommandTest {
     private Path recording() {
         Path file = directory.resolve("recording");
         try (RecordingWriter recorder = RecordingWriter.create(file, Duration.ofSeconds(1))) {
-            recorder.add(Poll.of(5, List.of(), List.of(), Map.of(), null, null));
-            recorder.add(Poll.of(6, List.of(), List.of(), Map.of(), null, null));
+            recorder.add(Poll.of(null, 5, List.of(), List.of(), Map.of(), null, null));
+            recorder.add(Poll.of(null, 6, List.of(), List.of(), Map.of(), null, null));
         }
         return file;
     }
@@ -167,5 +169,20 @@ class DashboardCommandTest {
                 .isEqualTo(80);
         assertThat(new TerminalEnvironment(Map.of("LINES", "0")).rows()).isEqualTo(24);
         assertThat(new TerminalEnvironment(Map.of("LINES", "9999")).rows()).isEqualTo(1000);
+    }
+
+    @Test
+    void showsItsOwnClusterWhenMostNodesReportAnother() {
+        UUID other = UUID.fromString("ffffffff-0000-0000-0000-000000000001");
+        cluster.on(
+                OpCase.STATUS,
+                (node, request, body) -> Answer.of(Response.newBuilder()
+                        .setStatus(
+                                node == cluster.node(1)
+                                        ? node.status()
+                                        : node.status().setCluster(Uuids.bytes(other)))));
+        String own = Uuids.uuid(cluster.node(1).status().getCluster()).toString();
+        Result result = cli().with("COLUMNS", "120").run("dashboard", "--once", "--cluster", own);
+        assertThat(result.out().lines().findFirst().orElseThrow()).contains(own.substring(0, 8));
     }
 }

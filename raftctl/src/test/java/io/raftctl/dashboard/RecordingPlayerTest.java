@@ -25,7 +25,8 @@ class RecordingPlayerTest {
         Path file = directory.resolve("recording");
         try (RecordingWriter recorder = RecordingWriter.create(file, Duration.ofSeconds(1))) {
             for (long time : times) {
-                recorder.add(Poll.of(FIRST + time, List.of(), List.of(), Map.of(), null, null));
+                recorder.add(
+                        Poll.of(null, FIRST + time, List.of(), List.of(), Map.of(), null, null));
             }
         }
         return RecordingReader.open(file);

@@ -11,6 +11,7 @@ import io.raftctl.log.LogTail;
 import io.raftctl.log.LogTail.Line;
 import io.raftd.client.view.Sighting;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Status;
 import java.io.File;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -56,6 +58,7 @@ class RecordingTest {
         fields.put("votes", List.of("n1", "n2"));
         fields.put("reason", null);
         return Poll.of(
+                null,
                 1_700_000_000_000L + 40 * number,
                 List.of(
                         Sighting.answered("127.0.0.1:1", status, -number),
@@ -227,5 +230,25 @@ class RecordingTest {
             assertThat(all(recording)).isEqualTo(POLLS.subList(0, 4));
             assertThat(recording.truncation()).isNull();
         }
+    }
+
+    @Test
+    void keepsChosenClusterAndReadsLinesWithoutOne() {
+        UUID first = new UUID(1, 1);
+        UUID chosen = new UUID(2, 2);
+        List<Sighting> nodes = List.of(memberOf(first, "n1"), memberOf(chosen, "n2"));
+        String line = new RecordingCodec()
+                .write(Poll.of(chosen, 5, nodes, List.of(), Map.of(), null, null));
+        assertThat(new RecordingCodec().read(line).cluster().clusterId()).isEqualTo(chosen);
+        String released = line.replace("\"clusterId\":\"" + chosen + "\",", "");
+        assertThat(new RecordingCodec().read(released).cluster().clusterId()).isEqualTo(first);
+    }
+
+    private static Sighting memberOf(UUID cluster, String node) {
+        Status status = Status.newBuilder()
+                .setNode(node)
+                .setCluster(Uuids.bytes(cluster))
+                .build();
+        return Sighting.answered(node + ":1", status, 0);
     }
 }

@@ -7,6 +7,7 @@ import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Sighting;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,15 +36,20 @@ public record Poll(
         logs = Map.copyOf(logs);
     }
 
-    /** Creates a poll and derives its cluster view. */
+    /**
+     * Creates a poll and derives its cluster view.
+     *
+     * @param clusterId the cluster to show, or null for the one that most nodes belong to
+     */
     public static Poll of(
+            @Nullable UUID clusterId,
             long timeMs,
             List<Sighting> sightings,
             List<NodeEvent> events,
             Map<String, LogTail> logs,
             @Nullable Long readUs,
             @Nullable String readError) {
-        ClusterView view = ClusterView.of(sightings, ClusterProbe.MAX_LAG);
+        ClusterView view = ClusterView.of(clusterId, sightings, ClusterProbe.MAX_LAG);
         ClusterView cluster = readError == null ? view : ClusterProbe.unserved(view, readError);
         return new Poll(timeMs, sightings, cluster, events, logs, readUs, readError);
     }

@@ -280,6 +280,6 @@ final class PollFixture {
     UiEvent.Polled poll() {
         List<NodeEvent> news = List.copyOf(events);
         events.clear();
-        return new UiEvent.Polled(Poll.of(now, sightings(), news, logs, readUs, null));
+        return new UiEvent.Polled(Poll.of(null, now, sightings(), news, logs, readUs, null));
     }
 }
