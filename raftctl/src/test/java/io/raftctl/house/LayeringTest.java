@@ -118,7 +118,7 @@ class LayeringTest {
             Map.entry(CLI, Set.of(PROTOCOL, CLIENT, OUTPUT, FILES, UNITS, SIGNALS)),
             Map.entry(OFFLINE, Set.of(RAFT, NODE, STORAGE, KV, FILES, PROTOCOL, CLI)),
             Map.entry(TIMELINE, Set.of()),
-            Map.entry(DASHBOARD_UI, Set.of(PROTOCOL, CLIENT, OUTPUT, TIMELINE, LOG, CLI)));
+            Map.entry(DASHBOARD_UI, Set.of(PROTOCOL, CLIENT, OUTPUT, TIMELINE, LOG, CLUSTER, CLI)));
 
     /** The layers that every package of verbs may use. */
     private static final Set<String> FOR_ALL_VERBS =
@@ -176,8 +176,9 @@ class LayeringTest {
                         noClasses()
                                 .that(in(layer))
                                 .should()
-                                .dependOnClassesThat(
-                                        in(layers()).and(not(in(layer).or(allowedFor(layer)))))));
+                                .dependOnClassesThat(in(layers())
+                                        .as("are in this project")
+                                        .and(not(in(layer).or(allowedFor(layer)))))));
     }
 
     @TestFactory
