@@ -1,6 +1,5 @@
 package io.raftd.client;
 
-import com.google.protobuf.ByteString;
 import io.raftd.client.RoutingTable.Peer;
 import io.raftd.client.RoutingTable.Way;
 import io.raftd.protocol.Endpoint;
@@ -23,6 +22,7 @@ final class Broadcast implements RequestDriver {
     private final long deadline;
     private final Map<Endpoint, Visit> visits = new HashMap<>();
     private boolean interrupted;
+    private List<NodeReply> replies = List.of();
 
     /** What became of the request at one endpoint. */
     private static final class Visit {
@@ -61,9 +61,11 @@ final class Broadcast implements RequestDriver {
             }
             over &= visit.isOver();
         }
-        return over || interrupted || now >= deadline
-                ? new RequestStep.End()
-                : new RequestStep.Wait(deadline);
+        if (over || interrupted || now >= deadline) {
+            replies = collectReplies();
+            return new RequestStep.End();
+        }
+        return new RequestStep.Wait(deadline);
     }
 
     private @Nullable RequestStep advance(Peer peer, Visit visit) {
@@ -102,14 +104,10 @@ final class Broadcast implements RequestDriver {
     }
 
     @Override
-    public void answered(Endpoint from, Response response, ByteString body, long now) {
+    public void answered(Endpoint from, Response response, byte[] body, long now) {
         ErrorCode code = ErrorCode.of(response.getCode());
-        visit(from).outcome = new Outcome(
-                code == null ? ErrorCode.FAILED : code,
-                response.getMessage(),
-                response,
-                body,
-                List.of());
+        visit(from).outcome =
+                Outcome.answered(code == null ? ErrorCode.FAILED : code, response, body);
     }
 
     @Override
@@ -127,7 +125,11 @@ final class Broadcast implements RequestDriver {
      * {@link RequestStep.End}.
      */
     List<NodeReply> replies() {
-        List<NodeReply> replies = new ArrayList<>();
+        return replies;
+    }
+
+    private List<NodeReply> collectReplies() {
+        List<NodeReply> collected = new ArrayList<>();
         for (Peer peer : route.peers()) {
             Visit visit = visit(peer.endpoint);
             if (!visit.doubled) {
@@ -136,10 +138,10 @@ final class Broadcast implements RequestDriver {
                     String cause = peer.way == Way.OPEN ? "no answer in time" : peer.cause();
                     outcome = failure(peer, ErrorCode.UNREACHABLE, cause);
                 }
-                replies.add(new NodeReply(peer.endpoint, peer.node, outcome));
+                collected.add(new NodeReply(peer.endpoint, peer.node, outcome));
             }
         }
-        return replies;
+        return collected;
     }
 
     private static Outcome failure(Peer peer, ErrorCode code, String cause) {

@@ -10,8 +10,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Which cluster a client talks to when its endpoints may lead to several: the one that it was told;
@@ -150,11 +148,6 @@ final class ClusterChoice {
             text.append(')');
         }
         return text.toString();
-    }
-
-    /** A cluster's id as on the wire: empty for any. */
-    static ByteString bytes(@Nullable UUID cluster) {
-        return cluster == null ? ByteString.EMPTY : Uuids.bytes(cluster);
     }
 
     /** A cluster's id as people write it. */

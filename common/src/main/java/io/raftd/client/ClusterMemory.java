@@ -1,9 +1,7 @@
 package io.raftd.client;
 
 import com.google.protobuf.ByteString;
-
 import io.raftd.protocol.Endpoint;
-
 import java.util.List;
 
 /**
@@ -12,16 +10,28 @@ import java.util.List;
  * any thread.
  */
 public final class ClusterMemory {
-    private Memory memory = new Memory(ByteString.EMPTY, List.of());
+    private ByteString cluster = ByteString.EMPTY;
+    private List<Endpoint> members = List.of();
 
-    /** A cluster's id, empty when there is none yet, and the addresses of its members. */
-    record Memory(ByteString cluster, List<Endpoint> members) {}
-
-    synchronized Memory recall() {
-        return memory;
+    /**
+     * Creates a table for the required cluster, or for the remembered cluster if none is required.
+     */
+    synchronized RoutingTable newRoutingTable(List<Endpoint> endpoints, ByteString required) {
+        ByteString wanted = required.isEmpty() ? cluster : required;
+        RoutingTable routes = new RoutingTable(endpoints, wanted, System.nanoTime());
+        if (wanted.equals(cluster)) {
+            for (Endpoint member : members) {
+                routes.peer(member);
+            }
+        }
+        return routes;
     }
 
-    synchronized void keep(Memory latest) {
-        memory = latest;
+    /** Stores the table's cluster and members, provided that its choice of cluster is final. */
+    synchronized void remember(RoutingTable routes) {
+        if (routes.isSettled() && !routes.members().isEmpty()) {
+            cluster = routes.cluster();
+            members = routes.members();
+        }
     }
 }

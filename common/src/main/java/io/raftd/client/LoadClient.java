@@ -1,23 +1,16 @@
 package io.raftd.client;
 
 import com.google.protobuf.ByteString;
-import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.wire.Get;
 import io.raftd.protocol.wire.Put;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
-import io.raftd.protocol.wire.Welcome;
 import java.io.Closeable;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,14 +21,8 @@ import org.jspecify.annotations.Nullable;
  * connections follow the leader.
  */
 public final class LoadClient implements Closeable {
-    private static final long SWEEP = TimeUnit.MILLISECONDS.toNanos(20);
-
-    private final List<PipelinedConnection> lanes = new ArrayList<>();
-    private final Map<NodeConnection, PipelinedConnection> laneOf = new HashMap<>();
-    private final RoutingTable route;
-    private final ConnectionSelector links;
-    private long sweepAt = Long.MIN_VALUE;
-    private long now = System.nanoTime();
+    private final List<PinnedConnection> pinned = new ArrayList<>();
+    private final ClientEngine engine;
 
     /** Which nodes the connections lead to. */
     public enum Aim {
@@ -60,26 +47,24 @@ public final class LoadClient implements Closeable {
 
     /** As above, to that cluster only; null: to the one that the endpoints lead to. */
     public LoadClient(ClientOptions options, @Nullable UUID cluster, int connections, Aim aim) {
-        ByteString told = ClusterChoice.bytes(cluster);
-        route = new RoutingTable(options.endpoints(), told, System.nanoTime());
-        links = new ConnectionSelector(
-                new Dispatch(), told, options.dialTimeout().toNanos());
+        engine = new ClientEngine(options, cluster, new ClusterMemory(), TcpStream.FACTORY);
         long timeout = options.timeout().toNanos();
         for (int i = 0; i < connections; i++) {
-            lanes.add(new PipelinedConnection(i, aim, route, this, timeout));
+            pinned.add(new PinnedConnection(engine, i, aim, timeout));
         }
     }
 
     /** Sets a key's value, over one of the connections, numbered from 0. */
     public void put(int connection, ByteString key, byte[] value, Completion completion) {
         Put put = Put.newBuilder().setKey(key).build();
-        lanes.get(connection).submit(Request.newBuilder().setPut(put), value, completion);
+        pinned.get(connection).submit(Request.newBuilder().setPut(put), value, completion, now());
     }
 
     /** Reads a key's value, over one of the connections; linearizable unless {@code stale}. */
     public void get(int connection, ByteString key, boolean stale, Completion completion) {
         Get get = Get.newBuilder().setKey(key).setStale(stale).build();
-        lanes.get(connection).submit(Request.newBuilder().setGet(get), Frame.EMPTY, completion);
+        pinned.get(connection)
+                .submit(Request.newBuilder().setGet(get), Frame.EMPTY, completion, now());
     }
 
     /**
@@ -87,19 +72,19 @@ public final class LoadClient implements Closeable {
      * ended. One reading of the clock serves all that come in together.
      */
     public long now() {
-        return now;
+        return engine.now();
     }
 
     /** Ends the wait of the turn under way, or of the next one; for any thread. */
     public void wake() {
-        links.wake();
+        engine.wake();
     }
 
     /** Requests whose end has not been told. */
     public int inFlight() {
         int sum = 0;
-        for (PipelinedConnection lane : lanes) {
-            sum += lane.inFlight();
+        for (PinnedConnection each : pinned) {
+            sum += each.pipeline.inFlight();
         }
         return sum;
     }
@@ -109,85 +94,17 @@ public final class LoadClient implements Closeable {
      * end.
      */
     public void turn(long until) {
-        now = System.nanoTime();
-        if (now >= sweepAt) {
-            sweepAt = now + SWEEP;
-            for (PipelinedConnection lane : lanes) {
-                lane.sweep(now);
-            }
+        long now = System.nanoTime();
+        long wakeAt = Math.min(until, now + RequestPipeline.TICK);
+        for (PinnedConnection each : pinned) {
+            wakeAt = Math.min(wakeAt, each.maintain(now));
         }
-        long wake = Math.min(until, sweepAt);
-        for (PipelinedConnection lane : lanes) {
-            wake = Math.min(wake, lane.turn(now));
-        }
-        links.poll(wake);
-        now = System.nanoTime();
-    }
-
-    void dial(PipelinedConnection lane, Endpoint endpoint) {
-        NodeConnection link = links.dial(endpoint);
-        laneOf.put(link, lane);
-        lane.dialled(link);
-    }
-
-    void drop(NodeConnection link) {
-        laneOf.remove(link);
-        links.close(link);
-    }
-
-    /** Tells lanes what happens on their links. */
-    private final class Dispatch implements NodeConnection.Events {
-        @Override
-        public void opened(NodeConnection link, Welcome welcome) {
-            PipelinedConnection lane = lane(link);
-            String mismatch = route.mismatch(welcome);
-            if (mismatch == null) {
-                lane.opened(link, welcome, System.nanoTime());
-            } else {
-                links.close(link);
-                failed(link, ErrorCode.MISMATCH, mismatch);
-            }
-        }
-
-        @Override
-        public void membersChanged(NodeConnection link, Welcome welcome) {
-            route.heard(link.endpoint(), welcome);
-        }
-
-        @Override
-        public void failed(NodeConnection link, ErrorCode code, String cause) {
-            PipelinedConnection lane = lane(link);
-            laneOf.remove(link);
-            lane.failed(link, code, cause, System.nanoTime());
-        }
-
-        @Override
-        public void arrived(NodeConnection link) {
-            now = System.nanoTime();
-        }
-
-        @Override
-        public void answered(NodeConnection link, long id, Response response, byte[] body) {
-            lane(link).answered(id, response, body, now);
-        }
-
-        private PipelinedConnection lane(NodeConnection link) {
-            PipelinedConnection lane = laneOf.get(link);
-            if (lane == null) {
-                throw new IllegalStateException(
-                        "an event on the link to " + link.endpoint() + ", which was dropped");
-            }
-            return lane;
-        }
+        engine.turn(wakeAt);
     }
 
     /** Ends all connections; what is in flight then is never told. */
     @Override
     public void close() {
-        try {
-            links.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        engine.close();
     }
 }

@@ -6,226 +6,126 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.FrameLimits;
-import io.raftd.protocol.wire.Hello;
 import io.raftd.protocol.wire.Refused;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Welcome;
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.StandardSocketOptions;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
-import java.nio.channels.SocketChannel;
-import java.nio.channels.UnsupportedAddressTypeException;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection to a node, from the dial to its end. {@link ConnectionSelector} drives it, on one
- * thread.
+ * One client connection to a node. It exchanges HELLO and WELCOME, buffers outgoing frames, and
+ * passes incoming frames and failures to its {@link RequestPipeline}. Times are System.nanoTime
+ * values.
  */
 final class NodeConnection {
-    private static final FrameLimits GREETING = new FrameLimits(64 << 10, 0);
+    private static final FrameLimits HANDSHAKE = new FrameLimits(64 << 10, 0);
     private static final int BUFFER = 16 << 10;
 
-    /** No node takes more. */
+    /** No node accepts a request with more bytes than this. */
     private static final int LARGEST_REQUEST = 16 << 20;
 
-    /** What happens on links. */
-    interface Events {
-        /** The node welcomed the connection. */
-        void opened(NodeConnection link, Welcome welcome);
+    final Endpoint endpoint;
 
-        /** The members of the cluster have changed since; the welcome is as it would be now. */
-        void membersChanged(NodeConnection link, Welcome welcome);
-
-        /** It could not be made, was refused by the node, or ended: the last event of the link. */
-        void failed(NodeConnection link, ErrorCode code, String cause);
-
-        /** Bytes came in; the frames that they complete follow. */
-        default void arrived(NodeConnection link) {}
-
-        /** The answer to the request with this id. */
-        void answered(NodeConnection link, long id, Response response, byte[] body);
-    }
-
-    /** The node refused the connection, with a reason. */
-    static final class RefusedException extends IOException {
-        final ErrorCode code;
-
-        private RefusedException(Refused refused) {
-            super(refused.getMessage());
-            ErrorCode known = ErrorCode.of(refused.getCode());
-            code = known == null ? ErrorCode.MISMATCH : known;
-        }
-    }
-
-    private final Endpoint endpoint;
-    private final Hello hello;
-    private final long welcomeBy;
-    private InetAddress[] addresses = {};
-    private int tried;
-    private @Nullable SelectionKey key;
-    private boolean open;
+    private final RequestPipeline pipeline;
+    private final ByteStream stream;
+    private final long dialTimeout;
+    private final long createdAt = System.nanoTime();
+    private boolean connected;
     private boolean closed;
-    private int maxRequest = LARGEST_REQUEST;
+    private @Nullable Welcome welcome;
     private ByteBuffer in = ByteBuffer.allocate(BUFFER);
     private ByteBuffer out = ByteBuffer.allocate(BUFFER);
-    private long queued;
     private long written;
+    private long lastAnswerAt = Long.MIN_VALUE;
+    private long silentSince = Long.MAX_VALUE;
 
-    /** Not connected yet; it has to be welcome by a time of System.nanoTime. */
-    NodeConnection(Endpoint endpoint, Hello hello, long welcomeBy) {
+    NodeConnection(Endpoint endpoint, RequestPipeline pipeline, ClientEngine engine) {
         this.endpoint = endpoint;
-        this.hello = hello;
-        this.welcomeBy = welcomeBy;
+        this.pipeline = pipeline;
+        dialTimeout = engine.dialTimeout;
+        stream = engine.newStream(endpoint, this);
+        send(FrameKind.HELLO, 0, engine.hello, Frame.EMPTY);
     }
 
-    Endpoint endpoint() {
-        return endpoint;
-    }
-
-    boolean isOpen() {
-        return open && !closed;
-    }
-
-    /** Whether there is a connection, welcome or not. */
-    boolean isConnected() {
-        return key != null && !closed && ((SocketChannel) key.channel()).isConnected();
+    /** Returns the node's first WELCOME, or null if it has not arrived yet. */
+    @Nullable
+    Welcome welcome() {
+        return welcome;
     }
 
     boolean isClosed() {
         return closed;
     }
 
-    /** The time of System.nanoTime by which it has to be open. */
-    long welcomeBy() {
-        return welcomeBy;
-    }
-
-    /** The most bytes that the node takes as one key and value. */
+    /** Returns the node's limit for a key and its value together, in bytes. */
     int maxRequest() {
-        return maxRequest;
+        int max = welcome == null ? 0 : welcome.getMaxRequestBytes();
+        return max > 0 && max < LARGEST_REQUEST ? max : LARGEST_REQUEST;
     }
 
-    /** Whether the node lets a request of this size pass. */
-    boolean takes(MessageLite header, byte[] body) {
-        FrameLimits limits = FrameLimits.request(maxRequest);
+    /** Returns whether a request of this size is within the node's limits. */
+    boolean accepts(MessageLite header, byte[] body) {
+        FrameLimits limits = FrameLimits.request(maxRequest());
         return header.getSerializedSize() <= limits.maxHeader() && body.length <= limits.maxBody();
     }
 
-    /** Bytes that the system has taken over so far. */
+    /** Returns the number of bytes written to the stream so far. */
     long written() {
         return written;
     }
 
-    /**
-     * Queues a frame for the next flush; the node can have all of it only once {@link #written} has
-     * reached the result.
-     */
+    /** Queues a frame for the next flush. Returns the stream offset at which the frame ends. */
     long send(FrameKind kind, long id, MessageLite header, byte[] body) {
         byte[] frame = Frame.encode(kind, id, header, body);
         if (out.remaining() < frame.length) {
             int needed = Math.addExact(out.position(), frame.length);
             out = ByteBuffer.allocate(Math.max(needed, out.capacity() * 2)).put(out.flip());
         }
-        out.put(frame);
-        queued += frame.length;
-        return queued;
+        return written + out.put(frame).position();
     }
 
-    /**
-     * The endpoint's name leads to these addresses, at least one: connects to the first that lets
-     * it.
-     */
-    void connect(InetAddress[] to, Selector selector) throws IOException {
-        addresses = to;
-        connectNext(selector);
-    }
-
-    private void connectNext(Selector selector) throws IOException {
-        SocketChannel channel = SocketChannel.open();
+    /** Continues connecting if necessary, and writes as many queued bytes as the stream accepts. */
+    void flush() {
         try {
-            channel.configureBlocking(false);
-            channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-            key = channel.register(selector, SelectionKey.OP_CONNECT, this);
-            InetSocketAddress address = new InetSocketAddress(addresses[tried++], endpoint.port());
-            if (channel.connect(address)) {
-                greet(key);
+            connected = connected || stream.connect();
+            if (connected && out.position() > 0) {
+                written += stream.write(out.flip());
+                out.compact();
             }
-        } catch (UnsupportedAddressTypeException e) {
-            channel.close();
-            orElseNext(new IOException("there is no IPv6 here", e), selector);
         } catch (IOException e) {
-            channel.close();
-            orElseNext(e, selector);
+            fail(e);
         }
     }
 
-    private void orElseNext(IOException e, Selector selector) throws IOException {
-        if (tried == addresses.length) {
-            throw e;
-        }
-        connectNext(selector);
-    }
-
-    private void greet(SelectionKey connected) throws IOException {
-        send(FrameKind.HELLO, 0, hello, Frame.EMPTY);
-        connected.interestOps(SelectionKey.OP_READ);
-        flush();
-    }
-
-    /** Does what the key is ready for. */
-    void ready(SelectionKey ready, Events events) throws IOException {
-        SocketChannel channel = (SocketChannel) ready.channel();
-        if (ready.isConnectable()) {
-            try {
-                channel.finishConnect();
-            } catch (IOException e) {
-                channel.close();
-                orElseNext(e, ready.selector());
-                return;
+    /** Reads the available bytes and handles each complete frame. */
+    void read(long now) {
+        try {
+            boolean more = connected;
+            while (more && !closed) {
+                if (stream.read(in) < 0) {
+                    throw new EOFException("connection closed by the node");
+                }
+                more = !in.hasRemaining();
+                decode(now);
             }
-            greet(ready);
-            return;
-        }
-        if (ready.isWritable()) {
-            flush();
-        }
-        if (ready.isReadable()) {
-            read(channel, events);
+        } catch (IOException e) {
+            fail(e);
         }
     }
 
-    /** Writes what is queued, as far as the system takes it; the rest follows when it can. */
-    void flush() throws IOException {
-        if (key == null || closed || out.position() == 0) {
-            return;
-        }
-        out.flip();
-        written += ((SocketChannel) key.channel()).write(out);
-        boolean more = out.hasRemaining();
-        out.compact();
-        int wanted = more ? SelectionKey.OP_READ | SelectionKey.OP_WRITE : SelectionKey.OP_READ;
-        if (key.interestOps() != wanted) {
-            key.interestOps(wanted);
-        }
-    }
-
-    private void read(SocketChannel channel, Events events) throws IOException {
-        if (channel.read(in) < 0) {
-            throw new EOFException("connection closed by the node");
-        }
-        events.arrived(this);
+    private void decode(long now) throws IOException {
         in.flip();
         while (!closed) {
-            Frame frame = Frame.decode(in, open ? FrameLimits.ANSWER : GREETING);
+            Frame frame = Frame.decode(in, welcome == null ? HANDSHAKE : FrameLimits.ANSWER);
             if (frame == null) {
                 break;
             }
-            handle(frame, events);
+            handle(frame, now);
         }
         in.compact();
         if (!in.hasRemaining()) {
@@ -233,40 +133,93 @@ final class NodeConnection {
         }
     }
 
-    private void handle(Frame frame, Events events) throws IOException {
+    private void handle(Frame frame, long now) throws IOException {
         if (frame.kind() == FrameKind.REFUSED) {
-            throw new RefusedException(Refused.parseFrom(frame.header()));
-        } else if (frame.kind() == FrameKind.WELCOME && !open) {
-            Welcome welcome = Welcome.parseFrom(frame.header());
-            open = true;
-            int max = welcome.getMaxRequestBytes();
-            if (max > 0 && max < LARGEST_REQUEST) {
-                maxRequest = max;
-            }
-            events.opened(this, welcome);
+            Refused refused = Refused.parseFrom(frame.header());
+            ErrorCode code = ErrorCode.of(refused.getCode());
+            fail(code == null ? ErrorCode.MISMATCH : code, cause(refused.getMessage(), "refused"));
+        } else if (frame.kind() == FrameKind.WELCOME && welcome == null) {
+            welcome = Welcome.parseFrom(frame.header());
+            pipeline.opened(endpoint, welcome, now);
         } else if (frame.kind() == FrameKind.WELCOME) {
-            events.membersChanged(this, Welcome.parseFrom(frame.header()));
-        } else if (frame.kind() == FrameKind.RESPONSE && open) {
-            Response response = precise(Response.parseFrom(frame.header()));
-            events.answered(this, frame.id(), response, frame.body());
+            pipeline.membersChanged(endpoint, Welcome.parseFrom(frame.header()));
+        } else if (frame.kind() == FrameKind.RESPONSE && welcome != null) {
+            Response response = withPreciseCode(Response.parseFrom(frame.header()));
+            lastAnswerAt = now;
+            silentSince = Long.MAX_VALUE;
+            pipeline.answered(this, frame.id(), response, frame.body(), now);
         } else {
             throw new IOException("the node sent an unexpected " + frame.kind());
         }
     }
 
-    /** With the precise code in place of the one that every client knows. */
-    private static Response precise(Response response) {
+    /**
+     * Replaces the general code meant for older clients with the precise code, if that is known.
+     */
+    private static Response withPreciseCode(Response response) {
         int code = response.getPreciseCode();
         return code == 0 || ErrorCode.of(code) == null
                 ? response
                 : response.toBuilder().setCode(code).build();
     }
 
-    /** Ends it, without an event. */
-    void close() throws IOException {
+    /** Returns the deadline for the WELCOME, or Long.MAX_VALUE if it has arrived. */
+    long dialDeadline() {
+        return welcome == null ? createdAt + dialTimeout : Long.MAX_VALUE;
+    }
+
+    /** Fails the connection if the WELCOME is overdue. */
+    void checkDialTimeout(long now) {
+        if (now >= dialDeadline()) {
+            String missing = connected ? "no welcome" : "no connection";
+            fail(
+                    ErrorCode.UNREACHABLE,
+                    missing + " within " + TimeUnit.NANOSECONDS.toMillis(dialTimeout) + "ms");
+        }
+    }
+
+    long lastAnswerAt() {
+        return lastAnswerAt;
+    }
+
+    /** Records that the client has stopped waiting for the request that it sent at this time. */
+    void abandoned(long sentAt) {
+        if (sentAt >= lastAnswerAt) {
+            silentSince = Math.min(silentSince, sentAt);
+        }
+    }
+
+    /**
+     * Returns whether the node has answered nothing since an abandoned request sent by this time.
+     */
+    boolean isSilentSince(long time) {
+        return silentSince <= time;
+    }
+
+    private void fail(IOException e) {
+        fail(ErrorCode.UNREACHABLE, cause(e.getMessage(), e.getClass().getSimpleName()));
+    }
+
+    /** Closes the connection and reports the failure to the pipeline. */
+    void fail(ErrorCode code, String cause) {
+        close();
+        pipeline.failed(this, code, cause);
+    }
+
+    private static String cause(@Nullable String text, String fallback) {
+        return text == null || text.isEmpty()
+                ? fallback
+                : text.substring(0, 1).toLowerCase(Locale.ROOT) + text.substring(1);
+    }
+
+    /** Closes the connection without reporting a failure. */
+    void close() {
         closed = true;
-        if (key != null) {
-            key.channel().close();
+        pipeline.remove(this);
+        try {
+            stream.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

@@ -1,10 +1,9 @@
 package io.raftd.client;
 
 import com.google.protobuf.ByteString;
-
+import com.google.protobuf.UnsafeByteOperations;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Response;
-
 import java.util.List;
 
 /**
@@ -24,6 +23,11 @@ public record Outcome(
     /** Whether it did what was asked. */
     public boolean ok() {
         return code == ErrorCode.OK;
+    }
+
+    static Outcome answered(ErrorCode code, Response response, byte[] body) {
+        ByteString wrapped = UnsafeByteOperations.unsafeWrap(body);
+        return new Outcome(code, response.getMessage(), response, wrapped, List.of());
     }
 
     static Outcome of(ErrorCode code, String message, List<EndpointCause> causes) {

@@ -1,30 +1,40 @@
 package io.raftd.client;
 
-import com.google.protobuf.ByteString;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.Response;
 
 /**
- * The way of one request through a cluster. Pure: whoever drives it does each {@link RequestStep}
- * that it names and tells it what happened. Times are in ns of any monotonic clock.
+ * Decides where one request is sent and when it is finished. A driver does no I/O. The
+ * {@link RequestPipeline} performs each step and reports the results back. Times are in ns on a
+ * monotonic clock.
  */
-sealed interface RequestDriver permits RetryingRequest, Broadcast {
-    /** What to do now. */
+interface RequestDriver {
+    /** Returns the step to perform now. */
     RequestStep next(long now);
 
-    /** The request was handed to the connection. */
+    /** Records that the request was queued on the connection to this endpoint. */
     void sent(Endpoint to, long now);
 
-    /** The one answer to a request that was sent. */
-    void answered(Endpoint from, Response response, ByteString body, long now);
+    /** Returns false if the node will send more answers to the same request after this one. */
+    default boolean isLastAnswer(Response response) {
+        return true;
+    }
+
+    /** Handles an answer to the request. */
+    void answered(Endpoint from, Response response, byte[] body, long now);
 
     /**
-     * The connection ended before the answer.
+     * Records that the connection closed before the last answer.
      *
      * @param complete whether the node may have received the whole request
      */
     void lost(Endpoint from, boolean complete, String cause, long now);
 
-    /** Whoever waits for it does so no longer. */
+    /**
+     * Records that the caller has stopped waiting. The next step must be {@link RequestStep.End}.
+     */
     void interrupted();
+
+    /** Runs once, after the request has left the pipeline. */
+    default void finished() {}
 }

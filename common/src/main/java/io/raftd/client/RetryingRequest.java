@@ -1,6 +1,5 @@
 package io.raftd.client;
 
-import com.google.protobuf.ByteString;
 import io.raftd.client.RoutingTable.Peer;
 import io.raftd.client.RoutingTable.Way;
 import io.raftd.protocol.Endpoint;
@@ -129,7 +128,7 @@ final class RetryingRequest implements RequestDriver {
     }
 
     @Override
-    public void answered(Endpoint from, Response response, ByteString body, long now) {
+    public void answered(Endpoint from, Response response, byte[] body, long now) {
         if (outcome != null) {
             return;
         }
@@ -137,9 +136,7 @@ final class RetryingRequest implements RequestDriver {
         at.waiting = false;
         at.cause = response.getMessage();
         ErrorCode code = ErrorCode.of(response.getCode());
-        if (code == ErrorCode.NOT_LEADER || code == ErrorCode.NO_LEADER) {
-            route.ledBy(response.hasLeader() ? response.getLeader() : null);
-        }
+        route.followRedirect(response);
         switch (fate.answered(code, response.getMessage())) {
             case AGAIN -> at.againAt = now + route.backoff(at.refusals++);
             case EXPIRED -> {
@@ -150,7 +147,7 @@ final class RetryingRequest implements RequestDriver {
             }
             case FINAL -> {
                 if (fate.code() == code) {
-                    outcome = new Outcome(code, response.getMessage(), response, body, List.of());
+                    outcome = Outcome.answered(code, response, body);
                 } else {
                     end(fate.message());
                 }

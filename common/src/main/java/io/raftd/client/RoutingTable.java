@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.MemberInfo;
+import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Welcome;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -145,8 +146,8 @@ final class RoutingTable {
 
     /** A node has told the cluster time. */
     void clusterTime(Endpoint from, long ms) {
-        if (!isForeign(peer(from))) {
-            clusterTimeMs = Math.max(clusterTimeMs, ms);
+        if (ms > clusterTimeMs && !isForeign(peer(from))) {
+            clusterTimeMs = ms;
         }
     }
 
@@ -281,9 +282,16 @@ final class RoutingTable {
         }
     }
 
-    /** Another node leads than was thought, or none as far as the teller knows. */
-    void ledBy(@Nullable MemberInfo info) {
-        leader = info == null ? null : learn(info);
+    /**
+     * Updates the leader from a NOT_LEADER or NO_LEADER answer. Returns false for other answers.
+     */
+    boolean followRedirect(Response response) {
+        ErrorCode code = ErrorCode.of(response.getCode());
+        if (code != ErrorCode.NOT_LEADER && code != ErrorCode.NO_LEADER) {
+            return false;
+        }
+        leader = response.hasLeader() ? learn(response.getLeader()) : null;
+        return true;
     }
 
     /**

@@ -1,24 +1,27 @@
 /**
- * The client of a cluster. What to do next is decided by pure classes that are told what happened
- * and when; sockets are at the edge.
+ * The Java client of a raftd cluster. Two public clients share one engine.
  *
  * <pre>
- *   ClusterClient, one request at a time        LoadClient, many at once, for measuring
- *        |                                           |
- *   Course: Attempts, to whoever can serve it     Lane, a connection that follows the leader
- *           Survey, to every node                    |
- *        |                                           |
- *   Route, who is where and leads    Fate, of one request    ClientSession, exactly-once
- *        |
- *   Links: a selector, non-blocking sockets, frames
+ *   ClusterClient (blocking, thread-safe)     LoadClient (callbacks, for benchmarks)
+ *                        \                   /
+ *   ClientEngine      one selector and one lock; a waiting caller polls for all callers
+ *   RequestPipeline   the requests in flight, their session and their connections
+ *   NodeConnection    handshake and frames
+ *   ByteStream        bytes; implemented by TcpStream
  * </pre>
  *
- * Any one node will do: its WELCOME names the members and the leader, and comes again when the
- * members change. All endpoints are dialled in parallel. A write goes to the leader, with its
- * session and sequence, under which it takes effect at most once however often it is sent; so an
- * attempt of unknown fate is followed by further ones, with the same session and sequence, until
- * one is answered or the time is up. Only then is the outcome unknown. It is never called a
- * failure: a definite failure means that the request never took effect, and never will.
+ * <p>Each request has a {@code RequestDriver}, which decides where to send it and when it is
+ * finished. A driver may accept many answers. {@code RetryingRequest} looks for a node that can
+ * serve the request, {@code Broadcast} asks every node, and {@code PinnedConnection} keeps a
+ * benchmark's requests on one connection. They all read the members and the leader from the
+ * {@code RoutingTable}. {@code RequestOutcome} decides whether a retry is safe.
+ *
+ * <p>One endpoint is enough to find the cluster. A node's WELCOME lists the members and the leader,
+ * and the node sends it again when the members change.
+ *
+ * <p>A write carries a session and a sequence number, so it takes effect at most once however often
+ * it is sent. The client retries an unanswered write until the timeout, and then reports
+ * UNKNOWN_OUTCOME. Any other error means that the write has not taken effect and never will.
  */
 @NullMarked
 package io.raftd.client;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import com.google.protobuf.ByteString;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.Frame;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Response;
@@ -162,7 +163,7 @@ class BroadcastTest {
     }
 
     private void answer(Endpoint from) {
-        survey.answered(from, Response.getDefaultInstance(), ByteString.EMPTY, 1);
+        survey.answered(from, Response.getDefaultInstance(), Frame.EMPTY, 1);
     }
 
     /** Of a node in a cluster of one, whose id is n and the host of its address. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.Frame;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Response;
@@ -187,7 +188,7 @@ class ClusterChoiceTest {
         if (leader != null) {
             response.setLeader(member(leader));
         }
-        attempts.answered(from, response.build(), ByteString.EMPTY, now);
+        attempts.answered(from, response.build(), Frame.EMPTY, now);
     }
 
     private void expectEnd(ErrorCode code) {

@@ -3,9 +3,9 @@ package io.raftd.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.protobuf.ByteString;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.Frame;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Welcome;
@@ -430,11 +430,11 @@ class RetryingRequestTest {
     void aCodeOfANewerVersionIsNotTakenForAFailureOfAWrite() {
         openAll("a");
         send(A);
-        attempts.answered(A, Response.newBuilder().setCode(99).build(), ByteString.EMPTY, now);
+        attempts.answered(A, Response.newBuilder().setCode(99).build(), Frame.EMPTY, now);
         expectEnd(ErrorCode.UNKNOWN_OUTCOME);
         begin(RetryPolicy.READ);
         send(A);
-        attempts.answered(A, Response.newBuilder().setCode(99).build(), ByteString.EMPTY, now);
+        attempts.answered(A, Response.newBuilder().setCode(99).build(), Frame.EMPTY, now);
         expectEnd(ErrorCode.FAILED);
     }
 
@@ -588,7 +588,7 @@ class RetryingRequestTest {
         if (leader != null) {
             response.setLeader(member(leader));
         }
-        attempts.answered(from, response.build(), ByteString.EMPTY, now);
+        attempts.answered(from, response.build(), Frame.EMPTY, now);
     }
 
     private void expectEnd(ErrorCode code) {

@@ -1,0 +1,36 @@
+package io.raftd.client;
+
+import io.raftd.protocol.Endpoint;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.Selector;
+
+/**
+ * A non-blocking stream of bytes between the client and one node. The client does all its I/O
+ * through this interface, so a layer such as TLS can wrap {@link TcpStream}. A stream must wake the
+ * selector whenever it can make progress.
+ */
+interface ByteStream extends Closeable {
+    /** Creates streams. */
+    interface Factory {
+        /**
+         * Returns an unconnected stream that will register with the selector under the attachment.
+         */
+        ByteStream create(Endpoint endpoint, Selector selector, Object attachment);
+    }
+
+    /** Starts or continues connecting. Returns true once the stream can be read and written. */
+    boolean connect() throws IOException;
+
+    /**
+     * Reads as many available bytes as fit. Returns their number, or -1 at the end of the stream.
+     */
+    int read(ByteBuffer to) throws IOException;
+
+    /**
+     * Writes as many bytes as possible. Returns their number. The remaining bytes have not been
+     * sent.
+     */
+    int write(ByteBuffer from) throws IOException;
+}

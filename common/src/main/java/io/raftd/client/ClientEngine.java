@@ -1,0 +1,235 @@
+package io.raftd.client;
+
+import com.google.protobuf.ByteString;
+import io.raftd.protocol.Endpoint;
+import io.raftd.protocol.Uuids;
+import io.raftd.protocol.wire.Hello;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.ClosedSelectorException;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The event loop under both clients. It runs {@link RequestPipeline}s on one selector.
+ *
+ * <p>The engine has no thread of its own. One of the threads that wait in {@link #execute} polls
+ * for all of them. When that thread's request finishes, another waiting thread takes over. One lock
+ * guards the pipelines, their requests and the routing table. The polling thread releases the lock
+ * while it waits in the selector. Times are System.nanoTime values.
+ */
+final class ClientEngine implements Closeable {
+    final Hello hello;
+
+    /** The time allowed from the start of a connection to the node's WELCOME, in ns. */
+    final long dialTimeout;
+
+    private final RoutingTable routes;
+    private final ClusterMemory memory;
+    private final ByteStream.Factory streams;
+    private final Selector selector;
+    private final List<RequestPipeline> pipelines = new ArrayList<>();
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition polled = lock.newCondition();
+    private boolean selecting;
+    private boolean closed;
+    private long now = System.nanoTime();
+
+    /**
+     * Creates an engine for the cluster {@code only}, or for the endpoints' cluster if that is
+     * null.
+     */
+    ClientEngine(
+            ClientOptions options,
+            @Nullable UUID only,
+            ClusterMemory memory,
+            ByteStream.Factory streams) {
+        this.memory = memory;
+        this.streams = streams;
+        ByteString required = only == null ? ByteString.EMPTY : Uuids.bytes(only);
+        routes = memory.newRoutingTable(options.endpoints(), required);
+        dialTimeout = options.dialTimeout().toNanos();
+        hello = Hello.newBuilder()
+                .setPurpose(Hello.Purpose.CLIENT)
+                .setCluster(required)
+                .build();
+        try {
+            selector = Selector.open();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    RoutingTable routes() {
+        return routes;
+    }
+
+    /** Adds a pipeline. Call this before other threads use the engine. */
+    RequestPipeline newPipeline() {
+        RequestPipeline pipeline = new RequestPipeline(this);
+        pipelines.add(pipeline);
+        return pipeline;
+    }
+
+    ByteStream newStream(Endpoint endpoint, NodeConnection connection) {
+        return streams.create(endpoint, selector, connection);
+    }
+
+    /** Runs a request until it finishes, the thread is interrupted, or the engine is closed. */
+    void execute(RequestPipeline pipeline, PendingCall call) {
+        lock.lock();
+        try {
+            if (closed) {
+                throw new ClosedSelectorException();
+            }
+            pipeline.submit(call);
+            await(pipeline, call);
+            memory.remember(routes);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void await(RequestPipeline pipeline, PendingCall call) {
+        wakePoller();
+        try {
+            do {
+                if (selecting) {
+                    polled.await();
+                } else {
+                    poll(Long.MAX_VALUE);
+                }
+            } while (!call.finished && !closed && !Thread.currentThread().isInterrupted());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            pipeline.release(call, System.nanoTime());
+            wakePoller();
+        }
+    }
+
+    private void wakePoller() {
+        if (selecting) {
+            wake();
+        }
+    }
+
+    /**
+     * Polls once, then sends the requests submitted meanwhile. The caller must be the engine's only
+     * user.
+     */
+    void turn(long until) {
+        lock.lock();
+        try {
+            poll(until);
+            sendDue();
+            now = System.nanoTime();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void poll(long until) {
+        select(Math.min(until, sendDue()));
+        for (SelectionKey key : selector.selectedKeys()) {
+            if (key.isValid() && key.isReadable()) {
+                now = System.nanoTime();
+                ((NodeConnection) key.attachment()).read(now);
+            }
+        }
+        selector.selectedKeys().clear();
+        for (RequestPipeline pipeline : pipelines) {
+            pipeline.checkDialTimeouts(now);
+        }
+    }
+
+    /** Runs all pipelines. Returns the time at which they must run again. */
+    private long sendDue() {
+        now = System.nanoTime();
+        long next = Long.MAX_VALUE;
+        for (RequestPipeline pipeline : pipelines) {
+            next = Math.min(next, pipeline.run(now));
+        }
+        return next;
+    }
+
+    private void select(long until) {
+        selecting = true;
+        lock.unlock();
+        try {
+            long start = System.nanoTime();
+            if (until <= start) {
+                selector.selectNow();
+            } else {
+                selector.select(TimeUnit.NANOSECONDS.toMillis(until - start) + 1);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            lock.lock();
+            selecting = false;
+            now = System.nanoTime();
+            // The waiting threads resume once this thread has handled the events and unlocked.
+            polled.signalAll();
+        }
+    }
+
+    /** Returns the polling thread's latest reading of the clock. */
+    long now() {
+        return now;
+    }
+
+    /** Makes the current or the next poll return without waiting. */
+    void wake() {
+        selector.wakeup();
+    }
+
+    /** Returns the chosen cluster, or null if it is unknown or ambiguous. */
+    @Nullable
+    UUID cluster() {
+        lock.lock();
+        try {
+            ByteString id = routes.cluster();
+            return id.size() != Uuids.BYTES || routes.ambiguity() != null ? null : Uuids.uuid(id);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Returns whether the pipeline has sent a change whose outcome is still pending. */
+    boolean isChanging(RequestPipeline pipeline) {
+        lock.lock();
+        try {
+            return pipeline.isChanging();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void close() {
+        lock.lock();
+        try (selector) {
+            closed = true;
+            while (selecting) {
+                wake();
+                polled.awaitUninterruptibly();
+            }
+            for (RequestPipeline pipeline : pipelines) {
+                pipeline.close();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            lock.unlock();
+        }
+    }
+}

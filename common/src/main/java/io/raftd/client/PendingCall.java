@@ -1,0 +1,51 @@
+package io.raftd.client;
+
+import io.raftd.protocol.wire.Request;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The state that a {@link RequestPipeline} keeps for one request until the request finishes. */
+final class PendingCall {
+    final RequestDriver driver;
+    final Request.Builder request;
+    final byte[] body;
+    final RetryPolicy policy;
+
+    /** The System.nanoTime value at which the request times out. */
+    final long deadline;
+
+    /** The attempts that await an answer. There is at most one per connection. */
+    final List<Attempt> attempts = new ArrayList<>(1);
+
+    /** The frame id, which all attempts share. */
+    long id;
+
+    /** A write gets its session and sequence when it is first sent, and keeps them for retries. */
+    @Nullable
+    ClientSession session;
+
+    long sequence;
+    boolean sent;
+    boolean finished;
+
+    /** One transmission of the request. Its frame ends at {@code endOffset} in the stream. */
+    record Attempt(NodeConnection connection, long endOffset, long sentAt) {}
+
+    PendingCall(RequestDriver driver, Request.Builder request, byte[] body, long deadline) {
+        this.driver = driver;
+        this.request = request;
+        this.body = body;
+        this.policy = RetryPolicy.of(request.getOpCase());
+        this.deadline = deadline;
+    }
+
+    /** Returns the index of the attempt on this connection, or -1. */
+    int attemptOn(NodeConnection connection) {
+        int index = attempts.size() - 1;
+        while (index >= 0 && attempts.get(index).connection() != connection) {
+            index--;
+        }
+        return index;
+    }
+}

@@ -1,0 +1,273 @@
+package io.raftd.client;
+
+import io.raftd.client.PendingCall.Attempt;
+import io.raftd.protocol.Endpoint;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.Frame;
+import io.raftd.protocol.FrameKind;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Response;
+import io.raftd.protocol.wire.Welcome;
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries many concurrent requests over one session and at most one connection per endpoint. It
+ * performs the steps that each request's {@link RequestDriver} asks for, numbers the writes, and
+ * matches answers to requests.
+ *
+ * <p>Submitting or answering a request touches only that request. The pipeline rechecks all
+ * requests only when a connection changes or the earliest timer expires. This class is not
+ * thread-safe, so {@link ClientEngine} locks around it. Times are System.nanoTime values.
+ */
+final class RequestPipeline {
+    /** The interval at which queued requests are checked for their timeout, in ns. */
+    static final long TICK = TimeUnit.MILLISECONDS.toNanos(20);
+
+    /** A connection counts as dead after it has been silent for this long, in ns. */
+    private static final long SILENCE = 2 * RetryingRequest.PATIENCE;
+
+    private final ClientEngine engine;
+    private final RoutingTable routes;
+
+    /** A connection removes itself when it closes, which may happen during an iteration. */
+    private final List<NodeConnection> connections = new CopyOnWriteArrayList<>();
+
+    private final Map<Long, PendingCall> calls = new LinkedHashMap<>();
+
+    /** The calls to advance in the next run. */
+    private final Queue<PendingCall> due = new ArrayDeque<>();
+
+    /** The writes that wait for room in the session's window. */
+    private final Queue<PendingCall> blocked = new ArrayDeque<>();
+
+    private @Nullable ClientSession session;
+    private long lastId;
+    private long recheckAt = Long.MAX_VALUE;
+
+    RequestPipeline(ClientEngine engine) {
+        this.engine = engine;
+        this.routes = engine.routes();
+    }
+
+    /** Queues a request for the next run. */
+    void submit(PendingCall call) {
+        call.id = ++lastId;
+        calls.put(call.id, call);
+        due.add(call);
+    }
+
+    int inFlight() {
+        return calls.size();
+    }
+
+    /** Returns whether a change has been sent and has no outcome yet. */
+    boolean isChanging() {
+        for (PendingCall call : calls.values()) {
+            if (call.sent && call.policy != RetryPolicy.READ) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Makes the next run ask every driver for its next step. */
+    void recheckAll() {
+        recheckAt = Long.MIN_VALUE;
+    }
+
+    /**
+     * Advances the calls that are due, then writes once to each connection. Returns the time until
+     * which the engine may sleep.
+     */
+    long run(long now) {
+        if (now >= recheckAt) {
+            recheckAt = Long.MAX_VALUE;
+            blocked.clear();
+            due.clear();
+            due.addAll(calls.values());
+        }
+        boolean anyFinished = false;
+        while (!blocked.isEmpty() && (session == null || session.hasRoom())) {
+            anyFinished |= advance(blocked.remove(), now);
+        }
+        // The count is fixed first, because each call that finishes may submit another.
+        for (int left = due.size(); left > 0; left--) {
+            anyFinished |= advance(due.remove(), now);
+        }
+        long next = anyFinished ? now : Long.MAX_VALUE;
+        for (NodeConnection connection : connections) {
+            connection.flush();
+            next = Math.min(next, connection.dialDeadline());
+        }
+        return Math.min(next, recheckAt);
+    }
+
+    /**
+     * Performs the driver's steps until the call must wait. Returns whether the call is finished.
+     */
+    private boolean advance(PendingCall call, long now) {
+        while (!call.finished) {
+            RequestStep step = call.driver.next(now);
+            if (step instanceof RequestStep.Wait wait) {
+                recheckAt = Math.min(recheckAt, wait.until());
+                return false;
+            } else if (step instanceof RequestStep.Send send) {
+                if (call.policy == RetryPolicy.WRITE && !stampSession(call)) {
+                    blocked.add(call);
+                    recheckAt = Math.min(recheckAt, now + TICK);
+                    return false;
+                }
+                send(call, connectionTo(send.to()), now);
+            } else if (step instanceof RequestStep.Dial dial) {
+                routes.dialing(dial.to(), now);
+                dial(dial.to());
+            } else if (step instanceof RequestStep.Renew) {
+                // Another write may have replaced the expired session already.
+                session = session == call.session ? null : session;
+                call.session = null;
+            } else {
+                finish(call);
+            }
+        }
+        return true;
+    }
+
+    /** Adds the session and sequence to a write. Returns false if the session's window is full. */
+    private boolean stampSession(PendingCall call) {
+        if (call.session == null) {
+            if (session == null) {
+                session = ClientSession.random(routes.clusterTimeMs());
+            }
+            if (!session.hasRoom()) {
+                return false;
+            }
+            call.session = session;
+            call.sequence = session.begin();
+        }
+        call.request.setSession(call.session.stamp(call.sequence));
+        return true;
+    }
+
+    private void send(PendingCall call, NodeConnection to, long now) {
+        Request request = call.request
+                .setTimeoutMs(ClientOptions.timeoutAtNode(call.deadline - now))
+                .build();
+        call.driver.sent(to.endpoint, now);
+        if (to.accepts(request, call.body)) {
+            long endOffset = to.send(FrameKind.REQUEST, call.id, request, call.body);
+            call.attempts.add(new Attempt(to, endOffset, now));
+            call.sent = true;
+        } else {
+            Response tooLarge = Response.newBuilder()
+                    .setCode(ErrorCode.TOO_LARGE.number())
+                    .setMessage("key and value are over the limit of " + to.maxRequest() + " bytes")
+                    .build();
+            call.driver.answered(to.endpoint, tooLarge, Frame.EMPTY, now);
+        }
+    }
+
+    private void finish(PendingCall call) {
+        call.finished = true;
+        calls.remove(call.id);
+        if (call.session != null) {
+            call.session.end(call.sequence);
+        }
+        for (Attempt attempt : call.attempts) {
+            attempt.connection().abandoned(attempt.sentAt());
+        }
+        call.driver.finished();
+    }
+
+    /**
+     * Cleans up when a caller stops waiting. Interrupts the call if it is unfinished, and closes
+     * silent connections, because TCP takes about 15 minutes to notice that a peer has vanished.
+     */
+    void release(PendingCall call, long now) {
+        if (!call.finished) {
+            call.driver.interrupted();
+            advance(call, now);
+        }
+        for (NodeConnection connection : connections) {
+            if (connection.isSilentSince(now - SILENCE)) {
+                connection.fail(ErrorCode.UNREACHABLE, "no answer");
+            }
+        }
+    }
+
+    NodeConnection dial(Endpoint endpoint) {
+        NodeConnection connection = new NodeConnection(endpoint, this, engine);
+        connections.add(connection);
+        return connection;
+    }
+
+    private NodeConnection connectionTo(Endpoint endpoint) {
+        for (NodeConnection connection : connections) {
+            if (connection.endpoint.equals(endpoint)) {
+                return connection;
+            }
+        }
+        throw new IllegalStateException("no open connection to " + endpoint);
+    }
+
+    void checkDialTimeouts(long now) {
+        for (NodeConnection connection : connections) {
+            connection.checkDialTimeout(now);
+        }
+    }
+
+    void opened(Endpoint endpoint, Welcome welcome, long now) {
+        routes.opened(endpoint, welcome, now);
+        recheckAll();
+    }
+
+    void membersChanged(Endpoint endpoint, Welcome welcome) {
+        routes.heard(endpoint, welcome);
+        recheckAll();
+    }
+
+    /** Passes an answer to its request's driver. Ignores answers to finished requests. */
+    void answered(NodeConnection from, long id, Response response, byte[] body, long now) {
+        routes.clusterTime(from.endpoint, response.getClusterTimeMs());
+        PendingCall call = calls.get(id);
+        int attempt = call == null ? -1 : call.attemptOn(from);
+        if (call != null && attempt >= 0) {
+            if (call.driver.isLastAnswer(response)) {
+                call.attempts.remove(attempt);
+            }
+            call.driver.answered(from.endpoint, response, body, now);
+            advance(call, now);
+        }
+    }
+
+    /** Reports every unanswered attempt on a failed connection as lost. */
+    void failed(NodeConnection connection, ErrorCode code, String cause) {
+        long now = System.nanoTime();
+        routes.failed(connection.endpoint, code, cause, now);
+        for (PendingCall call : calls.values()) {
+            int attempt = call.attemptOn(connection);
+            if (attempt >= 0) {
+                boolean complete =
+                        connection.written() >= call.attempts.remove(attempt).endOffset();
+                call.driver.lost(connection.endpoint, complete, cause, now);
+            }
+        }
+        recheckAll();
+    }
+
+    void remove(NodeConnection connection) {
+        connections.remove(connection);
+    }
+
+    void close() {
+        for (NodeConnection connection : connections) {
+            connection.close();
+        }
+    }
+}

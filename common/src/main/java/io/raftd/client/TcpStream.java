@@ -1,0 +1,131 @@
+package io.raftd.client;
+
+import static java.util.Objects.requireNonNull;
+
+import io.raftd.protocol.Endpoint;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.nio.channels.UnsupportedAddressTypeException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A non-blocking TCP connection. It resolves the host and tries each address until one accepts. */
+final class TcpStream implements ByteStream {
+    /** This is a class because a lambda would slow down the start of a command. */
+    static final Factory FACTORY = new Factory() {
+        @Override
+        public ByteStream create(Endpoint endpoint, Selector selector, Object attachment) {
+            return new TcpStream(endpoint, selector, attachment);
+        }
+    };
+
+    private final Endpoint endpoint;
+    private final Selector selector;
+    private final Object attachment;
+
+    /** The host's addresses. The list is null until the lookup finishes, and empty if it fails. */
+    private volatile @Nullable List<InetAddress> addresses;
+
+    private int tried;
+    private @Nullable SocketChannel channel;
+
+    private TcpStream(Endpoint endpoint, Selector selector, Object attachment) {
+        this.endpoint = endpoint;
+        this.selector = selector;
+        this.attachment = attachment;
+        if (isIpAddress(endpoint.host())) {
+            new Lookup().run();
+        } else {
+            // A slow name server must not delay the other connections.
+            Thread thread = new Thread(new Lookup(), "name-lookup");
+            thread.setDaemon(true);
+            thread.start();
+        }
+    }
+
+    private static boolean isIpAddress(String host) {
+        String[] parts = host.split("\\.", -1);
+        try {
+            int bits = 0;
+            for (String part : parts) {
+                bits |= Integer.parseInt(part);
+            }
+            return parts.length == 4 && bits >= 0 && bits <= 255;
+        } catch (NumberFormatException notIpv4) {
+            return host.contains(":");
+        }
+    }
+
+    private final class Lookup implements Runnable {
+        @Override
+        public void run() {
+            try {
+                addresses = List.of(InetAddress.getAllByName(endpoint.host()));
+            } catch (UnknownHostException e) {
+                addresses = List.of();
+            }
+            selector.wakeup();
+        }
+    }
+
+    @Override
+    public boolean connect() throws IOException {
+        List<InetAddress> resolved = addresses;
+        if (resolved == null) {
+            return false;
+        }
+        IOException failure = null;
+        for (; tried < resolved.size(); tried++) {
+            try {
+                return connectTo(resolved.get(tried));
+            } catch (UnsupportedAddressTypeException e) {
+                failure = new IOException("there is no IPv6 here", e);
+            } catch (IOException e) {
+                failure = e;
+            }
+            close();
+        }
+        throw failure == null ? new UnknownHostException("unknown host") : failure;
+    }
+
+    private boolean connectTo(InetAddress address) throws IOException {
+        if (channel == null) {
+            channel = SocketChannel.open();
+            channel.configureBlocking(false);
+            channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+            channel.connect(new InetSocketAddress(address, endpoint.port()));
+        }
+        boolean connected = channel.finishConnect();
+        channel.register(
+                selector, connected ? SelectionKey.OP_READ : SelectionKey.OP_CONNECT, attachment);
+        return connected;
+    }
+
+    @Override
+    public int read(ByteBuffer to) throws IOException {
+        return requireNonNull(channel).read(to);
+    }
+
+    @Override
+    public int write(ByteBuffer from) throws IOException {
+        int written = requireNonNull(channel).write(from);
+        int more = from.hasRemaining() ? SelectionKey.OP_WRITE : 0;
+        channel.keyFor(selector).interestOps(SelectionKey.OP_READ | more);
+        return written;
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (channel != null) {
+            channel.close();
+            channel = null;
+        }
+    }
+}

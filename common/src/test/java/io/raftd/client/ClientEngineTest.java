@@ -1,0 +1,282 @@
+package io.raftd.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.protobuf.ByteString;
+import io.raftd.client.ScriptedNode.Exchange;
+import io.raftd.protocol.Endpoint;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.Frame;
+import io.raftd.protocol.wire.Get;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Response;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.Selector;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Tests the client engine over real sockets: concurrent callers, wrapped streams, and requests with
+ * many answers.
+ */
+@Timeout(60)
+class ClientEngineTest {
+    private static final ByteString KEY = ByteString.copyFromUtf8("k");
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
+
+    private final ScriptedNode node;
+    private final ClientOptions options;
+    private final ClusterClient client;
+    private final List<Exchange> held = new CopyOnWriteArrayList<>();
+    private final List<Thread> threads = new ArrayList<>();
+
+    ClientEngineTest() throws IOException {
+        node = new ScriptedNode("n1").script((request, body, exchange) -> held.add(exchange));
+        options = new ClientOptions(List.of(node.endpoint()), TIMEOUT, TIMEOUT);
+        client = new ClusterClient(options);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        client.close();
+        node.close();
+        for (Thread thread : threads) {
+            thread.join();
+        }
+    }
+
+    @Test
+    void requestsOfSeveralThreadsAreInFlightTogether() throws Exception {
+        List<Future<Outcome>> puts = List.of(heldPut(), heldPut(), heldPut());
+        assertThat(client.isChanging()).isTrue();
+
+        for (int i : new int[] {1, 0, 2}) {
+            held.get(i).answer(ErrorCode.OK, "answer " + i);
+            assertThat(puts.get(i).get().message()).isEqualTo("answer " + i);
+        }
+
+        assertThat(client.isChanging()).isFalse();
+        assertThat(node.greetings()).isEqualTo(1);
+        assertThat(node.requests)
+                .extracting(r -> r.getSession().getSequence())
+                .containsExactly(1L, 2L, 3L);
+    }
+
+    @Test
+    void concurrentWritesKeepTheirSequencesAndAnswersAcrossReconnects() throws Exception {
+        AtomicInteger received = new AtomicInteger();
+        node.script((request, body, exchange) -> {
+            if (received.incrementAndGet() % 100 == 0) {
+                exchange.hangUp();
+            } else {
+                exchange.answer(Response.newBuilder(), body);
+            }
+        });
+        List<Future<Boolean>> writers = new ArrayList<>();
+        for (int i = 0; i < 8; i++) {
+            writers.add(start(() -> {
+                for (int write = 0; write < 100; write++) {
+                    ByteString value = ByteString.copyFromUtf8(UUID.randomUUID().toString());
+                    assertThat(client.put(KEY, value).body()).isEqualTo(value);
+                }
+                return true;
+            }));
+        }
+
+        for (Future<Boolean> writer : writers) {
+            assertThat(writer.get()).isTrue();
+        }
+        assertThat(node.requests.stream().map(r -> r.getSession().getSequence()).distinct())
+                .hasSize(800);
+    }
+
+    @Test
+    void interruptAffectsOnlyTheInterruptedThread() throws Exception {
+        List<Future<Outcome>> puts = List.of(heldPut(), heldPut(), heldPut());
+
+        // Thread 1 is waiting, and thread 0 is polling.
+        for (int i : new int[] {1, 0}) {
+            threads.get(i).interrupt();
+            assertThat(puts.get(i).get().message()).startsWith("interrupted after");
+        }
+        node.script((request, body, exchange) -> exchange.answer(ErrorCode.OK, ""));
+        held.get(2).answer(ErrorCode.OK, "");
+
+        assertThat(puts.get(2).get().ok()).isTrue();
+    }
+
+    @Test
+    void shortTimeoutExpiresWhileAnotherThreadPolls() {
+        Future<Outcome> slow = heldPut();
+
+        Outcome outcome = client.call(get().build(), ByteString.EMPTY, Duration.ofMillis(100));
+
+        assertThat(outcome.code()).isEqualTo(ErrorCode.UNREACHABLE);
+        assertThat(slow).isNotDone();
+    }
+
+    @Test
+    void closeReleasesAllWaitingThreads() throws Exception {
+        List<Future<Outcome>> puts = List.of(heldPut(), heldPut());
+
+        client.close();
+
+        for (Future<Outcome> put : puts) {
+            assertThat(put.get(10, TimeUnit.SECONDS).code()).isEqualTo(ErrorCode.UNKNOWN_OUTCOME);
+        }
+    }
+
+    @Test
+    void requestToAnIpAddressStartsNoThread() {
+        node.script((request, body, exchange) -> exchange.answer(ErrorCode.OK, ""));
+        AtomicInteger created = new AtomicInteger();
+        ThreadLocal<String> inherited = new InheritableThreadLocal<>() {
+            @Override
+            protected String childValue(String parent) {
+                created.incrementAndGet();
+                return parent;
+            }
+        };
+        inherited.set("counts the threads that this thread creates");
+
+        assertThat(client.put(KEY, KEY).ok()).isTrue();
+
+        inherited.remove();
+        assertThat(created).hasValue(0);
+    }
+
+    @Test
+    void driverReceivesAnswersUntilTheLastOne() {
+        assertThat(watch(TcpStream.FACTORY)).containsExactly("first", "second", "last");
+        assertThat(node.requests).hasSize(1);
+    }
+
+    @Test
+    void worksOverAWrappedStreamWithShortWrites() {
+        AtomicInteger written = new AtomicInteger();
+
+        List<String> answers = watch((endpoint, selector, attachment) -> new ByteByByte(
+                TcpStream.FACTORY.create(endpoint, selector, attachment), selector, written));
+
+        assertThat(answers).containsExactly("first", "second", "last");
+        assertThat(written).hasValueGreaterThan(node.requests.get(0).getSerializedSize());
+    }
+
+    /** Sends one request that the node answers four times. Returns the messages delivered. */
+    private List<String> watch(ByteStream.Factory streams) {
+        node.script((request, body, exchange) -> {
+            for (String message : List.of("first", "second", "last", "too late")) {
+                exchange.answer(ErrorCode.OK, message);
+            }
+        });
+        try (ClientEngine engine = new ClientEngine(options, null, new ClusterMemory(), streams)) {
+            long now = System.nanoTime();
+            Collecting driver = new Collecting(
+                    new RetryingRequest(
+                            engine.routes(), RetryPolicy.READ, null, now, TIMEOUT.toNanos()),
+                    new ArrayList<>());
+            engine.execute(
+                    engine.newPipeline(),
+                    new PendingCall(driver, get(), Frame.EMPTY, now + TIMEOUT.toNanos()));
+            return driver.messages();
+        }
+    }
+
+    private static Request.Builder get() {
+        return Request.newBuilder().setGet(Get.newBuilder().setKey(KEY));
+    }
+
+    /** Starts a put on a new thread, and waits until the node has received it. */
+    private Future<Outcome> heldPut() {
+        int before = held.size();
+        Future<Outcome> put = start(() -> client.put(KEY, KEY));
+        await().pollInterval(Duration.ofMillis(5)).until(() -> held.size() > before);
+        return put;
+    }
+
+    private <T> Future<T> start(Callable<T> work) {
+        FutureTask<T> task = new FutureTask<>(work);
+        Thread thread = new Thread(task);
+        threads.add(thread);
+        thread.start();
+        return task;
+    }
+
+    /** A driver that collects messages up to the message "last". */
+    private record Collecting(RequestDriver routing, List<String> messages)
+            implements RequestDriver {
+        @Override
+        public RequestStep next(long now) {
+            return routing.next(now);
+        }
+
+        @Override
+        public void sent(Endpoint to, long now) {
+            routing.sent(to, now);
+        }
+
+        @Override
+        public boolean isLastAnswer(Response response) {
+            return response.getMessage().equals("last");
+        }
+
+        @Override
+        public void answered(Endpoint from, Response response, byte[] body, long now) {
+            messages.add(response.getMessage());
+            if (isLastAnswer(response)) {
+                routing.answered(from, response, body, now);
+            }
+        }
+
+        @Override
+        public void lost(Endpoint from, boolean complete, String cause, long now) {
+            routing.lost(from, complete, cause, now);
+        }
+
+        @Override
+        public void interrupted() {
+            routing.interrupted();
+        }
+    }
+
+    /** A layer over TCP that writes one byte at a time. */
+    private record ByteByByte(ByteStream tcp, Selector selector, AtomicInteger written)
+            implements ByteStream {
+        @Override
+        public boolean connect() throws IOException {
+            return tcp.connect();
+        }
+
+        @Override
+        public int read(ByteBuffer to) throws IOException {
+            return tcp.read(to);
+        }
+
+        @Override
+        public int write(ByteBuffer from) throws IOException {
+            int count = tcp.write(from.slice(from.position(), 1));
+            from.position(from.position() + count);
+            written.addAndGet(count);
+            selector.wakeup();
+            return count;
+        }
+
+        @Override
+        public void close() throws IOException {
+            tcp.close();
+        }
+    }
+}
