@@ -1,7 +1,7 @@
 package io.raftd.client;
 
+import io.raftd.client.RoutingTable.LinkState;
 import io.raftd.client.RoutingTable.Peer;
-import io.raftd.client.RoutingTable.Way;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Response;
@@ -12,86 +12,86 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request to every node: at the endpoints given, and at the members that the nodes name. Each
- * is dialled at most once, all in parallel; one whose connection had been open before and ended
- * without an answer is dialled anew.
+ * Sends one request to every node, which means the configured endpoints and the members that they
+ * report. It connects to all nodes in parallel, and at most once to each. If a connection left from
+ * an earlier request closes without an answer, it reconnects once.
  */
 final class Broadcast implements RequestDriver {
-    private final RoutingTable route;
-    private final boolean all;
+    private final RoutingTable routes;
+    private final boolean anyCluster;
     private final long deadline;
-    private final Map<Endpoint, Visit> visits = new HashMap<>();
+    private final Map<Endpoint, Target> targets = new HashMap<>();
     private boolean interrupted;
     private List<NodeReply> replies = List.of();
 
-    /** What became of the request at one endpoint. */
-    private static final class Visit {
+    /** The state of the request at one endpoint. */
+    private static final class Target {
         boolean dialled;
         boolean sent;
         /** Another endpoint leads to the same node. */
-        boolean doubled;
+        boolean duplicate;
 
         @Nullable
         Outcome outcome;
 
-        boolean isOver() {
-            return doubled || outcome != null;
+        boolean isDone() {
+            return duplicate || outcome != null;
         }
     }
 
     /**
-     * Starts at {@code now}, for at most {@code timeout} ns.
+     * Creates a broadcast that starts at {@code now} and lasts at most {@code timeout} ns.
      *
-     * @param all whether nodes of another cluster are asked, too
+     * @param anyCluster whether to ask nodes of other clusters too
      */
-    Broadcast(RoutingTable route, boolean all, long now, long timeout) {
-        this.route = route;
-        this.all = all;
+    Broadcast(RoutingTable routes, boolean anyCluster, long now, long timeout) {
+        this.routes = routes;
+        this.anyCluster = anyCluster;
         this.deadline = now + timeout;
     }
 
     @Override
     public RequestStep next(long now) {
-        boolean over = true;
-        for (Peer peer : route.peers()) {
-            Visit visit = visit(peer.endpoint);
-            RequestStep step = visit.isOver() ? null : advance(peer, visit);
+        boolean done = true;
+        for (Peer peer : routes.peers()) {
+            Target target = target(peer.endpoint);
+            RequestStep step = target.isDone() ? null : advance(peer, target);
             if (step != null && !interrupted && now < deadline) {
                 return step;
             }
-            over &= visit.isOver();
+            done &= target.isDone();
         }
-        if (over || interrupted || now >= deadline) {
+        if (done || interrupted || now >= deadline) {
             replies = collectReplies();
             return new RequestStep.End();
         }
         return new RequestStep.Wait(deadline);
     }
 
-    private @Nullable RequestStep advance(Peer peer, Visit visit) {
-        if (!all && route.isForeign(peer) && !visit.sent) {
-            String cause = route.mismatch(peer.node, peer.cluster);
-            visit.outcome = failure(peer, ErrorCode.MISMATCH, cause);
+    private @Nullable RequestStep advance(Peer peer, Target target) {
+        if (!anyCluster && routes.isForeign(peer) && !target.sent) {
+            String cause = routes.mismatch(peer.node, peer.cluster);
+            target.outcome = failure(peer, ErrorCode.MISMATCH, cause);
             return null;
         }
-        if (peer.way == Way.OPEN && !visit.sent) {
-            visit.doubled = isAsked(peer);
-            return visit.doubled ? null : new RequestStep.Send(peer.endpoint);
+        if (peer.state == LinkState.OPEN && !target.sent) {
+            target.duplicate = isAsked(peer);
+            return target.duplicate ? null : new RequestStep.Send(peer.endpoint);
         }
-        if (peer.way == Way.CLOSED && !visit.dialled) {
-            visit.dialled = true;
+        if (peer.state == LinkState.CLOSED && !target.dialled) {
+            target.dialled = true;
             return new RequestStep.Dial(peer.endpoint);
         }
-        visit.dialled |= peer.way == Way.DIALING;
-        if (peer.way == Way.CLOSED) {
-            visit.outcome = failure(peer, peer.failure, peer.cause());
+        target.dialled |= peer.state == LinkState.DIALING;
+        if (peer.state == LinkState.CLOSED) {
+            target.outcome = failure(peer, peer.failure, peer.cause());
         }
         return null;
     }
 
     private boolean isAsked(Peer one) {
-        for (Peer peer : route.peers()) {
-            if (peer.leadsTo(one.node, one.disk) && visit(peer.endpoint).sent) {
+        for (Peer peer : routes.peers()) {
+            if (peer.leadsTo(one.node, one.disk) && target(peer.endpoint).sent) {
                 return true;
             }
         }
@@ -100,19 +100,19 @@ final class Broadcast implements RequestDriver {
 
     @Override
     public void sent(Endpoint to, long now) {
-        visit(to).sent = true;
+        target(to).sent = true;
     }
 
     @Override
     public void answered(Endpoint from, Response response, byte[] body, long now) {
         ErrorCode code = ErrorCode.of(response.getCode());
-        visit(from).outcome =
+        target(from).outcome =
                 Outcome.answered(code == null ? ErrorCode.FAILED : code, response, body);
     }
 
     @Override
     public void lost(Endpoint from, boolean complete, String cause, long now) {
-        visit(from).sent = false;
+        target(from).sent = false;
     }
 
     @Override
@@ -121,7 +121,7 @@ final class Broadcast implements RequestDriver {
     }
 
     /**
-     * One for each node or endpoint, in the order in which they became known; only behind
+     * Returns one reply per node or endpoint, in order of discovery. The list is empty until
      * {@link RequestStep.End}.
      */
     List<NodeReply> replies() {
@@ -130,12 +130,13 @@ final class Broadcast implements RequestDriver {
 
     private List<NodeReply> collectReplies() {
         List<NodeReply> collected = new ArrayList<>();
-        for (Peer peer : route.peers()) {
-            Visit visit = visit(peer.endpoint);
-            if (!visit.doubled) {
-                Outcome outcome = visit.outcome;
+        for (Peer peer : routes.peers()) {
+            Target target = target(peer.endpoint);
+            if (!target.duplicate) {
+                Outcome outcome = target.outcome;
                 if (outcome == null) {
-                    String cause = peer.way == Way.OPEN ? "no answer in time" : peer.cause();
+                    String cause =
+                            peer.state == LinkState.OPEN ? "no answer in time" : peer.cause();
                     outcome = failure(peer, ErrorCode.UNREACHABLE, cause);
                 }
                 collected.add(new NodeReply(peer.endpoint, peer.node, outcome));
@@ -148,12 +149,12 @@ final class Broadcast implements RequestDriver {
         return Outcome.of(code, cause, List.of(new EndpointCause(peer.endpoint, cause)));
     }
 
-    private Visit visit(Endpoint endpoint) {
-        Visit visit = visits.get(endpoint);
-        if (visit == null) {
-            visit = new Visit();
-            visits.put(endpoint, visit);
+    private Target target(Endpoint endpoint) {
+        Target target = targets.get(endpoint);
+        if (target == null) {
+            target = new Target();
+            targets.put(endpoint, target);
         }
-        return visit;
+        return target;
     }
 }

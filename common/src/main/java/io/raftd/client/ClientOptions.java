@@ -1,17 +1,16 @@
 package io.raftd.client;
 
 import io.raftd.protocol.Endpoint;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How to reach a cluster.
+ * The endpoints and timeouts with which a client connects to a cluster.
  *
- * @param endpoints of some of its nodes, at least one
- * @param timeout for one request in all, its retries included
- * @param dialTimeout for one connection until the node has welcomed it
+ * @param endpoints the addresses of one or more nodes
+ * @param timeout the total time allowed for one request, including retries
+ * @param dialTimeout the time allowed for connecting to a node, including the handshake
  */
 public record ClientOptions(List<Endpoint> endpoints, Duration timeout, Duration dialTimeout) {
     public ClientOptions {
@@ -29,8 +28,8 @@ public record ClientOptions(List<Endpoint> endpoints, Duration timeout, Duration
     }
 
     /**
-     * For how many ms a node may keep a request of which so many ns are left: a tenth less, so that
-     * its answer arrives; >= 1.
+     * Converts a request's remaining time in ns to the timeout in ms that the node is given. The
+     * result is 10% shorter, so that the node's answer arrives in time, and is at least 1.
      */
     static int timeoutAtNode(long left) {
         long ms = TimeUnit.NANOSECONDS.toMillis(left);

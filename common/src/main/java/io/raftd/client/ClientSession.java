@@ -1,7 +1,6 @@
 package io.raftd.client;
 
 import io.raftd.protocol.wire.Session;
-
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,21 +9,22 @@ import java.security.SecureRandom;
 import java.util.BitSet;
 
 /**
- * The sequence numbers of one session: from 1, one a write, kept until the write is over. 1 <=
- * firstIncomplete <= next, and the writes under way lie between them.
+ * Assigns sequence numbers to the writes of one session, so that the cluster can detect retries.
+ * Numbers start at 1. Every pending write has a number from {@code firstIncomplete} up to, but
+ * excluding, {@code next}.
  */
 final class ClientSession {
-    /** A write may be under way only while its sequence < firstIncomplete + {@value}. */
+    /** A pending write's sequence must be less than {@code firstIncomplete} plus this window. */
     static final int WINDOW = 1024;
 
     private final long high;
     private final long low;
     private final long clusterTimeMs;
-    private final BitSet over = new BitSet(WINDOW);
+    private final BitSet completed = new BitSet(WINDOW);
     private long firstIncomplete = 1;
     private long next = 1;
 
-    /** A session with this 128-bit id, made at this cluster time as a node told it, in ms. */
+    /** Creates a session from its 128-bit id and the latest cluster time that a node reported. */
     ClientSession(long high, long low, long clusterTimeMs) {
         this.high = high;
         this.low = low;
@@ -32,8 +32,8 @@ final class ClientSession {
     }
 
     /**
-     * A session with a random id. Takes it straight from the system, for SecureRandom costs a
-     * command 25 ms to start.
+     * Creates a session with a random id. Reads /dev/urandom directly, because SecureRandom adds 25
+     * ms to the start of a command.
      */
     static ClientSession random(long clusterTimeMs) {
         byte[] id = new byte[16];
@@ -52,12 +52,12 @@ final class ClientSession {
         }
     }
 
-    /** Whether the window has room for another write. */
+    /** Returns whether the window has room for another write. */
     boolean hasRoom() {
         return next - firstIncomplete < WINDOW;
     }
 
-    /** The sequence of a new write. */
+    /** Returns the sequence for a new write. */
     long begin() {
         if (!hasRoom()) {
             throw new IllegalStateException(
@@ -66,23 +66,20 @@ final class ClientSession {
         return next++;
     }
 
-    /**
-     * The write with this sequence is over: whatever became of it, nobody asks for its answer
-     * again.
-     */
+    /** Marks a write as complete. The client will not retry it, whatever its outcome was. */
     void end(long sequence) {
         if (sequence < firstIncomplete || sequence >= next) {
             throw new IllegalStateException("sequence " + sequence + " is not within "
                     + firstIncomplete + " to " + (next - 1));
         }
-        over.set((int) (sequence % WINDOW));
-        while (firstIncomplete < next && over.get((int) (firstIncomplete % WINDOW))) {
-            over.clear((int) (firstIncomplete % WINDOW));
+        completed.set((int) (sequence % WINDOW));
+        while (firstIncomplete < next && completed.get((int) (firstIncomplete % WINDOW))) {
+            completed.clear((int) (firstIncomplete % WINDOW));
             firstIncomplete++;
         }
     }
 
-    /** What a request carries. */
+    /** Returns the session header for the write with this sequence. */
     Session stamp(long sequence) {
         return Session.newBuilder()
                 .setHigh(high)

@@ -12,26 +12,26 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which cluster a client talks to when its endpoints may lead to several: the one that it was told;
- * otherwise the one whose members explain every endpoint that answered. Once a request has been
- * sent, the choice is final. Pure.
+ * Chooses one cluster when a client's endpoints lead to several. A cluster that the user specified
+ * always wins. Otherwise the choice is the cluster whose members account for every endpoint that
+ * answered. The choice is final once a request has been sent. This class does no I/O.
  */
 final class ClusterChoice {
     private final Set<Endpoint> given;
-    /** The last welcome at each endpoint, in the order in which they answered. */
+    /** The latest WELCOME from each endpoint, ordered by the endpoint's first answer. */
     private final Map<Endpoint, Welcome> answers = new LinkedHashMap<>();
 
     private ByteString chosen;
     private boolean isFinal;
 
-    /** {@code told} is empty when any cluster will do. */
-    ClusterChoice(List<Endpoint> given, ByteString told) {
+    /** Creates a choice. An empty {@code required} allows any cluster. */
+    ClusterChoice(List<Endpoint> given, ByteString required) {
         this.given = new LinkedHashSet<>(given);
-        this.chosen = told;
-        this.isFinal = !told.isEmpty();
+        this.chosen = required;
+        this.isFinal = !required.isEmpty();
     }
 
-    /** The cluster to talk to, as far as is known; empty while no node named one. */
+    /** Returns the id of the current choice, which is empty until a node reports a cluster. */
     ByteString chosen() {
         return chosen;
     }
@@ -40,17 +40,17 @@ final class ClusterChoice {
         return isFinal;
     }
 
-    /** From now on no other cluster will do. */
+    /** Makes the current choice final, if there is one. */
     void settle() {
         isFinal = !chosen.isEmpty();
     }
 
-    /** Whether a node that says so belongs to another cluster than the chosen one. */
+    /** Returns whether this id and the chosen id are both known and differ. */
     boolean isForeign(ByteString cluster) {
         return !cluster.isEmpty() && !chosen.isEmpty() && !cluster.equals(chosen);
     }
 
-    /** A node has said which cluster it belongs to, and who else does. */
+    /** Records a node's cluster and members, and revises the choice unless it is final. */
     void answered(Endpoint at, Welcome welcome) {
         answers.put(at, welcome);
         if (!isFinal) {
@@ -61,14 +61,14 @@ final class ClusterChoice {
         }
     }
 
-    /** The welcomes of the chosen cluster's nodes. */
+    /** Returns the WELCOMEs from nodes of the chosen cluster. */
     List<Welcome> own() {
         return answers.values().stream()
                 .filter(welcome -> welcome.getCluster().equals(chosen))
                 .toList();
     }
 
-    /** Whether nothing tells which of several clusters is meant. */
+    /** Returns whether several clusters answered and there is no single best fit. */
     boolean isAmbiguous() {
         if (isFinal || answers.size() < 2) {
             return false;
@@ -77,7 +77,10 @@ final class ClusterChoice {
         return clusters.size() > 1 && fitting(clusters).size() != 1;
     }
 
-    /** Whether the endpoint was given and is no address of a member, so that it is worth asking. */
+    /**
+     * Returns whether a configured endpoint has not answered yet and is not a known member. Its
+     * answer could change the choice.
+     */
     boolean isUnexplained(Endpoint endpoint) {
         return given.contains(endpoint)
                 && !answers.containsKey(endpoint)
@@ -104,7 +107,10 @@ final class ClusterChoice {
         return fitting;
     }
 
-    /** Whether each endpoint given that answered is one of the cluster's, or should be. */
+    /**
+     * Returns whether every configured endpoint that answered belongs to this cluster, belongs to
+     * no cluster, or has a member's address.
+     */
     private boolean explainsAll(ByteString cluster) {
         for (Endpoint endpoint : given) {
             Welcome there = answers.get(endpoint);
@@ -132,7 +138,7 @@ final class ClusterChoice {
         return false;
     }
 
-    /** Each cluster with the nodes that answered for it, for people. */
+    /** Lists each cluster and its responding nodes for an error message. */
     String describe() {
         StringBuilder text = new StringBuilder();
         for (ByteString cluster : clusters()) {
@@ -150,7 +156,7 @@ final class ClusterChoice {
         return text.toString();
     }
 
-    /** A cluster's id as people write it. */
+    /** Formats a cluster id for a message. */
     static String name(ByteString cluster) {
         return cluster.size() == Uuids.BYTES
                 ? Uuids.uuid(cluster).toString()

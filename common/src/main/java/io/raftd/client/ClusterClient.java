@@ -18,26 +18,28 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster as a client sees it: one request at a time, blocking, from one thread. Learns the
- * members from any node, follows the leader, and tries again within the timeout where that is safe.
- * Connections stay open between requests. Never throws for what a cluster or a network can do: see
- * {@link Outcome}.
+ * A blocking client of a raftd cluster. It learns the members from any node, follows the leader,
+ * and retries within the timeout when that is safe. Connections stay open between requests. Cluster
+ * and network failures are returned as an {@link Outcome} and never thrown.
+ *
+ * <p>This class is thread-safe. The requests of several threads are in flight together and share
+ * the connections.
  */
 public final class ClusterClient implements Closeable {
     private final ClientOptions options;
     private final ClientEngine engine;
     private final RequestPipeline pipeline;
 
-    /** Dials nobody before the first request. */
+    /** Creates a client. The first request opens the connections. */
     public ClusterClient(ClientOptions options) {
         this(options, null, new ClusterMemory());
     }
 
     /**
-     * As above, to one cluster only.
+     * Creates a client that is restricted to one cluster.
      *
-     * @param only that cluster; null: the one that the endpoints lead to
-     * @param memory of the program's clients of the same cluster before this one
+     * @param only the required cluster, or null for the cluster that the endpoints lead to
+     * @param memory the cluster id and members that earlier clients of this program have learned
      */
     public ClusterClient(ClientOptions options, @Nullable UUID only, ClusterMemory memory) {
         this.options = options;
@@ -45,15 +47,12 @@ public final class ClusterClient implements Closeable {
         pipeline = engine.newPipeline();
     }
 
-    /**
-     * The cluster that requests go to; null while none is known, or while nothing tells which of
-     * several is meant.
-     */
+    /** Returns the cluster that requests go to, or null if it is unknown or ambiguous. */
     public @Nullable UUID cluster() {
         return engine.cluster();
     }
 
-    /** Whether a request that changes something was sent and has no outcome yet; for any thread. */
+    /** Returns whether a request that changes the cluster has been sent and has no outcome yet. */
     public boolean isChanging() {
         return engine.isChanging(pipeline);
     }
@@ -64,8 +63,8 @@ public final class ClusterClient implements Closeable {
     }
 
     /**
-     * The key's value as the body, and {@code got}; NOT_FOUND when absent. Linearizable unless
-     * {@code stale}.
+     * Reads a key, linearizably unless {@code stale} is set. The body is the value, and the
+     * response holds {@code got}. A missing key gives NOT_FOUND.
      */
     public Outcome get(ByteString key, boolean stale) {
         Get get = Get.newBuilder().setKey(key).setStale(stale).build();
@@ -79,72 +78,71 @@ public final class ClusterClient implements Closeable {
     }
 
     /**
-     * Sets a new value if the key is as expected, else COMPARE_FAILED. The response holds
-     * {@code written}.
+     * Sets a new value if the key is as expected, and otherwise returns COMPARE_FAILED. The
+     * response holds {@code written}.
      */
     public Outcome compareAndSet(CompareAndSet expected, ByteString value) {
         return call(Request.newBuilder().setCompareAndSet(expected).build(), value);
     }
 
-    /** Adds to the number that the value is. The response holds {@code written} with the sum. */
+    /** Increments an integer value. The response holds {@code written} with the new value. */
     public Outcome increment(ByteString key, long by) {
         Increment increment = Increment.newBuilder().setKey(key).setBy(by).build();
         return call(Request.newBuilder().setIncrement(increment).build(), ByteString.EMPTY);
     }
 
-    /** One page; go on after its last key while {@code page.more}. */
+    /** Reads one page of keys. If {@code page.more} is set, continue after the page's last key. */
     public Outcome scan(Scan scan) {
         return call(Request.newBuilder().setScan(scan).build(), ByteString.EMPTY);
     }
 
-    /** OK when a linearizable read would be. */
+    /** Returns OK if the cluster can serve a linearizable read. */
     public Outcome barrier() {
         Request barrier =
                 Request.newBuilder().setBarrier(Barrier.getDefaultInstance()).build();
         return call(barrier, ByteString.EMPTY);
     }
 
-    /** Hands leadership to the node with this id, or, when empty, to the best follower. */
+    /** Transfers leadership to the node with this id. An empty id selects the best follower. */
     public Outcome transfer(String target) {
         Transfer transfer = Transfer.newBuilder().setTarget(target).build();
         return call(Request.newBuilder().setTransfer(transfer).build(), ByteString.EMPTY);
     }
 
     /**
-     * Changes who takes part, at the leader. The response holds {@code members_changed}; what is
-     * {@code unchanged} there may have been done by an attempt whose answer was lost.
+     * Changes the membership. The response holds {@code members_changed}. It may report
+     * {@code unchanged} if an earlier attempt made the change and its answer was lost.
      */
     public Outcome changeMembers(ChangeMembers change) {
         return call(Request.newBuilder().setChangeMembers(change).build(), ByteString.EMPTY);
     }
 
-    /** Sends a request, without session and timeout, to whoever can serve it. */
+    /**
+     * Sends a request to a node that can serve it. The client fills in the session and the timeout.
+     */
     public Outcome call(Request request, ByteString body) {
         return call(request, body, options.timeout());
     }
 
-    /** As {@link #call(Request, ByteString)}, within another timeout than the client's own. */
+    /** Works like {@link #call(Request, ByteString)} with the given timeout. */
     public Outcome call(Request request, ByteString body, Duration timeout) {
         return attempt(request, body, null, timeout);
     }
 
     /**
-     * Sends a request that changes nothing to one node, named by its id or address; NOT_FOUND when
-     * there is no such node.
+     * Sends a read-only request to the node with this id or address. Returns NOT_FOUND if there is
+     * no such node.
      */
     public Outcome ask(String node, Request request) {
         return ask(node, request, options.timeout());
     }
 
-    /** As {@link #ask(String, Request)}, within another timeout than the client's own. */
+    /** Works like {@link #ask(String, Request)} with the given timeout. */
     public Outcome ask(String node, Request request, Duration timeout) {
         return attempt(request, ByteString.EMPTY, node, timeout);
     }
 
-    /**
-     * Sends a write to one node alone, whether or not it leads, as a client that reaches no other
-     * would.
-     */
+    /** Sends a write to the given node only, even if that node is not the leader. */
     public Outcome writeAt(String node, Request request, ByteString body, Duration timeout) {
         return attempt(request, body, node, timeout);
     }
@@ -152,27 +150,27 @@ public final class ClusterClient implements Closeable {
     private Outcome attempt(
             Request request, ByteString body, @Nullable String node, Duration timeout) {
         long now = System.nanoTime();
-        RetryingRequest attempts = new RetryingRequest(
+        RetryingRequest retrying = new RetryingRequest(
                 engine.routes(), RetryPolicy.of(request.getOpCase()), node, now, timeout.toNanos());
-        execute(attempts, request, body, now + timeout.toNanos());
-        return attempts.outcome();
+        execute(retrying, request, body, now + timeout.toNanos());
+        return retrying.outcome();
     }
 
     /**
-     * Sends a request that changes nothing to every node at once: the endpoints given, and all
-     * members. Nodes of another cluster than the client's are asked for their status only.
+     * Sends a read-only request to all endpoints and members in parallel. Nodes of another cluster
+     * receive only status requests.
      */
     public List<NodeReply> askAll(Request request) {
         return askAll(request, options.timeout());
     }
 
-    /** As {@link #askAll(Request)}, within another timeout than the client's own. */
+    /** Works like {@link #askAll(Request)} with the given timeout. */
     public List<NodeReply> askAll(Request request, Duration timeout) {
         long now = System.nanoTime();
-        Broadcast survey =
+        Broadcast broadcast =
                 new Broadcast(engine.routes(), request.hasStatus(), now, timeout.toNanos());
-        execute(survey, request, ByteString.EMPTY, now + timeout.toNanos());
-        return survey.replies();
+        execute(broadcast, request, ByteString.EMPTY, now + timeout.toNanos());
+        return broadcast.replies();
     }
 
     private void execute(RequestDriver driver, Request request, ByteString body, long deadline) {

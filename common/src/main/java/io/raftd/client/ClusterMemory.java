@@ -5,9 +5,9 @@ import io.raftd.protocol.Endpoint;
 import java.util.List;
 
 /**
- * What the clients of one program remember of their cluster. The next one finds it even when none
- * of the endpoints that were given is a member any more, and never talks to another cluster. For
- * any thread.
+ * Remembers a cluster's id and members across the clients of one program. A later client can then
+ * find the cluster even if none of the configured endpoints is still a member. That client also
+ * refuses to use any other cluster. This class is thread-safe.
  */
 public final class ClusterMemory {
     private ByteString cluster = ByteString.EMPTY;

@@ -2,5 +2,5 @@ package io.raftd.client;
 
 import io.raftd.protocol.Endpoint;
 
-/** Why an endpoint did not serve a request, in a few words. */
+/** An endpoint and a short explanation of why it did not serve a request. */
 public record EndpointCause(Endpoint endpoint, String cause) {}

@@ -14,38 +14,41 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Many requests at once over some connections, for measuring. Passive and of one thread: whoever
- * drives it calls {@link #turn} in a loop, and completions run within. What a turn's completions
- * ask for goes out together at its end, one write a connection. Requests that were not accepted, or
- * whose connection ended, are sent again until the timeout, as {@link ClusterClient} does;
- * connections follow the leader.
+ * A client for benchmarks that keeps many requests in flight over a fixed number of connections. It
+ * retries refused and lost requests until their timeout.
+ *
+ * <p>One thread must own the client and call {@link #turn} in a loop. Completions run inside that
+ * call. The requests that they submit are sent at the end of the turn, with one write per
+ * connection.
  */
 public final class LoadClient implements Closeable {
     private final List<PinnedConnection> pinned = new ArrayList<>();
     private final ClientEngine engine;
 
-    /** Which nodes the connections lead to. */
+    /** Selects the nodes to connect to. */
     public enum Aim {
-        /** All to the leader. */
+        /** All connections follow the leader. */
         LEADER,
-        /** To each node in turn. */
+        /** The connections are spread evenly over the nodes. */
         SPREAD,
-        /** To each node in turn; what a node refuses is over, and not asked again. */
+        /**
+         * The connections are spread evenly over the nodes, and refused requests are not retried.
+         */
         EACH
     }
 
-    /** Where the end of a request is told, once. */
+    /** A callback that runs once when a request finishes. */
     public interface Completion {
-        /** The code, and the node's answer, empty when there is none to rely on. */
+        /** Receives the result. The response is empty if there is no reliable answer. */
         void done(ErrorCode code, Response response, byte[] body);
     }
 
-    /** Starts to dial; requests may be issued at once. */
+    /** Creates a client that connects on its first turn. Requests may be submitted immediately. */
     public LoadClient(ClientOptions options, int connections, Aim aim) {
         this(options, null, connections, aim);
     }
 
-    /** As above, to that cluster only; null: to the one that the endpoints lead to. */
+    /** Creates a client for the given cluster, or for the endpoints' cluster if that is null. */
     public LoadClient(ClientOptions options, @Nullable UUID cluster, int connections, Aim aim) {
         engine = new ClientEngine(options, cluster, new ClusterMemory(), TcpStream.FACTORY);
         long timeout = options.timeout().toNanos();
@@ -54,13 +57,13 @@ public final class LoadClient implements Closeable {
         }
     }
 
-    /** Sets a key's value, over one of the connections, numbered from 0. */
+    /** Sets a key's value over the given connection. Connections are numbered from 0. */
     public void put(int connection, ByteString key, byte[] value, Completion completion) {
         Put put = Put.newBuilder().setKey(key).build();
         pinned.get(connection).submit(Request.newBuilder().setPut(put), value, completion, now());
     }
 
-    /** Reads a key's value, over one of the connections; linearizable unless {@code stale}. */
+    /** Reads a key over the given connection, linearizably unless {@code stale} is set. */
     public void get(int connection, ByteString key, boolean stale, Completion completion) {
         Get get = Get.newBuilder().setKey(key).setStale(stale).build();
         pinned.get(connection)
@@ -68,19 +71,19 @@ public final class LoadClient implements Closeable {
     }
 
     /**
-     * By System.nanoTime: when the answers that are being completed came in, or when the last turn
-     * ended. One reading of the clock serves all that come in together.
+     * Returns a cached System.nanoTime value. Inside a completion it is the arrival time of the
+     * current batch of answers. Otherwise it is the end of the last turn.
      */
     public long now() {
         return engine.now();
     }
 
-    /** Ends the wait of the turn under way, or of the next one; for any thread. */
+    /** Makes the current or the next turn return without waiting. Any thread may call this. */
     public void wake() {
         engine.wake();
     }
 
-    /** Requests whose end has not been told. */
+    /** Returns the number of requests whose completion has not run yet. */
     public int inFlight() {
         int sum = 0;
         for (PinnedConnection each : pinned) {
@@ -90,8 +93,8 @@ public final class LoadClient implements Closeable {
     }
 
     /**
-     * Sends, waits for answers, but not beyond a time of System.nanoTime, and completes what they
-     * end.
+     * Sends queued requests, waits for answers, and runs completions. Waits at most until the given
+     * System.nanoTime value.
      */
     public void turn(long until) {
         long now = System.nanoTime();
@@ -102,7 +105,7 @@ public final class LoadClient implements Closeable {
         engine.turn(wakeAt);
     }
 
-    /** Ends all connections; what is in flight then is never told. */
+    /** Closes all connections. The completions of pending requests never run. */
     @Override
     public void close() {
         engine.close();

@@ -6,6 +6,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.FrameLimits;
+import io.raftd.protocol.FramePrefix;
 import io.raftd.protocol.wire.Refused;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Welcome;
@@ -81,12 +82,13 @@ final class NodeConnection {
 
     /** Queues a frame for the next flush. Returns the stream offset at which the frame ends. */
     long send(FrameKind kind, long id, MessageLite header, byte[] body) {
-        byte[] frame = Frame.encode(kind, id, header, body);
-        if (out.remaining() < frame.length) {
-            int needed = Math.addExact(out.position(), frame.length);
+        FramePrefix prefix = new FramePrefix(kind, header.getSerializedSize(), body.length, id);
+        int needed = Math.addExact(out.position(), FramePrefix.BYTES + prefix.rest());
+        if (needed > out.capacity()) {
             out = ByteBuffer.allocate(Math.max(needed, out.capacity() * 2)).put(out.flip());
         }
-        return written + out.put(frame).position();
+        prefix.write(out);
+        return written + out.put(header.toByteArray()).put(body).position();
     }
 
     /** Continues connecting if necessary, and writes as many queued bytes as the stream accepts. */

@@ -3,10 +3,10 @@ package io.raftd.client;
 import io.raftd.protocol.Endpoint;
 
 /**
- * What one node said when all were asked.
+ * One node's reply to a request that was sent to all nodes.
  *
- * @param node its id; empty when nobody has told it
- * @param outcome its answer, or UNREACHABLE or the code of its refusal, with the cause as the
- *     message
+ * @param node the node's id, empty if unknown
+ * @param outcome the node's answer. If the connection failed, the code is UNREACHABLE or the node's
+ *     refusal code, and the message gives the cause.
  */
 public record NodeReply(Endpoint endpoint, String node, Outcome outcome) {}

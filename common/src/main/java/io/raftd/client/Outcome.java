@@ -7,12 +7,12 @@ import io.raftd.protocol.wire.Response;
 import java.util.List;
 
 /**
- * How a request ended.
+ * The result of a client request.
  *
- * @param message for people; empty when it went well
- * @param response the node's, empty when there is none to rely on
- * @param body the response's
- * @param causes why endpoints did not serve it; empty when one did
+ * @param message a human-readable explanation, empty on success
+ * @param response the node's response, empty if there is no reliable response
+ * @param body the body of the response
+ * @param causes the reason why each endpoint failed, empty if a node served the request
  */
 public record Outcome(
         ErrorCode code,
@@ -20,7 +20,7 @@ public record Outcome(
         Response response,
         ByteString body,
         List<EndpointCause> causes) {
-    /** Whether it did what was asked. */
+    /** Returns whether the request succeeded. */
     public boolean ok() {
         return code == ErrorCode.OK;
     }

@@ -18,8 +18,8 @@ final class PendingCall {
     /** The attempts that await an answer. There is at most one per connection. */
     final List<Attempt> attempts = new ArrayList<>(1);
 
-    /** The frame id, which all attempts share. */
-    long id;
+    /** The frame id, which all attempts share. It is boxed once, for use as a map key. */
+    Long id = 0L;
 
     /** A write gets its session and sequence when it is first sent, and keeps them for retries. */
     @Nullable

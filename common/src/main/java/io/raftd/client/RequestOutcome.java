@@ -4,21 +4,22 @@ import io.raftd.protocol.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of what became of one request, over all attempts at it. An attempt that is answered
- * is over. One that was lost after it was sent, or whose node could not tell, leaves the request in
- * doubt until an answer comes from the log itself: for the log holds a write once, whichever
- * attempt it came by. An idempotent request needs success for that: who is told that it is refused
- * does not know what an earlier attempt did. A request that ends in doubt, or with an attempt
- * unanswered, has an unknown outcome, whatever its last answer said.
+ * Combines the results of all attempts at one request, and decides whether to retry.
+ *
+ * <p>A change is in doubt if an attempt is unanswered, was lost after it was sent, or was answered
+ * with UNKNOWN_OUTCOME. Only a result from the replicated log removes the doubt, because the log
+ * applies a write once, whichever attempt delivered it. For an idempotent request only success
+ * removes the doubt, because a refusal says nothing about earlier attempts. A request that finishes
+ * in doubt has an unknown outcome, regardless of its last answer.
  */
 final class RequestOutcome {
-    /** What an answer means for the request. */
+    /** The consequence of an attempt for its request. */
     enum Verdict {
-        /** The request is over. */
+        /** The request is finished. */
         FINAL,
-        /** This node did not accept it; another, or this one later, may. */
+        /** The request may be retried, at another node or later. */
         AGAIN,
-        /** The session is gone, and nothing has been accepted under it. */
+        /** The session has expired, and the request has not taken effect. */
         EXPIRED
     }
 
@@ -33,13 +34,15 @@ final class RequestOutcome {
         this.policy = policy;
     }
 
-    /** An attempt is under way. */
+    /** Records a new attempt. */
     void sent() {
         unanswered++;
     }
 
     /**
-     * An attempt will not be answered; {@code complete} when the node may have received all of it.
+     * Records that an attempt will not be answered.
+     *
+     * @param complete whether the node may have received the whole request
      */
     Verdict lost(boolean complete, String cause) {
         unanswered--;
@@ -50,9 +53,7 @@ final class RequestOutcome {
         return Verdict.AGAIN;
     }
 
-    /**
-     * An attempt was answered; {@code known} is null for a code that only a newer version knows.
-     */
+    /** Records an answer. The code {@code known} is null if this version does not recognize it. */
     Verdict answered(@Nullable ErrorCode known, String text) {
         unanswered--;
         if (known == null) {
@@ -79,7 +80,7 @@ final class RequestOutcome {
         };
     }
 
-    /** It ends, by an answer or for a reason of the client's own. */
+    /** Finishes the request with a code from a node or from the client itself. */
     Verdict end(ErrorCode known, String text) {
         code = known;
         message = text;
@@ -95,18 +96,19 @@ final class RequestOutcome {
         return policy != RetryPolicy.READ && !logged && (doubt != null || unanswered > 0);
     }
 
-    /** Whether nodes have answered, and no attempt can have been accepted. */
+    /** Returns whether nodes have answered and no attempt can have been accepted. */
     boolean isRefused() {
         return code != ErrorCode.UNREACHABLE && doubt == null && unanswered == 0;
     }
 
-    /** How the request ends, if it ends now; UNREACHABLE while no node has answered. */
+    /** Returns the code to report if the request finishes now. The initial code is UNREACHABLE. */
     ErrorCode code() {
         return isInDoubt() ? ErrorCode.UNKNOWN_OUTCOME : code;
     }
 
     /**
-     * What the last answer said, or why the outcome is unknown; empty while no node has answered.
+     * Returns the last answer's message, or the reason why the outcome is unknown. The initial
+     * message is empty.
      */
     String message() {
         if (!isInDoubt()) {

@@ -31,7 +31,7 @@ final class RequestPipeline {
     static final long TICK = TimeUnit.MILLISECONDS.toNanos(20);
 
     /** A connection counts as dead after it has been silent for this long, in ns. */
-    private static final long SILENCE = 2 * RetryingRequest.PATIENCE;
+    private static final long SILENCE = 2 * RetryingRequest.HEDGE_DELAY;
 
     private final ClientEngine engine;
     private final RoutingTable routes;

@@ -2,20 +2,20 @@ package io.raftd.client;
 
 import io.raftd.protocol.Endpoint;
 
-/** What a {@link RequestDriver} wants done next. */
+/** The next action that a {@link RequestDriver} wants the client to take for a request. */
 sealed interface RequestStep {
-    /** Open a connection; the route hears how that went. */
+    /** Open a connection. The result is recorded in the routing table. */
     record Dial(Endpoint to) implements RequestStep {}
 
     /** Send the request over the open connection. */
     record Send(Endpoint to) implements RequestStep {}
 
-    /** Go on with a new session, for the node has forgotten this one. */
+    /** Start a new session, because the current session has expired. */
     record Renew() implements RequestStep {}
 
-    /** Nothing to do before this time in ns, unless something happens. */
+    /** Wait for an event, or until this time in ns. */
     record Wait(long until) implements RequestStep {}
 
-    /** It is over. */
+    /** Finish the request. */
     record End() implements RequestStep {}
 }

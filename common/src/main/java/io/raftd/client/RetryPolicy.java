@@ -2,27 +2,26 @@ package io.raftd.client;
 
 import io.raftd.protocol.wire.Request;
 
-/** What repeating a request means. */
+/** Classifies client requests by where they are sent and whether they are safe to retry. */
 enum RetryPolicy {
     /**
-     * Changes nothing of what the cluster agrees on: any node, or the one that is named, as often
-     * as it takes.
+     * The request does not change replicated state. It may go to any node and is always safe to
+     * retry.
      */
     READ,
-    /** Takes effect at most once, by its session and sequence: the leader, as often as it takes. */
+    /** The request goes to the leader. Its session and sequence make it safe to retry. */
     WRITE,
     /**
-     * Brings about a state, and changes nothing where that is there already: the leader, as often
-     * as it takes. Nothing but success settles what became of an earlier attempt.
+     * The request goes to the leader and is safe to retry, because repeating it changes nothing.
+     * Only success resolves the outcome of an earlier attempt.
      */
     IDEMPOTENT,
     /**
-     * Changes something each time it is accepted: the leader, until one attempt may have been
-     * accepted.
+     * The request goes to the leader and takes effect each time it is accepted. Retries stop once
+     * an attempt may have been accepted.
      */
     ONCE;
 
-    /** The policy of a request. */
     static RetryPolicy of(Request.OpCase op) {
         return switch (op) {
             case PUT, DELETE, COMPARE_AND_SET, INCREMENT, RESTORE -> WRITE;

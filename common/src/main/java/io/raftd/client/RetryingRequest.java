@@ -1,7 +1,7 @@
 package io.raftd.client;
 
+import io.raftd.client.RoutingTable.LinkState;
 import io.raftd.client.RoutingTable.Peer;
-import io.raftd.client.RoutingTable.Way;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Response;
@@ -13,77 +13,75 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request, sent to whoever can serve it until somebody has, or the time is up. All closed ways
- * are dialled at once while no good one is open. A node that did not accept the request is left
- * alone for a growing while; one that does not answer is waited for, and others are tried
- * meanwhile, where the policy lets them.
+ * Retries one request across the nodes of a cluster until a node serves it or it times out.
+ *
+ * <p>If no suitable connection is open, the request connects to all nodes in parallel. It backs off
+ * from a node that refuses it. If a node is slow, the request keeps waiting and also tries other
+ * nodes, provided that its {@link RetryPolicy} allows this. Times are in ns.
  */
 final class RetryingRequest implements RequestDriver {
-    /** A node that has not answered for so long, in ns, may be dead: others are tried too. */
-    static final long PATIENCE = TimeUnit.SECONDS.toNanos(1);
+    /** The time without an answer after which other nodes are tried too. */
+    static final long HEDGE_DELAY = TimeUnit.SECONDS.toNanos(1);
+
+    /** The time that a change waits for a connection to the leader before it tries other nodes. */
+    static final long LEADER_WAIT = TimeUnit.MILLISECONDS.toNanos(250);
 
     /**
-     * While the leader is being dialled for less than this, in ns, no other node is asked what only
-     * the leader can do.
+     * A refused write is not retried this close to its deadline, because an unanswered retry would
+     * turn a definite failure into an unknown outcome. The margin is at most a quarter of the
+     * timeout.
      */
-    static final long GRACE = TimeUnit.MILLISECONDS.toNanos(250);
-
-    /**
-     * A write that every node asked has refused is not sent again in this last stretch before its
-     * deadline, in ns, and of a short timeout in its last quarter: cut off on its way, it would
-     * have an unknown outcome in place of a definite one.
-     */
-    static final long LAST_CALL = TimeUnit.MILLISECONDS.toNanos(250);
+    static final long RETRY_MARGIN = TimeUnit.MILLISECONDS.toNanos(250);
 
     private static final long MILLISECOND = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
-    private final RoutingTable route;
+    private final RoutingTable routes;
     private final RetryPolicy policy;
     private final @Nullable String target;
     private final long start;
     private final long deadline;
-    private final RequestOutcome fate;
-    private final Map<Endpoint, Asked> asked = new HashMap<>();
+    private final RequestOutcome result;
+    private final Map<Endpoint, PeerState> asked = new HashMap<>();
     private long lastSent;
     private boolean expired;
     private boolean renewed;
     private @Nullable Outcome outcome;
 
-    /** What became of this request at one peer. */
-    private static final class Asked {
+    /** The state of this request at one peer. */
+    private static final class PeerState {
         boolean waiting;
         int refusals;
-        /** Not asked again before. */
-        long againAt = Long.MIN_VALUE;
+        /** The earliest time for a retry at this peer. */
+        long retryAt = Long.MIN_VALUE;
 
         long lastAt = Long.MIN_VALUE;
         String cause = "";
     }
 
     /**
-     * @param target the id or address of the one node to ask, or null for whoever can serve the
-     *     request
-     * @param timeout in ns
+     * Creates a request that starts now.
+     *
+     * @param target the id or address of the only node to ask, or null for any node
      */
     RetryingRequest(
-            RoutingTable route,
+            RoutingTable routes,
             RetryPolicy policy,
             @Nullable String target,
             long now,
             long timeout) {
-        this.route = route;
+        this.routes = routes;
         this.policy = policy;
         this.target = target;
         this.start = now;
         this.deadline = now + timeout;
-        this.fate = new RequestOutcome(policy);
+        this.result = new RequestOutcome(policy);
     }
 
     @Override
     public RequestStep next(long now) {
         if (outcome == null) {
-            judge(now);
+            checkFinished(now);
         }
         if (outcome != null) {
             return new RequestStep.End();
@@ -97,8 +95,8 @@ final class RetryingRequest implements RequestDriver {
         if (to != null) {
             return new RequestStep.Send(to.endpoint);
         }
-        if (!isSettled(now)) {
-            for (Peer peer : route.peers()) {
+        if (!hasEnoughConnections(now)) {
+            for (Peer peer : routes.peers()) {
                 if (peer.mayDial(now) && !isBarred(peer)) {
                     return new RequestStep.Dial(peer.endpoint);
                 }
@@ -107,10 +105,10 @@ final class RetryingRequest implements RequestDriver {
         return new RequestStep.Wait(nextChange(now));
     }
 
-    /** How it ended, whatever is heard afterwards; only behind {@link RequestStep.End}. */
+    /** Returns the final outcome. Call this only after {@link RequestStep.End}. */
     Outcome outcome() {
         if (outcome == null) {
-            throw new IllegalStateException("the request is still under way");
+            throw new IllegalStateException("the request is still under state");
         }
         return outcome;
     }
@@ -118,10 +116,10 @@ final class RetryingRequest implements RequestDriver {
     @Override
     public void sent(Endpoint to, long now) {
         if (target == null) {
-            route.settle();
+            routes.settle();
         }
-        fate.sent();
-        Asked at = at(to);
+        result.sent();
+        PeerState at = at(to);
         at.waiting = true;
         at.lastAt = now;
         lastSent = now;
@@ -132,24 +130,24 @@ final class RetryingRequest implements RequestDriver {
         if (outcome != null) {
             return;
         }
-        Asked at = at(from);
+        PeerState at = at(from);
         at.waiting = false;
         at.cause = response.getMessage();
         ErrorCode code = ErrorCode.of(response.getCode());
-        route.followRedirect(response);
-        switch (fate.answered(code, response.getMessage())) {
-            case AGAIN -> at.againAt = now + route.backoff(at.refusals++);
+        routes.followRedirect(response);
+        switch (result.answered(code, response.getMessage())) {
+            case AGAIN -> at.retryAt = now + routes.backoff(at.refusals++);
             case EXPIRED -> {
                 expired = !renewed;
                 if (renewed) {
-                    end(fate.message());
+                    end(result.message());
                 }
             }
             case FINAL -> {
-                if (fate.code() == code) {
+                if (result.code() == code) {
                     outcome = Outcome.answered(code, response, body);
                 } else {
-                    end(fate.message());
+                    end(result.message());
                 }
             }
         }
@@ -157,12 +155,14 @@ final class RetryingRequest implements RequestDriver {
 
     @Override
     public void lost(Endpoint from, boolean complete, String cause, long now) {
-        Asked at = at(from);
+        PeerState at = at(from);
         at.waiting = false;
         at.cause = cause;
-        if (fate.lost(complete, "the connection to " + from + " ended before the answer: " + cause)
+        if (result.lost(
+                        complete,
+                        "the connection to " + from + " ended before the answer: " + cause)
                 == RequestOutcome.Verdict.FINAL) {
-            end(fate.message());
+            end(result.message());
         }
     }
 
@@ -171,62 +171,66 @@ final class RetryingRequest implements RequestDriver {
         if (outcome != null) {
             return;
         }
-        fate.end(ErrorCode.INTERRUPTED, "interrupted");
+        result.end(ErrorCode.INTERRUPTED, "interrupted");
         end(
-                fate.code() == ErrorCode.INTERRUPTED
-                        ? fate.message()
+                result.code() == ErrorCode.INTERRUPTED
+                        ? result.message()
                         : "interrupted after the request was sent");
     }
 
-    /** The peer to send to now, or null. */
+    /** Returns the peer to send to now, or null. */
     private @Nullable Peer choose(long now) {
-        if (isLastCall(now) || now < clusterOpenUntil()) {
+        if (isTooLateToRetry(now) || now < clusterUndecidedUntil()) {
             return null;
         }
         if (target != null) {
-            Peer only = route.find(target);
+            Peer only = routes.find(target);
             return only != null && isFree(only, now) ? only : null;
         }
         boolean waiting = isWaiting();
-        boolean patient = waiting && now - lastSent < PATIENCE;
-        if (policy == RetryPolicy.ONCE ? waiting : policy == RetryPolicy.READ && patient) {
+        boolean sentRecently = waiting && now - lastSent < HEDGE_DELAY;
+        if (policy == RetryPolicy.ONCE ? waiting : policy == RetryPolicy.READ && sentRecently) {
             return null;
         }
-        Peer leader = route.leader();
+        Peer leader = routes.leader();
         if (leader != null && isFree(leader, now)) {
             return leader;
         }
-        return patient || isLeaderNear(now) ? null : longestUnasked(now);
+        return sentRecently || isLeaderConnecting(now) ? null : longestUnasked(now);
     }
 
     /**
-     * Until when an endpoint that no member explains is waited for, because it may show that
-     * another cluster is meant. It counts from the first answer, which a busy machine may read
+     * Returns the time until which the request waits for endpoints that could change the choice of
+     * cluster. The wait starts at the first answer, because a busy machine may read that answer
      * late.
      */
-    private long clusterOpenUntil() {
-        return target == null && route.isClusterOpen()
-                ? route.firstNamedAt() + Math.min(PATIENCE, (deadline - start) / 4)
+    private long clusterUndecidedUntil() {
+        return target == null && routes.isClusterUndecided()
+                ? routes.firstNamedAt() + Math.min(HEDGE_DELAY, (deadline - start) / 4)
                 : Long.MIN_VALUE;
     }
 
-    private boolean isLastCall(long now) {
+    private boolean isTooLateToRetry(long now) {
         return policy != RetryPolicy.READ
-                && fate.isRefused()
-                && deadline - now < Math.min(LAST_CALL, (deadline - start) / 4);
+                && result.isRefused()
+                && deadline - now < Math.min(RETRY_MARGIN, (deadline - start) / 4);
     }
 
-    /** Whether only the leader will do, and a connection to it should be there in a moment. */
-    private boolean isLeaderNear(long now) {
-        Peer leader = route.leader();
+    /**
+     * Returns whether the request needs the leader and a connection to the leader is expected soon.
+     */
+    private boolean isLeaderConnecting(long now) {
+        Peer leader = routes.leader();
         return policy != RetryPolicy.READ
                 && leader != null
-                && (leader.way == Way.DIALING ? now - leader.since < GRACE : leader.mayDial(now));
+                && (leader.state == LinkState.DIALING
+                        ? now - leader.since < LEADER_WAIT
+                        : leader.mayDial(now));
     }
 
     private @Nullable Peer longestUnasked(long now) {
         Peer best = null;
-        for (Peer peer : route.peers()) {
+        for (Peer peer : routes.peers()) {
             if (isFree(peer, now) && (best == null || at(peer).lastAt < at(best).lastAt)) {
                 best = peer;
             }
@@ -235,25 +239,28 @@ final class RetryingRequest implements RequestDriver {
     }
 
     private boolean isFree(Peer peer, long now) {
-        return isOpen(peer) && !at(peer).waiting && at(peer).againAt <= now;
+        return isOpen(peer) && !at(peer).waiting && at(peer).retryAt <= now;
     }
 
     private boolean isOpen(Peer peer) {
-        return peer.way == Way.OPEN && !isForeign(peer);
+        return peer.state == LinkState.OPEN && !isForeign(peer);
     }
 
-    /** One node that was named is asked whichever cluster it is of, unless that was told, too. */
+    /**
+     * Returns whether the peer is in the wrong cluster. An explicit target may be in any cluster
+     * until the choice of cluster is final.
+     */
     private boolean isForeign(Peer peer) {
-        return route.isForeign(peer) && (target == null || route.isSettled());
+        return routes.isForeign(peer) && (target == null || routes.isSettled());
     }
 
-    /** Whether the peer is of no use to this request, however often it is asked. */
+    /** Returns whether retrying at this peer is pointless. */
     private boolean isBarred(Peer peer) {
         return isForeign(peer) || peer.isBarred(start);
     }
 
     private boolean isWaiting() {
-        for (Asked at : asked.values()) {
+        for (PeerState at : asked.values()) {
             if (at.waiting) {
                 return true;
             }
@@ -261,27 +268,27 @@ final class RetryingRequest implements RequestDriver {
         return false;
     }
 
-    /** Whether the ways that are open should do, so that no other need be opened. */
-    private boolean isSettled(long now) {
-        Peer best = target == null ? route.leader() : route.find(target);
+    /** Returns whether the open connections are sufficient for now. */
+    private boolean hasEnoughConnections(long now) {
+        Peer best = target == null ? routes.leader() : routes.find(target);
         if (best != null && isOpen(best)) {
-            return !at(best).waiting || now - lastSent < PATIENCE;
+            return !at(best).waiting || now - lastSent < HEDGE_DELAY;
         }
         return policy == RetryPolicy.READ
                 && target == null
                 && isWaiting()
-                && now - lastSent < PATIENCE;
+                && now - lastSent < HEDGE_DELAY;
     }
 
-    /** When {@link #next} may decide otherwise although nothing has happened. */
+    /** Returns the time at which the next timer of this request expires. */
     private long nextChange(long now) {
-        long open = clusterOpenUntil();
+        long open = clusterUndecidedUntil();
         long next = open > now ? Math.min(deadline, open) : deadline;
-        for (Peer peer : route.peers()) {
-            long change = switch (peer.way) {
+        for (Peer peer : routes.peers()) {
+            long change = switch (peer.state) {
                 case CLOSED -> isBarred(peer) ? deadline : peer.redialAt;
-                case DIALING -> peer.since + GRACE;
-                case OPEN -> at(peer).waiting ? lastSent + PATIENCE : at(peer).againAt;
+                case DIALING -> peer.since + LEADER_WAIT;
+                case OPEN -> at(peer).waiting ? lastSent + HEDGE_DELAY : at(peer).retryAt;
             };
             if (change > now) {
                 next = Math.min(next, change);
@@ -290,16 +297,16 @@ final class RetryingRequest implements RequestDriver {
         return next;
     }
 
-    /** Ends the request when the time is up, or when no attempt can help. */
-    private void judge(long now) {
+    /** Finishes the request if it has timed out or cannot succeed. */
+    private void checkFinished(long now) {
         if (now >= deadline) {
             timeOut();
             return;
         }
         Peer barred = barred();
         if (target != null) {
-            Peer only = route.find(target);
-            if (only == null && route.isExplored()) {
+            Peer only = routes.find(target);
+            if (only == null && routes.isExplored()) {
                 outcome = Outcome.of(
                         ErrorCode.NOT_FOUND, "no node " + target + " is known here", causes());
                 return;
@@ -308,18 +315,18 @@ final class RetryingRequest implements RequestDriver {
         }
         if (barred != null && !isWaiting()) {
             endFor(barred);
-        } else if (target == null && now >= clusterOpenUntil()) {
-            String ambiguity = route.ambiguity();
+        } else if (target == null && now >= clusterUndecidedUntil()) {
+            String ambiguity = routes.ambiguity();
             if (ambiguity != null) {
                 outcome = Outcome.of(ErrorCode.MISMATCH, ambiguity, List.of());
             }
         }
     }
 
-    /** The last of the peers, if all are barred. */
+    /** Returns the last peer if all peers are barred, otherwise null. */
     private @Nullable Peer barred() {
         Peer barred = null;
-        for (Peer peer : route.peers()) {
+        for (Peer peer : routes.peers()) {
             if (!isBarred(peer)) {
                 return null;
             }
@@ -330,27 +337,30 @@ final class RetryingRequest implements RequestDriver {
 
     private void endFor(Peer barred) {
         if (isForeign(barred)) {
-            fate.end(ErrorCode.MISMATCH, route.mismatch(barred.node, barred.cluster));
+            result.end(ErrorCode.MISMATCH, routes.mismatch(barred.node, barred.cluster));
         } else {
-            fate.end(barred.failure, barred.cause);
+            result.end(barred.failure, barred.cause);
         }
-        end(fate.message());
+        end(result.message());
     }
 
     private void timeOut() {
         long timeout = deadline - start;
         String within = " within "
                 + (timeout % SECOND == 0 ? timeout / SECOND + "s" : timeout / MILLISECOND + "ms");
-        switch (fate.code()) {
+        switch (result.code()) {
             case UNREACHABLE -> endUnreachable(within);
-            case UNKNOWN_OUTCOME -> end("not resolved" + within + ": " + fate.message());
-            default -> end("not done" + within + ": " + fate.message());
+            case UNKNOWN_OUTCOME -> end("not resolved" + within + ": " + result.message());
+            default -> end("not done" + within + ": " + result.message());
         }
     }
 
-    /** That a node will not talk to this client says more than that the others are away. */
+    /**
+     * Finishes a request that no node answered. Reports a rejected connection if there was one,
+     * because that is more informative than a timeout.
+     */
     private void endUnreachable(String within) {
-        for (Peer peer : route.peers()) {
+        for (Peer peer : routes.peers()) {
             if (isBarred(peer) && !isWaiting()) {
                 endFor(peer);
                 return;
@@ -360,37 +370,37 @@ final class RetryingRequest implements RequestDriver {
     }
 
     private void end(String message) {
-        boolean unknown = fate.code() == ErrorCode.UNKNOWN_OUTCOME;
+        boolean unknown = result.code() == ErrorCode.UNKNOWN_OUTCOME;
         String text = unknown ? message + "; it may still take effect" : message;
-        outcome = Outcome.of(fate.code(), text, causes());
+        outcome = Outcome.of(result.code(), text, causes());
     }
 
     private List<EndpointCause> causes() {
         List<EndpointCause> causes = new ArrayList<>();
-        for (Peer peer : route.peers()) {
+        for (Peer peer : routes.peers()) {
             causes.add(new EndpointCause(peer.endpoint, cause(peer)));
         }
         return causes;
     }
 
     private String cause(Peer peer) {
-        if (peer.way != Way.OPEN) {
+        if (peer.state != LinkState.OPEN) {
             return peer.cause();
         }
         if (isForeign(peer)) {
-            return route.mismatch(peer.node, peer.cluster);
+            return routes.mismatch(peer.node, peer.cluster);
         }
         return at(peer).waiting ? "no answer" : at(peer).cause;
     }
 
-    private Asked at(Peer peer) {
+    private PeerState at(Peer peer) {
         return at(peer.endpoint);
     }
 
-    private Asked at(Endpoint endpoint) {
-        Asked at = asked.get(endpoint);
+    private PeerState at(Endpoint endpoint) {
+        PeerState at = asked.get(endpoint);
         if (at == null) {
-            at = new Asked();
+            at = new PeerState();
             asked.put(endpoint, at);
         }
         return at;

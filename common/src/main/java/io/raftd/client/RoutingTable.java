@@ -16,8 +16,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client knows of the ways to a cluster's nodes, and of who leads. Pure; outlives the
- * requests that use it.
+ * A client's knowledge of a cluster: the nodes, the state of the connection to each, and the
+ * leader. All requests of a client share one table. This class does no I/O. Times are in ns unless
+ * a name says otherwise.
  */
 final class RoutingTable {
     private static final long MIN_BACKOFF = TimeUnit.MILLISECONDS.toNanos(20);
@@ -27,21 +28,17 @@ final class RoutingTable {
     private final SplittableRandom random;
     private final ClusterChoice choice;
     private long firstNamedAt;
-    /** As the cluster's nodes last told. */
     private List<Endpoint> members = List.of();
 
     private @Nullable Peer leader;
     private long clusterTimeMs;
 
-    /**
-     * A route over the endpoints given, none of them dialled; the seed is for the jitter of its
-     * delays.
-     */
+    /** Creates a table for any cluster. The seed determines the jitter of the backoff. */
     RoutingTable(List<Endpoint> endpoints, long seed) {
         this(endpoints, ByteString.EMPTY, seed);
     }
 
-    /** As above, to the nodes of that cluster only, unless it is empty. */
+    /** Creates a table for the given cluster, or for any cluster if the id is empty. */
     RoutingTable(List<Endpoint> endpoints, ByteString cluster, long seed) {
         random = new SplittableRandom(seed);
         choice = new ClusterChoice(endpoints, cluster);
@@ -50,20 +47,20 @@ final class RoutingTable {
         }
     }
 
-    /** One endpoint, and the way to it. */
+    /** An endpoint and the state of the connection to it. */
     static final class Peer {
         final Endpoint endpoint;
-        /** The node's id, empty while nobody has told it. */
+        /** The node's id, empty if unknown. */
         String node = "";
-        /** Of the node that last answered, empty while none has. */
+        /** The disk id of the node that last answered, empty if unknown. */
         ByteString disk = ByteString.EMPTY;
-        /** Of the node that last answered, empty while it has none. */
+        /** The cluster id of the node that last answered, empty if it has none. */
         ByteString cluster = ByteString.EMPTY;
 
-        Way way = Way.CLOSED;
-        /** When the way last changed. */
+        LinkState state = LinkState.CLOSED;
+        /** The time of the last state change. */
         long since;
-        /** Not dialled again before. */
+        /** The earliest time for the next connection attempt. */
         long redialAt = Long.MIN_VALUE;
 
         int failures;
@@ -75,33 +72,36 @@ final class RoutingTable {
         }
 
         /**
-         * Whether the node itself has said, since a given time, that it will not talk to this
-         * client, so that dialling again is of no use.
+         * Returns whether the node has rejected this client since the given time, which makes
+         * reconnecting pointless.
          */
         boolean isBarred(long from) {
-            return way == Way.CLOSED
+            return state == LinkState.CLOSED
                     && since >= from
                     && (failure == ErrorCode.MISMATCH || failure == ErrorCode.DENIED);
         }
 
         boolean mayDial(long now) {
-            return way == Way.CLOSED && redialAt <= now;
+            return state == LinkState.CLOSED && redialAt <= now;
         }
 
-        /** Whether the node behind it is that one, on that disk where it is known. */
+        /**
+         * Returns whether this peer is the given node. Disk ids are compared only if both are
+         * known.
+         */
         boolean leadsTo(String otherNode, ByteString otherDisk) {
             return node.equals(otherNode)
                     && (disk.isEmpty() || otherDisk.isEmpty() || disk.equals(otherDisk));
         }
 
-        /** Why the way is not open. */
+        /** Returns the reason why the connection is not open. */
         String cause() {
-            return way == Way.CLOSED || failures > 0 ? cause : "no welcome yet";
+            return state == LinkState.CLOSED || failures > 0 ? cause : "no welcome yet";
         }
     }
 
-    /** How far a connection is. */
-    enum Way {
+    /** The state of the connection to a peer. */
+    enum LinkState {
         CLOSED,
         DIALING,
         OPEN
@@ -120,59 +120,59 @@ final class RoutingTable {
         return peer;
     }
 
-    /** The peer with this node id or address, an open one if there are several. */
+    /** Returns the peer with this node id or address, or null. Prefers a connected peer. */
     @Nullable
     Peer find(String name) {
         Peer found = null;
         for (Peer peer : peers.values()) {
             boolean matches = peer.node.equals(name) || peer.endpoint.toString().equals(name);
-            if (matches && (found == null || peer.way == Way.OPEN && !isForeign(peer))) {
+            if (matches && (found == null || peer.state == LinkState.OPEN && !isForeign(peer))) {
                 found = peer;
             }
         }
         return found;
     }
 
-    /** Who leads, as far as is known. */
+    /** Returns the presumed leader, or null. */
     @Nullable
     Peer leader() {
         return leader;
     }
 
-    /** The newest cluster time heard, in ms. */
+    /** Returns the latest cluster time that a node has reported. */
     long clusterTimeMs() {
         return clusterTimeMs;
     }
 
-    /** A node has told the cluster time. */
+    /** Records the cluster time that a node reported. */
     void clusterTime(Endpoint from, long ms) {
         if (ms > clusterTimeMs && !isForeign(peer(from))) {
             clusterTimeMs = ms;
         }
     }
 
-    /** A connection is being made. */
+    /** Records the start of a connection attempt. */
     void dialing(Endpoint to, long now) {
-        turn(peer(to), Way.DIALING, now);
+        setState(peer(to), LinkState.DIALING, now);
     }
 
-    /** The id of the cluster that the requests go to; empty while no node named one. */
+    /** Returns the id of the chosen cluster, which is empty until a node reports a cluster. */
     ByteString cluster() {
         return choice.chosen();
     }
 
-    /** Whether the way leads to a node of another cluster. */
+    /** Returns whether the peer is connected and belongs to another cluster. */
     boolean isForeign(Peer peer) {
-        return peer.way == Way.OPEN && choice.isForeign(peer.cluster);
+        return peer.state == LinkState.OPEN && choice.isForeign(peer.cluster);
     }
 
-    /** Why a node of another cluster is none of this route's. */
+    /** Returns the error message for a node of another cluster. */
     String mismatch(String node, ByteString other) {
         return node + " belongs to another cluster, " + ClusterChoice.name(other) + ", not to "
                 + ClusterChoice.name(choice.chosen());
     }
 
-    /** Why a node that says so is none of this route's; null when it is one. */
+    /** Returns an error message if the WELCOME comes from another cluster, otherwise null. */
     @Nullable
     String mismatch(Welcome welcome) {
         return choice.isForeign(welcome.getCluster())
@@ -181,27 +181,27 @@ final class RoutingTable {
     }
 
     /**
-     * Whether an endpoint that is being dialled may show that another cluster is meant: it is no
-     * address of a member.
+     * Returns whether the choice of cluster may still change, because the client is still
+     * connecting to an endpoint that is not a known member.
      */
-    boolean isClusterOpen() {
+    boolean isClusterUndecided() {
         if (choice.isFinal() || choice.chosen().isEmpty()) {
             return false;
         }
         for (Peer peer : peers.values()) {
-            if (peer.way == Way.DIALING && choice.isUnexplained(peer.endpoint)) {
+            if (peer.state == LinkState.DIALING && choice.isUnexplained(peer.endpoint)) {
                 return true;
             }
         }
         return false;
     }
 
-    /** When a node first named a cluster. */
+    /** Returns the time at which a node first reported a cluster. */
     long firstNamedAt() {
         return firstNamedAt;
     }
 
-    /** Why no request can be sent, as nothing tells which of several clusters is meant; or null. */
+    /** Returns an error message if the choice of cluster is ambiguous, otherwise null. */
     @Nullable
     String ambiguity() {
         return choice.isAmbiguous()
@@ -210,20 +210,20 @@ final class RoutingTable {
                 : null;
     }
 
-    /** A request goes out: from now on no other cluster will do. */
+    /** Makes the choice of cluster final. Call this before sending a request. */
     void settle() {
         choice.settle();
     }
 
-    /** Whether no other cluster will do. */
+    /** Returns whether the choice of cluster is final. */
     boolean isSettled() {
         return choice.isFinal();
     }
 
-    /** The node welcomed the connection. */
+    /** Records that a node accepted the connection. */
     void opened(Endpoint to, Welcome welcome, long now) {
         Peer peer = peer(to);
-        turn(peer, Way.OPEN, now);
+        setState(peer, LinkState.OPEN, now);
         peer.failures = 0;
         peer.node = welcome.getNode();
         peer.disk = welcome.getDisk();
@@ -236,7 +236,7 @@ final class RoutingTable {
         }
     }
 
-    /** What a node says of its cluster's members, as it welcomes a connection or later. */
+    /** Records the cluster and the members listed in a WELCOME. */
     void heard(Endpoint from, Welcome welcome) {
         peer(from).cluster = welcome.getCluster();
         ByteString former = choice.chosen();
@@ -252,28 +252,28 @@ final class RoutingTable {
 
     private void learnMembers(Welcome welcome) {
         clusterTimeMs = Math.max(clusterTimeMs, welcome.getClusterTimeMs());
-        List<Endpoint> told = new ArrayList<>();
+        List<Endpoint> reported = new ArrayList<>();
         for (MemberInfo member : welcome.getMembersList()) {
             Peer peer = learn(member);
             if (peer != null) {
-                told.add(peer.endpoint);
+                reported.add(peer.endpoint);
             }
         }
-        members = told;
+        members = reported;
     }
 
-    /** Where the members are that the cluster's nodes last told of. */
+    /** Returns the members' addresses as last reported. */
     List<Endpoint> members() {
         return members;
     }
 
     /**
-     * The connection could not be made ({@code UNREACHABLE}), was refused with the code, or ended
-     * ({@code UNREACHABLE}).
+     * Records a failed or closed connection. The code is UNREACHABLE unless the node refused the
+     * connection with its own code.
      */
     void failed(Endpoint to, ErrorCode code, String cause, long now) {
         Peer peer = peer(to);
-        turn(peer, Way.CLOSED, now);
+        setState(peer, LinkState.CLOSED, now);
         peer.failure = code;
         peer.cause = cause;
         peer.redialAt = now + backoff(peer.failures++);
@@ -295,12 +295,12 @@ final class RoutingTable {
     }
 
     /**
-     * The peer of a member; null when its address is none that can be dialled and no connection to
-     * it is open.
+     * Finds or adds the peer for a member. Returns null if the member is not connected and its
+     * address is invalid.
      */
     private @Nullable Peer learn(MemberInfo member) {
         for (Peer peer : peers.values()) {
-            if (peer.way == Way.OPEN
+            if (peer.state == LinkState.OPEN
                     && !isForeign(peer)
                     && peer.leadsTo(member.getNode(), member.getDisk())) {
                 return peer;
@@ -309,7 +309,7 @@ final class RoutingTable {
         Peer peer;
         try {
             peer = peer(Endpoint.parse(member.getAddress()));
-        } catch (IllegalArgumentException notToBeDialled) {
+        } catch (IllegalArgumentException invalidAddress) {
             return null;
         }
         if (peer.node.isEmpty()) {
@@ -319,30 +319,29 @@ final class RoutingTable {
     }
 
     /**
-     * The delay after so many failures in a row: doubling from 20 ms to 250 ms, each drawn from its
-     * upper half.
+     * Returns the delay after this many consecutive failures. The limit doubles from 20 ms up to
+     * 250 ms. The delay is a random value between half the limit and the limit.
      */
     long backoff(int failures) {
         long most = failures > 8 ? MAX_BACKOFF : Math.min(MAX_BACKOFF, MIN_BACKOFF << failures);
         return most / 2 + random.nextLong(most / 2);
     }
 
-    /**
-     * Whether some way is open and each other was tried, so that all there is to learn is known.
-     */
+    /** Returns whether at least one peer is connected and all others have been tried. */
     boolean isExplored() {
         boolean open = false;
         for (Peer peer : peers.values()) {
-            open |= peer.way == Way.OPEN;
-            if (peer.way == Way.DIALING || peer.way == Way.CLOSED && peer.failures == 0) {
+            open |= peer.state == LinkState.OPEN;
+            if (peer.state == LinkState.DIALING
+                    || peer.state == LinkState.CLOSED && peer.failures == 0) {
                 return false;
             }
         }
         return open;
     }
 
-    private static void turn(Peer peer, Way way, long now) {
-        peer.way = way;
+    private static void setState(Peer peer, LinkState state, long now) {
+        peer.state = state;
         peer.since = now;
     }
 }

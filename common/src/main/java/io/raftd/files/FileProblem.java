@@ -13,8 +13,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why an operation on a file failed, as the system says it. Java's own exceptions have a name for
- * the common reasons, and their message is the name of the file only.
+ * Describes a failed file operation in the operating system's words. Java's common file exceptions
+ * give the reason only in their class name, and their message is just the file name.
  */
 public final class FileProblem {
     private static final Map<Class<?>, String> REASONS = Map.of(
@@ -27,7 +27,7 @@ public final class FileProblem {
 
     private FileProblem() {}
 
-    /** Such as "Permission denied"; without the name of a file. */
+    /** Returns a reason such as "Permission denied", without the file name. */
     public static String reason(IOException e) {
         @Nullable String reason = REASONS.get(e.getClass());
         if (reason == null) {
@@ -37,8 +37,8 @@ public final class FileProblem {
     }
 
     /**
-     * The reason for the reader of a message that names {@code named}: when another file is the
-     * cause, such as one within a directory, its name comes first.
+     * Returns the reason for use in a message that already mentions {@code named}. If a different
+     * file caused the failure, the result starts with that file's name.
      */
     public static String reason(Path named, IOException e) {
         @Nullable String file = e instanceof FileSystemException f ? f.getFile() : null;

@@ -4,7 +4,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** A running SHA-256, which every Java platform has. */
+/** Computes a SHA-256 digest incrementally. */
 public final class Sha256 {
     public static final int BYTES = 32;
 
@@ -22,7 +22,7 @@ public final class Sha256 {
         digest.update(b, offset, length);
     }
 
-    /** Of the bytes up to now; more may follow. */
+    /** Returns the digest of the bytes added so far. More bytes may be added afterwards. */
     public byte[] soFar() {
         try {
             return ((MessageDigest) digest.clone()).digest();
@@ -31,7 +31,7 @@ public final class Sha256 {
         }
     }
 
-    /** {@link #soFar}, in hexadecimal. */
+    /** Returns {@link #soFar} in hexadecimal. */
     public String hex() {
         return HexFormat.of().formatHex(soFar());
     }

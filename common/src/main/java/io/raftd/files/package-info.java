@@ -1,4 +1,4 @@
-/** What the daemon and the command line both need for files: errors in plain words, digests. */
+/** File error messages and digests, shared by the daemon and the command line. */
 @NullMarked
 package io.raftd.files;
 

@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A host, by name or by IP address, and a TCP port; written {@code host:port}, or
- * {@code [::1]:port}.
+ * A host name or IP address with a TCP port. The text form is {@code host:port}, or
+ * {@code [::1]:port} for IPv6.
  */
 public record Endpoint(String host, int port) {
     /**
-     * Reads one endpoint.
+     * Parses one endpoint.
      *
-     * @throws IllegalArgumentException when it is none, saying what is wrong
+     * @throws IllegalArgumentException if the text is not a valid endpoint
      */
     public static Endpoint parse(String text) {
         int colon = text.lastIndexOf(':');
@@ -34,7 +34,7 @@ public record Endpoint(String host, int port) {
         return new Endpoint(host, port(text, text.substring(colon + 1)));
     }
 
-    /** Reads endpoints separated by commas, at least one, duplicates once; see {@link #parse}. */
+    /** Parses one or more comma-separated endpoints with {@link #parse}, and drops duplicates. */
     public static List<Endpoint> parseList(String text) {
         List<Endpoint> endpoints = new ArrayList<>();
         int start = 0;
@@ -51,8 +51,8 @@ public record Endpoint(String host, int port) {
     }
 
     /**
-     * Whether two endpoints are two places for certain: they have different ports, or different IP
-     * addresses. Names are not looked up; a text that is no endpoint is no other place.
+     * Returns true if two endpoints have different ports or different IP addresses. Host names are
+     * not resolved. Returns false if either text is invalid.
      */
     public static boolean areApart(String one, String other) {
         try {
@@ -74,7 +74,7 @@ public record Endpoint(String host, int port) {
         return host.indexOf(':') < 0 ? host + ":" + port : "[" + host + "]:" + port;
     }
 
-    /** Written out, for the generated one costs a command tens of ms to start. */
+    /** Replaces the generated method, which adds tens of ms to the start of a command. */
     @Override
     public boolean equals(Object other) {
         return other instanceof Endpoint e && port == e.port && host.equals(e.host);
@@ -100,7 +100,7 @@ public record Endpoint(String host, int port) {
         return port;
     }
 
-    /** Digits are always among the characters. */
+    /** Returns whether the text contains only digits and the given characters. */
     private static boolean consistsOf(String text, String characters) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);

@@ -3,8 +3,8 @@ package io.raftd.protocol;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a request or a command ended: its number on the wire, and the exit code that scripts see.
- * Numbers are for ever.
+ * The result code of a request or command. Each code has a number on the wire and an exit code for
+ * scripts. These numbers must never change.
  */
 public enum ErrorCode {
     OK(0, 0, "done"),
@@ -46,22 +46,22 @@ public enum ErrorCode {
         this.meaning = meaning;
     }
 
-    /** The number on the wire. */
+    /** Returns the number on the wire. */
     public int number() {
         return number;
     }
 
-    /** The exit code of a command that ends so. */
+    /** Returns the exit code of a command with this result. */
     public int exit() {
         return exit;
     }
 
-    /** One line for people. */
+    /** Returns a one-line description for users. */
     public String meaning() {
         return meaning;
     }
 
-    /** The code of a number, or null when a newer version than this one made it. */
+    /** Returns the code with this number, or null if this version does not know it. */
     public static @Nullable ErrorCode of(int number) {
         return number >= 0 && number < CODES.length ? CODES[number] : null;
     }

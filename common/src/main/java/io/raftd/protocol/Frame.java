@@ -7,23 +7,28 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** One frame, its header encoded. */
+/**
+ * One frame of the wire protocol: a fixed-size prefix, an encoded protobuf header, and a raw body.
+ */
 public final class Frame {
-    /** No body. */
+    /** An empty body. */
     public static final byte[] EMPTY = {};
 
     private final FramePrefix prefix;
     private final byte[] header;
     private final byte[] body;
 
-    /** The arrays, as long as the prefix says, are not copied; nobody changes them. */
+    /**
+     * Creates a frame without copying the arrays. They must have the lengths in the prefix and must
+     * not be modified.
+     */
     public Frame(FramePrefix prefix, byte[] header, byte[] body) {
         this.prefix = prefix;
         this.header = header;
         this.body = body;
     }
 
-    /** Of a kind, with an id, or 0 where the kind has none. */
+    /** Creates a frame. The id is 0 for kinds that have no request id. */
     public static Frame of(FrameKind kind, long id, byte[] header, byte[] body) {
         return new Frame(new FramePrefix(kind, header.length, body.length, id), header, body);
     }
@@ -36,22 +41,22 @@ public final class Frame {
         return prefix.kind();
     }
 
-    /** Of the request that this is or answers. */
+    /** Returns the request id, which a request and its response share. */
     public long id() {
         return prefix.id();
     }
 
-    /** The encoded header itself, not a copy. */
+    /** Returns the encoded header without copying it. */
     public byte[] header() {
         return header;
     }
 
-    /** The body itself, not a copy. */
+    /** Returns the body without copying it. */
     public byte[] body() {
         return body;
     }
 
-    /** The frame's bytes, ready to send: encodes the header straight into them. */
+    /** Encodes a whole frame into a new array. */
     public static byte[] encode(FrameKind kind, long id, MessageLite header, byte[] body) {
         int headerLength = header.getSerializedSize();
         byte[] frame = new byte[Math.addExact(FramePrefix.BYTES + headerLength, body.length)];
@@ -66,8 +71,8 @@ public final class Frame {
     }
 
     /**
-     * Takes the next frame off {@code in} (big-endian, between position and limit); null, and
-     * nothing taken, when it is not all there. Allocates nothing by lengths beyond the limits.
+     * Consumes the next frame from a big-endian buffer. If the frame is incomplete, returns null
+     * and consumes nothing. Checks the lengths against the limits before allocating.
      */
     public static @Nullable Frame decode(ByteBuffer in, FrameLimits limits) throws FrameException {
         int start = in.position();

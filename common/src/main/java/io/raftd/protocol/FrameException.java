@@ -2,7 +2,10 @@ package io.raftd.protocol;
 
 import java.io.IOException;
 
-/** Bytes that are no frame, or none that may be here; the connection cannot go on behind them. */
+/**
+ * Signals that the received bytes are not a valid or permitted frame. The connection must be
+ * closed.
+ */
 public final class FrameException extends IOException {
     private final ErrorCode code;
 
@@ -11,12 +14,15 @@ public final class FrameException extends IOException {
         this.code = code;
     }
 
-    /** What to tell the sender in a REFUSED frame. */
+    /** Returns the code to send back in a REFUSED frame. */
     public ErrorCode code() {
         return code;
     }
 
-    /** Names what people send by mistake: TLS, or HTTP. */
+    /**
+     * Creates the exception for a wrong magic number. The message points out TLS or HTTP sent by
+     * mistake.
+     */
     static FrameException notAFrame(int word) {
         String guess = "";
         if (word >>> 16 == 0x1603) {

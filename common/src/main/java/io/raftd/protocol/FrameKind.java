@@ -2,21 +2,21 @@ package io.raftd.protocol;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a frame is. */
+/** The type of a frame in the wire protocol. */
 public enum FrameKind {
-    /** The first frame of whoever dialled. */
+    /** The first frame, sent by the side that connects. */
     HELLO(1),
-    /** The answer to a HELLO that is welcome; to a client again when the members change. */
+    /** Accepts a HELLO. A client receives another WELCOME when the members change. */
     WELCOME(2),
-    /** The last frame of whoever ends the connection, with the reason. */
+    /** Gives the reason why the sender is closing the connection. */
     REFUSED(3),
-    /** Of a client. */
+    /** A client's request. */
     REQUEST(4),
-    /** The one answer to a REQUEST, with its id. */
+    /** The answer to the REQUEST with the same id. */
     RESPONSE(5),
-    /** Of the Raft protocol between members; one way. */
+    /** A one-way Raft message between members. */
     MESSAGE(6),
-    /** Between nodes that have no cluster yet; one way. */
+    /** A one-way bootstrap message between nodes that have no cluster yet. */
     BIRTH(7);
 
     private static final FrameKind[] KINDS = values();
@@ -27,12 +27,12 @@ public enum FrameKind {
         this.code = code;
     }
 
-    /** The code on the wire. */
+    /** Returns the code on the wire. */
     public int code() {
         return code;
     }
 
-    /** The kind of the code, or null when there is none. */
+    /** Returns the kind with this code, or null if the code is unknown. */
     public static @Nullable FrameKind of(int code) {
         return code >= 1 && code <= KINDS.length ? KINDS[code - 1] : null;
     }

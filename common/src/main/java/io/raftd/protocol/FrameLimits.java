@@ -1,28 +1,28 @@
 package io.raftd.protocol;
 
-/** The most bytes that a receiver takes for the header and for the body of one frame. */
+/** The largest header and body, in bytes, that a receiver accepts in one frame. */
 public record FrameLimits(int maxHeader, int maxBody) {
-    /** The first frame on a connection, HELLO, is at most so many bytes in all. */
+    /** The maximum total size of HELLO, the first frame on a connection, in bytes. */
     public static final int MAX_FIRST_FRAME = 4096;
 
-    /** Of HELLO. */
+    /** The limits for HELLO. */
     public static final FrameLimits FIRST = new FrameLimits(MAX_FIRST_FRAME - FramePrefix.BYTES, 0);
 
     /**
-     * Of what a client receives: the header may hold a page whose one item is as large as an item
-     * can be.
+     * The limits for responses. The header has room for a scan page with one item of maximum size.
      */
     public static final FrameLimits ANSWER = new FrameLimits(17 << 20, 16 << 20);
 
     /**
-     * Of what members receive from each other: one append, whose entries may exceed its size by one
+     * The limits for frames between members. They allow an append to exceed its batch size by one
      * entry.
      */
     public static final FrameLimits PEER = new FrameLimits(512 << 10, 32 << 20);
 
     /**
-     * Of what a node receives from clients: key and value are at most {@code maxRequest} bytes, and
-     * so is the value that a compare-and-set expects, which travels in the header.
+     * Returns the limits for client requests whose key and value take at most {@code maxRequest}
+     * bytes. The header gets that much extra room because it carries the expected value of a
+     * compare-and-set.
      */
     public static FrameLimits request(int maxRequest) {
         return new FrameLimits((64 << 10) + maxRequest, maxRequest);

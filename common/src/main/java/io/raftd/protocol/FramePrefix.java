@@ -3,29 +3,29 @@ package io.raftd.protocol;
 import java.nio.ByteBuffer;
 
 /**
- * The first {@value #BYTES} bytes of a frame: what it is and how long; see the package for the
- * layout.
+ * The first {@value #BYTES} bytes of a frame, which hold its kind, lengths and request id. The
+ * package documentation shows the layout.
  */
 public record FramePrefix(FrameKind kind, int headerLength, int bodyLength, long id) {
-    /** Its length. */
+    /** The length of the prefix. */
     public static final int BYTES = 20;
 
     private static final int MAGIC = 0xd2af;
     private static final int VERSION = 1;
 
     /**
-     * Bytes of the frame behind the prefix; does not overflow for lengths within any
-     * {@link FrameLimits} here.
+     * Returns the number of bytes after the prefix. The sum cannot overflow within the predefined
+     * {@link FrameLimits}.
      */
     public int rest() {
         return headerLength + bodyLength;
     }
 
     /**
-     * A checked prefix from its four words as they come off the wire.
+     * Validates the four fields read from the wire and returns the prefix.
      *
-     * @throws FrameException when this is no frame, one of another version, or one beyond the
-     *     limits
+     * @throws FrameException if the magic number, version or kind is wrong, or a length exceeds its
+     *     limit
      */
     public static FramePrefix of(
             int word, int headerLength, int bodyLength, long id, FrameLimits limits)
@@ -37,9 +37,9 @@ public record FramePrefix(FrameKind kind, int headerLength, int bodyLength, long
     }
 
     /**
-     * The kind of the frame that begins with these four bytes: enough to tell what is no frame.
+     * Validates the first four bytes of a frame and returns its kind.
      *
-     * @throws FrameException when this is no frame, or one of another version
+     * @throws FrameException if the magic number, version or kind is wrong
      */
     public static FrameKind kind(int word) throws FrameException {
         if (word >>> 16 != MAGIC) {
@@ -59,8 +59,8 @@ public record FramePrefix(FrameKind kind, int headerLength, int bodyLength, long
     }
 
     /**
-     * Reads a prefix, {@value #BYTES} bytes of which must remain, from a big-endian buffer; see
-     * {@link #of}.
+     * Reads and validates a prefix from a big-endian buffer with at least {@value #BYTES} bytes
+     * remaining.
      */
     public static FramePrefix read(ByteBuffer in, FrameLimits limits) throws FrameException {
         return of(in.getInt(), in.getInt(), in.getInt(), in.getLong(), limits);
@@ -71,7 +71,7 @@ public record FramePrefix(FrameKind kind, int headerLength, int bodyLength, long
         out.putInt(word()).putInt(headerLength).putInt(bodyLength).putLong(id);
     }
 
-    /** The first four bytes on the wire. */
+    /** Returns the first four bytes on the wire: magic number, version and kind. */
     public int word() {
         return MAGIC << 16 | VERSION << 8 | kind.code();
     }

@@ -1,15 +1,15 @@
 package io.raftd.protocol;
 
-/** The form of a node's name. */
+/** Validates node ids. */
 public final class NodeId {
-    /** As a regular expression, for messages. */
+    /** The valid ids as a regular expression, for use in messages. */
     public static final String PATTERN = "[A-Za-z0-9][A-Za-z0-9._-]{0,62}";
 
     private static final int MAX_LENGTH = 63;
 
     private NodeId() {}
 
-    /** Whether the text matches {@link #PATTERN}. */
+    /** Returns whether the text matches {@link #PATTERN}. */
     public static boolean isValid(String text) {
         if (text.isEmpty() || text.length() > MAX_LENGTH || !isAlphanumeric(text.charAt(0))) {
             return false;
@@ -24,9 +24,9 @@ public final class NodeId {
     }
 
     /**
-     * The text itself.
+     * Validates the text and returns it unchanged.
      *
-     * @throws IllegalArgumentException when it is no node id, saying so
+     * @throws IllegalArgumentException if the text is not a valid node id
      */
     public static String parse(String text) {
         if (!isValid(text)) {

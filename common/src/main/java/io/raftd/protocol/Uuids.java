@@ -1,18 +1,17 @@
 package io.raftd.protocol;
 
 import com.google.protobuf.ByteString;
-
 import java.nio.ByteBuffer;
 import java.util.UUID;
 
-/** Random ids, of clusters and disks, as they travel: 16 bytes, big-endian. */
+/** Converts cluster ids and disk ids to and from their wire format of 16 big-endian bytes. */
 public final class Uuids {
-    /** The length of each. */
+    /** The length of an encoded id. */
     public static final int BYTES = 16;
 
     private Uuids() {}
 
-    /** The bytes of an id. */
+    /** Encodes an id. */
     public static ByteString bytes(UUID id) {
         ByteBuffer bytes = ByteBuffer.allocate(BYTES)
                 .putLong(id.getMostSignificantBits())
@@ -21,9 +20,9 @@ public final class Uuids {
     }
 
     /**
-     * The id with these bytes.
+     * Decodes an id.
      *
-     * @throws IllegalArgumentException unless there are {@value #BYTES}
+     * @throws IllegalArgumentException if the length is not {@value #BYTES}
      */
     public static UUID uuid(ByteString bytes) {
         if (bytes.size() != BYTES) {

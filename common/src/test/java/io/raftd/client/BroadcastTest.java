@@ -15,28 +15,28 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** The decisions about a request to every node, without a socket and without a clock. */
+/** Tests how a request is sent to every node, without sockets or a real clock. */
 class BroadcastTest {
     private static final Endpoint A = new Endpoint("a", 1);
     private static final Endpoint B = new Endpoint("b", 2);
 
-    private final RoutingTable route = new RoutingTable(List.of(A, B), 1);
-    private Broadcast survey = new Broadcast(route, false, 0, 1000);
+    private final RoutingTable routes = new RoutingTable(List.of(A, B), 1);
+    private Broadcast broadcast = new Broadcast(routes, false, 0, 1000);
 
     @Test
-    void asksEachOnceAndTheMembersThatTheyName() {
+    void asksEachEndpointAndReportedMemberOnce() {
         expectDial(A);
         expectDial(B);
-        assertThat(survey.next(1)).isEqualTo(new RequestStep.Wait(1000));
-        route.opened(A, welcome("na", "c:3"), 1);
+        assertThat(broadcast.next(1)).isEqualTo(new RequestStep.Wait(1000));
+        routes.opened(A, welcome("na", "c:3"), 1);
         expectSend(A);
         Endpoint c = new Endpoint("c", 3);
         expectDial(c);
-        route.failed(c, ErrorCode.UNREACHABLE, "connection refused", 2);
+        routes.failed(c, ErrorCode.UNREACHABLE, "connection refused", 2);
         answer(A);
-        route.failed(B, ErrorCode.DENIED, "who are you", 3);
-        assertThat(survey.next(3)).isEqualTo(new RequestStep.End());
-        assertThat(survey.replies())
+        routes.failed(B, ErrorCode.DENIED, "who are you", 3);
+        assertThat(broadcast.next(3)).isEqualTo(new RequestStep.End());
+        assertThat(broadcast.replies())
                 .extracting(
                         NodeReply::endpoint,
                         NodeReply::node,
@@ -52,26 +52,26 @@ class BroadcastTest {
     void twoEndpointsOfOneNodeGiveOneReply() {
         expectDial(A);
         expectDial(B);
-        route.opened(A, welcome("n", "a:1"), 1);
-        route.opened(B, welcome("n", "a:1"), 1);
+        routes.opened(A, welcome("n", "a:1"), 1);
+        routes.opened(B, welcome("n", "a:1"), 1);
         expectSend(A);
         answer(A);
-        assertThat(survey.next(2)).isEqualTo(new RequestStep.End());
-        assertThat(survey.replies()).extracting(NodeReply::endpoint).containsExactly(A);
+        assertThat(broadcast.next(2)).isEqualTo(new RequestStep.End());
+        assertThat(broadcast.replies()).extracting(NodeReply::endpoint).containsExactly(A);
     }
 
     @Test
     void twoNodesOfOneIdOnDifferentDisksAreBothAsked() {
         expectDial(A);
         expectDial(B);
-        route.opened(A, welcome("n", "a:1").toBuilder().setDisk(disk(1)).build(), 1);
-        route.opened(B, welcome("n", "a:1").toBuilder().setDisk(disk(2)).build(), 1);
+        routes.opened(A, welcome("n", "a:1").toBuilder().setDisk(disk(1)).build(), 1);
+        routes.opened(B, welcome("n", "a:1").toBuilder().setDisk(disk(2)).build(), 1);
         expectSend(A);
         expectSend(B);
         answer(A);
         answer(B);
-        assertThat(survey.next(2)).isEqualTo(new RequestStep.End());
-        assertThat(survey.replies()).extracting(NodeReply::endpoint).containsExactly(A, B);
+        assertThat(broadcast.next(2)).isEqualTo(new RequestStep.End());
+        assertThat(broadcast.replies()).extracting(NodeReply::endpoint).containsExactly(A, B);
     }
 
     private static ByteString disk(int n) {
@@ -79,14 +79,14 @@ class BroadcastTest {
     }
 
     @Test
-    void whoDoesNotAnswerInTimeIsNamed() {
+    void reportsNodesThatTimeOut() {
         expectDial(A);
         expectDial(B);
-        route.opened(A, welcome("na", "a:1"), 1);
+        routes.opened(A, welcome("na", "a:1"), 1);
         expectSend(A);
-        assertThat(survey.next(999)).isEqualTo(new RequestStep.Wait(1000));
-        assertThat(survey.next(1000)).isEqualTo(new RequestStep.End());
-        assertThat(survey.replies())
+        assertThat(broadcast.next(999)).isEqualTo(new RequestStep.Wait(1000));
+        assertThat(broadcast.next(1000)).isEqualTo(new RequestStep.End());
+        assertThat(broadcast.replies())
                 .extracting(
                         NodeReply::endpoint,
                         r -> r.outcome().code(),
@@ -97,36 +97,36 @@ class BroadcastTest {
     }
 
     @Test
-    void aConnectionFromBeforeThatEndsIsDialledAnewAndOneDialledJustNowIsNot() {
-        route.opened(A, welcome("na", "a:1"), 0);
+    void reconnectsOnlyIfTheLostConnectionPredatesTheRequest() {
+        routes.opened(A, welcome("na", "a:1"), 0);
         expectSend(A);
         expectDial(B);
         lose(A);
         expectDial(A);
-        route.opened(A, welcome("na", "a:1"), 1);
+        routes.opened(A, welcome("na", "a:1"), 1);
         expectSend(A);
         lose(A);
-        route.failed(B, ErrorCode.UNREACHABLE, "connection refused", 1);
-        assertThat(survey.next(1)).isEqualTo(new RequestStep.End());
-        assertThat(survey.replies())
+        routes.failed(B, ErrorCode.UNREACHABLE, "connection refused", 1);
+        assertThat(broadcast.next(1)).isEqualTo(new RequestStep.End());
+        assertThat(broadcast.replies())
                 .extracting(r -> r.outcome().message())
                 .containsExactly("connection reset", "connection refused");
     }
 
     @Test
-    void nodesOfAnotherClusterAreAskedOnlyWhereThatIsWanted() {
+    void asksOtherClustersOnlyOnRequest() {
         for (boolean all : List.of(false, true)) {
-            survey = new Broadcast(route, all, 0, 1000);
-            route.opened(A, of(1), 1);
-            route.opened(B, of(2), 1);
+            broadcast = new Broadcast(routes, all, 0, 1000);
+            routes.opened(A, of(1), 1);
+            routes.opened(B, of(2), 1);
             expectSend(A);
             answer(A);
             if (all) {
                 expectSend(B);
                 answer(B);
             }
-            assertThat(survey.next(1)).isEqualTo(new RequestStep.End());
-            assertThat(survey.replies())
+            assertThat(broadcast.next(1)).isEqualTo(new RequestStep.End());
+            assertThat(broadcast.replies())
                     .extracting(r -> r.outcome().code())
                     .containsExactly(ErrorCode.OK, all ? ErrorCode.OK : ErrorCode.MISMATCH);
         }
@@ -140,33 +140,36 @@ class BroadcastTest {
     }
 
     @Test
-    void anInterruptEndsItWithWhatIsThere() {
+    void interruptReturnsPartialReplies() {
         expectDial(A);
-        survey.interrupted();
-        assertThat(survey.next(1)).isEqualTo(new RequestStep.End());
-        assertThat(survey.replies()).hasSize(2);
+        broadcast.interrupted();
+        assertThat(broadcast.next(1)).isEqualTo(new RequestStep.End());
+        assertThat(broadcast.replies()).hasSize(2);
     }
 
     private void expectDial(Endpoint to) {
-        assertThat(survey.next(1)).isEqualTo(new RequestStep.Dial(to));
-        route.dialing(to, 1);
+        assertThat(broadcast.next(1)).isEqualTo(new RequestStep.Dial(to));
+        routes.dialing(to, 1);
     }
 
     private void expectSend(Endpoint to) {
-        assertThat(survey.next(1)).isEqualTo(new RequestStep.Send(to));
-        survey.sent(to, 1);
+        assertThat(broadcast.next(1)).isEqualTo(new RequestStep.Send(to));
+        broadcast.sent(to, 1);
     }
 
     private void lose(Endpoint from) {
-        route.failed(from, ErrorCode.UNREACHABLE, "connection reset", 1);
-        survey.lost(from, true, "connection reset", 1);
+        routes.failed(from, ErrorCode.UNREACHABLE, "connection reset", 1);
+        broadcast.lost(from, true, "connection reset", 1);
     }
 
     private void answer(Endpoint from) {
-        survey.answered(from, Response.getDefaultInstance(), Frame.EMPTY, 1);
+        broadcast.answered(from, Response.getDefaultInstance(), Frame.EMPTY, 1);
     }
 
-    /** Of a node in a cluster of one, whose id is n and the host of its address. */
+    /**
+     * Returns a WELCOME that lists one member. The member at a:1 is the node itself, and the member
+     * at c:3 is named nc.
+     */
     private static Welcome welcome(String node, String member) {
         String id = member.equals("a:1") ? node : "n" + member.charAt(0);
         return Welcome.newBuilder()

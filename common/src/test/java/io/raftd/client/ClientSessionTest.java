@@ -11,11 +11,12 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
+/** Tests how a client session numbers its writes and limits the pending ones. */
 class ClientSessionTest {
     private final ClientSession session = new ClientSession(1, 2, 3);
 
     @Test
-    void aRequestCarriesTheWholeIdentity() {
+    void stampContainsAllSessionFields() {
         long sequence = session.begin();
         assertThat(session.stamp(sequence))
                 .isEqualTo(Session.newBuilder()
@@ -28,7 +29,7 @@ class ClientSessionTest {
     }
 
     @Test
-    void theFirstIncompleteMovesOverWhatIsDoneInAnyOrder() {
+    void firstIncompleteSkipsWritesCompletedOutOfOrder() {
         for (int i = 0; i < 4; i++) {
             session.begin();
         }
@@ -45,22 +46,22 @@ class ClientSessionTest {
     @Test
     void agreesWithANaiveModel() {
         Random random = new Random(1);
-        Set<Long> underWay = new HashSet<>();
+        Set<Long> pending = new HashSet<>();
         long next = 1;
         for (int i = 0; i < 20_000; i++) {
-            long first = underWay.stream().min(Long::compare).orElse(next);
+            long first = pending.stream().min(Long::compare).orElse(next);
             assertThat(session.hasRoom()).isEqualTo(next - first < ClientSession.WINDOW);
             if (session.hasRoom()
-                    && (underWay.isEmpty() || underWay.size() < 50 && random.nextBoolean())) {
+                    && (pending.isEmpty() || pending.size() < 50 && random.nextBoolean())) {
                 assertThat(session.begin()).isEqualTo(next);
-                underWay.add(next++);
+                pending.add(next++);
             } else {
-                List<Long> candidates = new ArrayList<>(underWay);
+                List<Long> candidates = new ArrayList<>(pending);
                 long ended = candidates.get(random.nextInt(candidates.size()));
                 session.end(ended);
-                underWay.remove(ended);
+                pending.remove(ended);
             }
-            first = underWay.stream().min(Long::compare).orElse(next);
+            first = pending.stream().min(Long::compare).orElse(next);
             assertThat(session.stamp(next - 1).getFirstIncomplete()).isEqualTo(first);
         }
     }
@@ -80,7 +81,7 @@ class ClientSessionTest {
     }
 
     @Test
-    void onlyWhatIsUnderWayCanEnd() {
+    void rejectsCompletionOfAWriteThatIsNotPending() {
         session.begin();
         assertThatThrownBy(() -> session.end(2)).hasMessage("sequence 2 is not within 1 to 1");
         session.end(1);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Where requests go when the endpoints given lead to nodes of two clusters. */
+/** Tests which cluster a request goes to when the endpoints lead to two clusters. */
 class ClusterChoiceTest {
     private static final long TIMEOUT = TimeUnit.SECONDS.toNanos(5);
     private static final Endpoint A = new Endpoint("a", 1);
@@ -27,64 +27,64 @@ class ClusterChoiceTest {
     private static final ByteString REAL = Uuids.bytes(new UUID(1, 1));
     private static final ByteString OTHER = Uuids.bytes(new UUID(2, 2));
 
-    private final RoutingTable route = new RoutingTable(List.of(A, B, C), 1);
-    private RetryingRequest attempts =
-            new RetryingRequest(route, RetryPolicy.WRITE, null, 0, TIMEOUT);
+    private final RoutingTable routes = new RoutingTable(List.of(A, B, C), 1);
+    private RetryingRequest request =
+            new RetryingRequest(routes, RetryPolicy.WRITE, null, 0, TIMEOUT);
     private long now;
 
     @Test
-    void aMemberAnswersFirstAndNobodyElseIsWaitedFor() {
+    void sendsImmediatelyWhenAllEndpointsAreMembers() {
         dials();
         open(B, REAL, "b", "a", "b", "c");
         expectSend(B);
     }
 
     @Test
-    void anEndpointThatNoMemberExplainsIsWaitedForAMoment() {
+    void waitsBrieflyForANonMemberEndpoint() {
         dials();
         open(A, OTHER, "a", "a");
-        now = RetryingRequest.GRACE;
-        assertThat(attempts.next(now)).isEqualTo(new RequestStep.Wait(RetryingRequest.PATIENCE));
-        now = RetryingRequest.PATIENCE;
+        now = RetryingRequest.LEADER_WAIT;
+        assertThat(request.next(now)).isEqualTo(new RequestStep.Wait(RetryingRequest.HEDGE_DELAY));
+        now = RetryingRequest.HEDGE_DELAY;
         expectSend(A);
     }
 
-    /** As on a busy machine, where the answers are there before they are read. */
+    /** On a busy machine, several answers can arrive long before the client reads the first. */
     @Test
-    void theFirstAnswerIsNotTheOnlyOneHoweverLateItIsRead() {
+    void waitsForOtherEndpointsAfterALateFirstAnswer() {
         dials();
-        now = 2 * RetryingRequest.PATIENCE;
+        now = 2 * RetryingRequest.HEDGE_DELAY;
         open(A, OTHER, "a", "a");
-        assertThat(attempts.next(now)).isInstanceOf(RequestStep.Wait.class);
+        assertThat(request.next(now)).isInstanceOf(RequestStep.Wait.class);
         open(B, REAL, "b", "a", "b", "c");
         expectSend(B);
     }
 
     @Test
-    void aShortTimeoutIsNotSpentOnWaiting() {
-        attempts =
-                new RetryingRequest(route, RetryPolicy.WRITE, null, now, RetryingRequest.PATIENCE);
+    void waitsAtMostAQuarterOfTheTimeout() {
+        request = new RetryingRequest(
+                routes, RetryPolicy.WRITE, null, now, RetryingRequest.HEDGE_DELAY);
         dials();
         open(A, OTHER, "a", "a");
-        now = RetryingRequest.PATIENCE / 4;
+        now = RetryingRequest.HEDGE_DELAY / 4;
         expectSend(A);
     }
 
     @Test
-    void aDeadEndpointThatNoMemberExplainsIsNotWaitedFor() {
+    void doesNotWaitForADeadEndpoint() {
         dials();
         open(A, OTHER, "a", "a");
-        route.failed(B, ErrorCode.UNREACHABLE, "connection refused", now);
-        route.failed(C, ErrorCode.UNREACHABLE, "connection refused", now);
+        routes.failed(B, ErrorCode.UNREACHABLE, "connection refused", now);
+        routes.failed(C, ErrorCode.UNREACHABLE, "connection refused", now);
         expectSend(A);
     }
 
-    /** a was founded anew, and b and c still have it as their member. */
+    /** Node a was bootstrapped as a new cluster, but b and c still list it as a member. */
     @ParameterizedTest
     @EnumSource(
             value = RetryPolicy.class,
             names = {"READ", "WRITE"})
-    void theClusterWhoseMembersExplainAllEndpointsIsMeant(RetryPolicy policy) {
+    void choosesTheClusterThatListsAllEndpoints(RetryPolicy policy) {
         begin(policy);
         dials();
         open(A, OTHER, "a", "a");
@@ -104,48 +104,48 @@ class ClusterChoiceTest {
         open(B, REAL, "b", "b", "c");
         open(C, REAL, "c", "b", "c");
         expectEnd(ErrorCode.MISMATCH);
-        assertThat(attempts.outcome().message())
+        assertThat(request.outcome().message())
                 .contains("two clusters", "a at a:1", "b at b:2, c at c:3", "--cluster")
                 .contains(Uuids.uuid(REAL) + " (", Uuids.uuid(OTHER) + " (");
     }
 
     @Test
-    void onceSomethingWasSentNoOtherClusterWillDo() {
+    void choiceIsFinalAfterTheFirstRequest() {
         dials();
         open(A, OTHER, "a", "a", "b", "c");
         send(A);
         answer(A, ErrorCode.OK, null);
         begin(RetryPolicy.WRITE);
-        route.failed(A, ErrorCode.UNREACHABLE, "connection refused", now);
+        routes.failed(A, ErrorCode.UNREACHABLE, "connection refused", now);
         open(B, REAL, "b", "a", "b", "c");
         open(C, REAL, "c", "a", "b", "c");
-        assertThat(attempts.next(now)).isInstanceOf(RequestStep.Wait.class);
+        assertThat(request.next(now)).isInstanceOf(RequestStep.Wait.class);
         now = TIMEOUT;
         expectEnd(ErrorCode.MISMATCH);
-        assertThat(attempts.outcome().message())
+        assertThat(request.outcome().message())
                 .contains("b belongs to another cluster, " + Uuids.uuid(REAL));
     }
 
     @Test
-    void theClusterThatWasToldIsWaitedFor() {
-        RoutingTable told = new RoutingTable(List.of(A, B), REAL, 1);
-        attempts = new RetryingRequest(told, RetryPolicy.WRITE, null, now, TIMEOUT);
-        told.opened(A, welcome(OTHER, "a", "a", "b"), now);
-        assertThat(attempts.next(now)).isEqualTo(new RequestStep.Dial(B));
-        told.opened(B, welcome(REAL, "b", "b"), now);
+    void waitsForTheRequiredCluster() {
+        RoutingTable restricted = new RoutingTable(List.of(A, B), REAL, 1);
+        request = new RetryingRequest(restricted, RetryPolicy.WRITE, null, now, TIMEOUT);
+        restricted.opened(A, welcome(OTHER, "a", "a", "b"), now);
+        assertThat(request.next(now)).isEqualTo(new RequestStep.Dial(B));
+        restricted.opened(B, welcome(REAL, "b", "b"), now);
         expectSend(B);
     }
 
     @Test
-    void theClusterThatWasToldIsNoneOfTheEndpoints() {
-        RoutingTable told = new RoutingTable(List.of(A), REAL, 1);
-        attempts = new RetryingRequest(told, RetryPolicy.WRITE, null, now, TIMEOUT);
-        told.opened(A, welcome(OTHER, "a", "a"), now);
+    void failsWhenNoEndpointIsInTheRequiredCluster() {
+        RoutingTable restricted = new RoutingTable(List.of(A), REAL, 1);
+        request = new RetryingRequest(restricted, RetryPolicy.WRITE, null, now, TIMEOUT);
+        restricted.opened(A, welcome(OTHER, "a", "a"), now);
         expectEnd(ErrorCode.MISMATCH);
     }
 
     private void open(Endpoint endpoint, ByteString cluster, String node, String... members) {
-        route.opened(endpoint, welcome(cluster, node, members), now);
+        routes.opened(endpoint, welcome(cluster, node, members), now);
     }
 
     private static Welcome welcome(ByteString cluster, String node, String... members) {
@@ -157,12 +157,12 @@ class ClusterChoiceTest {
     }
 
     private void begin(RetryPolicy policy) {
-        attempts = new RetryingRequest(route, policy, null, now, TIMEOUT);
+        request = new RetryingRequest(routes, policy, null, now, TIMEOUT);
     }
 
     private void dials() {
-        while (attempts.next(now) instanceof RequestStep.Dial dial) {
-            route.dialing(dial.to(), now);
+        while (request.next(now) instanceof RequestStep.Dial dial) {
+            routes.dialing(dial.to(), now);
         }
     }
 
@@ -175,12 +175,12 @@ class ClusterChoiceTest {
     }
 
     private void expectSend(Endpoint to) {
-        assertThat(attempts.next(now)).isEqualTo(new RequestStep.Send(to));
+        assertThat(request.next(now)).isEqualTo(new RequestStep.Send(to));
     }
 
     private void send(Endpoint to) {
         expectSend(to);
-        attempts.sent(to, now);
+        request.sent(to, now);
     }
 
     private void answer(Endpoint from, ErrorCode code, @Nullable String leader) {
@@ -188,11 +188,11 @@ class ClusterChoiceTest {
         if (leader != null) {
             response.setLeader(member(leader));
         }
-        attempts.answered(from, response.build(), Frame.EMPTY, now);
+        request.answered(from, response.build(), Frame.EMPTY, now);
     }
 
     private void expectEnd(ErrorCode code) {
-        assertThat(attempts.next(now)).isEqualTo(new RequestStep.End());
-        assertThat(attempts.outcome().code()).isEqualTo(code);
+        assertThat(request.next(now)).isEqualTo(new RequestStep.End());
+        assertThat(request.outcome().code()).isEqualTo(code);
     }
 }

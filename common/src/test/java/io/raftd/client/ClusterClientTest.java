@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The blocking client against scripted nodes, over real sockets. */
+/** Tests the blocking client against scripted nodes over real sockets. */
 @Timeout(30)
 class ClusterClientTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
@@ -94,7 +94,7 @@ class ClusterClientTest {
     }
 
     @Test
-    void readsCarryNoSessionAndBringTheBody() {
+    void readHasNoSessionAndReturnsTheBody() {
         byte[] value = new byte[300_000];
         new Random(1).nextBytes(value);
         n1.script((request, body, exchange) -> exchange.answer(
@@ -135,7 +135,7 @@ class ClusterClientTest {
     }
 
     @Test
-    void nobodyThereIsUnreachableWithTheCauseOfEach() throws IOException {
+    void reportsTheCauseForEachUnreachableEndpoint() throws IOException {
         Endpoint refusing = refusing();
         Endpoint silent = silent();
         Outcome outcome = client(SHORT, refusing, silent).put(KEY, VALUE);
@@ -190,7 +190,7 @@ class ClusterClientTest {
     }
 
     @Test
-    void noLeaderUntilTheEndIsADefiniteFailure() {
+    void timeoutWithoutLeaderIsADefiniteFailure() {
         AtomicInteger asked = new AtomicInteger();
         ScriptedNode.Script refusing = (request, body, exchange) -> {
             asked.incrementAndGet();
@@ -207,7 +207,7 @@ class ClusterClientTest {
     }
 
     @Test
-    void aWriteLostAfterItWasSentIsAppliedOnceAndAnswered() {
+    void retriesALostWriteWithTheSameSequence() {
         List<Session> applied = new ArrayList<>();
         n1.script((request, body, exchange) -> {
             applied.add(request.getSession());
@@ -224,7 +224,7 @@ class ClusterClientTest {
     }
 
     @Test
-    void aWriteLostAfterItWasSentIsUnknownWhenNobodyResolvesIt() {
+    void unresolvedWriteHasUnknownOutcome() {
         n1.script((request, body, exchange) -> exchange.hangUp());
         Outcome outcome = client(SHORT, n1.endpoint()).put(KEY, VALUE);
         assertThat(outcome.code()).isEqualTo(ErrorCode.UNKNOWN_OUTCOME);
@@ -234,7 +234,7 @@ class ClusterClientTest {
     }
 
     @Test
-    void afterAnUnknownOutcomeTheNextWriteClosesTheFirst() {
+    void nextWriteMarksAnUnknownWriteComplete() {
         n1.script((request, body, exchange) -> exchange.hangUp());
         ClusterClient client = client(SHORT, n1.endpoint());
         assertThat(client.put(KEY, VALUE).code()).isEqualTo(ErrorCode.UNKNOWN_OUTCOME);
@@ -257,7 +257,7 @@ class ClusterClientTest {
     }
 
     @Test
-    void aLateAnswerIsNotTakenForTheNextOnes() {
+    void ignoresALateAnswerToAnEarlierRequest() {
         List<Exchange> late = new ArrayList<>();
         n1.script((request, body, exchange) -> {
             if (late.isEmpty()) {
@@ -273,14 +273,14 @@ class ClusterClientTest {
     }
 
     @Test
-    void aPausedLeaderIsPassedBy() {
+    void triesOtherNodesWhenTheLeaderIsPaused() {
         n1.script((request, body, exchange) -> lead(n2, n2, n3));
         assertThat(client(LONG, n1.endpoint()).put(KEY, VALUE).ok()).isTrue();
         assertThat(n2.requests.get(0).getSession()).isEqualTo(n1.requests.get(0).getSession());
     }
 
     @Test
-    void aRefusalAtHelloEndsItWithItsReason() {
+    void reportsTheReasonForARefusedHandshake() {
         n1.greeter(exchange -> exchange.refuse(ErrorCode.DENIED, "a token is required"));
         Outcome outcome = client(LONG, n1.endpoint()).put(KEY, VALUE);
         assertThat(outcome.code()).isEqualTo(ErrorCode.DENIED);
@@ -290,7 +290,7 @@ class ClusterClientTest {
     }
 
     @Test
-    void aNodeThatRefusesForNowIsDialledAgain() {
+    void reconnectsToABusyNode() {
         AtomicInteger dials = new AtomicInteger();
         n1.greeter(exchange -> {
             if (dials.incrementAndGet() < 3) {
@@ -310,7 +310,7 @@ class ClusterClientTest {
                 "SSH-2.0-OpenSSH_9.2\r\n plus some more",
                 "\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0"
             })
-    void garbageInsteadOfAWelcomeIsNoAnswer(String garbage) {
+    void invalidWelcomeCountsAsUnreachable(String garbage) {
         n1.greeter(exchange -> exchange.raw(garbage.getBytes(StandardCharsets.ISO_8859_1)));
         Outcome outcome = client(SHORT, n1.endpoint()).put(KEY, VALUE);
         assertThat(outcome.code()).isEqualTo(ErrorCode.UNREACHABLE);
@@ -327,13 +327,16 @@ class ClusterClientTest {
                 prefix(FrameKind.WELCOME, 0, 0),
                 "no frame at all, not at all".getBytes(StandardCharsets.US_ASCII),
                 prefix(FrameKind.RESPONSE, 4, 4))) {
-            assertThat(openedBefore(garbage, put())).isEqualTo(ErrorCode.UNKNOWN_OUTCOME);
-            assertThat(openedBefore(garbage, barrier())).isEqualTo(ErrorCode.UNREACHABLE);
+            assertThat(answerWithGarbage(garbage, put())).isEqualTo(ErrorCode.UNKNOWN_OUTCOME);
+            assertThat(answerWithGarbage(garbage, barrier())).isEqualTo(ErrorCode.UNREACHABLE);
         }
     }
 
-    /** How a short request ends over a connection that was good until then. */
-    private ErrorCode openedBefore(byte[] garbage, Request request) {
+    /**
+     * Opens a working connection, then has the node answer the request with garbage. Returns the
+     * result code.
+     */
+    private ErrorCode answerWithGarbage(byte[] garbage, Request request) {
         lead(n1, n1);
         n1.welcome(Welcome.newBuilder());
         ClusterClient client = client(LONG, n1.endpoint());
@@ -343,7 +346,7 @@ class ClusterClientTest {
     }
 
     @Test
-    void anAnswerThatArrivesByteByByteIsAnAnswer() {
+    void readsAnAnswerThatArrivesByteByByte() {
         n1.script((request, body, exchange) -> {
             for (byte each : exchange.encoded(written(3), Frame.EMPTY)) {
                 exchange.raw(new byte[] {each});
@@ -354,7 +357,7 @@ class ClusterClientTest {
     }
 
     @Test
-    void aConnectionThatEndedBetweenRequestsIsMadeAgain() {
+    void reopensAConnectionClosedBetweenRequests() {
         ClusterClient client = client(LONG, n1.endpoint());
         assertThat(client.get(KEY, false).ok()).isTrue();
         n1.hangUp();
@@ -362,7 +365,7 @@ class ClusterClientTest {
     }
 
     @Test
-    void whoBecomesAMemberWhileItIsConnectedIsFound() throws IOException {
+    void learnsNewMembersWhileConnected() throws IOException {
         n1.welcome(Welcome.newBuilder().setLeader(n1.info()).addMembers(n1.info()));
         n1.script((request, body, exchange) -> {
             exchange.welcome(welcome(n2).setNode("n1").build());
@@ -376,11 +379,9 @@ class ClusterClientTest {
         assertThat(n2.requests).hasSize(1);
     }
 
-    /**
-     * Its other end has gone without a word: the machine is new, or a firewall has forgotten it.
-     */
+    /** A connection goes silent when the machine is replaced or a firewall drops its state. */
     @Test
-    void aConnectionThatAnswersNothingIsMadeAgain() {
+    void replacesASilentConnection() {
         n1.script((request, body, exchange) -> {
             if (n1.greetings() > 1) {
                 exchange.answer(written(1), Frame.EMPTY);
@@ -392,7 +393,7 @@ class ClusterClientTest {
     }
 
     @Test
-    void whatTheNodeWouldNotTakeIsNotSent() {
+    void doesNotSendAnOversizedRequest() {
         n1.welcome(welcome(n1).setMaxRequestBytes(1000));
         Outcome outcome = client(LONG, n1.endpoint()).put(KEY, ByteString.copyFrom(new byte[1001]));
         assertThat(outcome.code()).isEqualTo(ErrorCode.TOO_LARGE);
@@ -424,7 +425,7 @@ class ClusterClientTest {
     }
 
     @Test
-    void aNodeOfAnotherClusterIsNotTalkedTo() {
+    void rejectsANodeOfAnotherCluster() {
         n1.welcome(welcome(n1).setCluster(ByteString.copyFromUtf8("0123456789abcdef")));
         ClusterClient client = client(LONG, n1.endpoint());
         assertThat(client.get(KEY, false).ok()).isTrue();
@@ -446,14 +447,14 @@ class ClusterClientTest {
     }
 
     @Test
-    void aNodeThatNobodyKnowsIsNotFound() {
+    void unknownNodeIsNotFound() {
         Outcome outcome = client(LONG, n1.endpoint()).ask("n9", status());
         assertThat(outcome.code()).isEqualTo(ErrorCode.NOT_FOUND);
         assertThat(outcome.message()).contains("n9");
     }
 
     @Test
-    void allNodesAreAskedAndTheUnreachableNamed() throws IOException {
+    void askAllReportsUnreachableNodes() throws IOException {
         n2.close();
         n3.greeter(exchange -> exchange.refuse(ErrorCode.DENIED, "go away"));
         Endpoint silent = silent();
@@ -478,7 +479,7 @@ class ClusterClientTest {
     }
 
     @Test
-    void allNodesAreAskedAgainOverNewConnectionsWhereTheOldOnesEnded() {
+    void askAllReopensClosedConnections() {
         ClusterClient client = client(LONG, n1.endpoint());
         assertThat(client.askAll(status())).allMatch(r -> r.outcome().ok()).hasSize(3);
         for (ScriptedNode node : List.of(n1, n2, n3)) {
@@ -510,9 +511,7 @@ class ClusterClientTest {
         return client;
     }
 
-    /**
-     * Makes a node the leader of all three: it does what it is asked, and the others point to it.
-     */
+    /** Makes one node the leader. The other two nodes redirect to it. */
     private void lead(ScriptedNode leader) {
         lead(leader, n1, n2, n3);
     }
@@ -556,7 +555,7 @@ class ClusterClientTest {
         return Request.newBuilder().setStatus(StatusQuery.getDefaultInstance()).build();
     }
 
-    /** A prefix, and eight bytes behind it that are no protobuf message. */
+    /** Returns a frame prefix followed by eight bytes of invalid protobuf. */
     private static byte[] prefix(FrameKind kind, int header, int body) {
         ByteBuffer bytes = ByteBuffer.allocate(FramePrefix.BYTES + 8);
         new FramePrefix(kind, header, body, 1).write(bytes);
@@ -564,14 +563,14 @@ class ClusterClientTest {
         return bytes.array();
     }
 
-    /** Where nobody listens. */
+    /** Returns an endpoint that refuses connections. */
     private static Endpoint refusing() throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return new Endpoint("127.0.0.1", socket.getLocalPort());
         }
     }
 
-    /** Where the system accepts and nobody speaks. */
+    /** Returns an endpoint that accepts connections and never answers. */
     private Endpoint silent() throws IOException {
         ServerSocket socket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         toClose.add(socket);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** One client after another in one program, over real sockets. */
+/** Tests that a client reuses the cluster id and members that an earlier client learned. */
 @Timeout(60)
 class ClusterMemoryTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
@@ -42,19 +42,19 @@ class ClusterMemoryTest {
     }
 
     @Test
-    void theNextClientFindsTheClusterThoughTheNodeGivenIsGone() {
+    void nextClientFindsTheClusterWhenItsEndpointIsDown() {
         assertThat(put()).isEqualTo(ErrorCode.OK);
         assertThat(other.requests).hasSize(2);
     }
 
     @Test
-    void theNextClientTalksToNoOtherCluster() {
+    void nextClientRejectsAnotherCluster() {
         cluster("another cluster!");
         assertThat(put()).isEqualTo(ErrorCode.MISMATCH);
         assertThat(other.requests).hasSize(1);
     }
 
-    /** Both nodes belong to the cluster of that id, and n2 leads. */
+    /** Puts both nodes in the cluster with this id, with n2 as the leader. */
     private void cluster(String id) {
         for (ScriptedNode node : List.of(given, other)) {
             node.welcome(Welcome.newBuilder()
@@ -66,9 +66,9 @@ class ClusterMemoryTest {
     }
 
     private ErrorCode put() {
-        ClientOptions reach = new ClientOptions(
+        ClientOptions options = new ClientOptions(
                 List.of(given.endpoint()), Duration.ofSeconds(5), Duration.ofSeconds(2));
-        try (ClusterClient client = new ClusterClient(reach, null, memory)) {
+        try (ClusterClient client = new ClusterClient(options, null, memory)) {
             return client.put(KEY, KEY).code();
         }
     }

@@ -14,14 +14,17 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How the client hears that the state is full, which the first version had no code for. */
+/**
+ * Tests how the client handles STATE_FULL. Nodes send that code in a separate field, because
+ * version 0.1 does not know it.
+ */
 class FullStateTest {
     private static final ByteString TEXT = ByteString.copyFromUtf8("k");
 
     @Timeout(30)
     @ParameterizedTest
     @CsvSource({"25, STATE_FULL", "0, FAILED", "9999, FAILED"})
-    void aPreciseCodeThatIsKnownGoesFirst(int precise, ErrorCode expected) throws Exception {
+    void prefersAKnownPreciseCode(int precise, ErrorCode expected) throws Exception {
         try (ScriptedNode node = new ScriptedNode("n1")) {
             node.script((request, body, exchange) -> exchange.answer(
                     Response.newBuilder()
@@ -36,17 +39,17 @@ class FullStateTest {
         }
     }
 
-    /** Otherwise one slow node would turn the refusal into an unknown outcome. */
+    /** Without the retry, one slow node would turn the refusal into an unknown outcome. */
     @Test
-    void itIsAskedAgainUntilTheOtherNodesHaveAnswered() {
-        RequestOutcome fate = new RequestOutcome(RetryPolicy.WRITE);
-        fate.sent();
-        fate.sent();
-        assertThat(fate.answered(ErrorCode.STATE_FULL, "full")).isEqualTo(Verdict.AGAIN);
-        assertThat(fate.code()).isEqualTo(ErrorCode.UNKNOWN_OUTCOME);
-        assertThat(fate.answered(ErrorCode.NOT_LEADER, "b leads")).isEqualTo(Verdict.AGAIN);
-        fate.sent();
-        assertThat(fate.answered(ErrorCode.STATE_FULL, "full")).isEqualTo(Verdict.FINAL);
-        assertThat(fate.code()).isEqualTo(ErrorCode.STATE_FULL);
+    void retriesUntilAllAttemptsAreAnswered() {
+        RequestOutcome outcome = new RequestOutcome(RetryPolicy.WRITE);
+        outcome.sent();
+        outcome.sent();
+        assertThat(outcome.answered(ErrorCode.STATE_FULL, "full")).isEqualTo(Verdict.AGAIN);
+        assertThat(outcome.code()).isEqualTo(ErrorCode.UNKNOWN_OUTCOME);
+        assertThat(outcome.answered(ErrorCode.NOT_LEADER, "b leads")).isEqualTo(Verdict.AGAIN);
+        outcome.sent();
+        assertThat(outcome.answered(ErrorCode.STATE_FULL, "full")).isEqualTo(Verdict.FINAL);
+        assertThat(outcome.code()).isEqualTo(ErrorCode.STATE_FULL);
     }
 }

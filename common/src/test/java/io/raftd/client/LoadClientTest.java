@@ -28,7 +28,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Many requests at once against scripted nodes, over real sockets. */
+/**
+ * Tests the benchmark client with many concurrent requests against scripted nodes over real
+ * sockets.
+ */
 @Timeout(30)
 class LoadClientTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
@@ -56,7 +59,7 @@ class LoadClientTest {
     }
 
     @Test
-    void completionsIssueTheNextAndEveryRequestEndsOnce() {
+    void closedLoopCompletesEveryRequestOnce() {
         LoadClient client = client(Duration.ofSeconds(20), 3, Aim.LEADER, n2.endpoint());
         closedLoop(client, 3, 8, 5000);
         assertThat(ended).containsExactly(Map.entry(ErrorCode.OK, 5000));
@@ -79,7 +82,7 @@ class LoadClientTest {
     }
 
     @Test
-    void readsBringValues() {
+    void readsReturnValues() {
         byte[] value = {1, 2, 3};
         n1.script((request, body, exchange) ->
                 exchange.answer(Response.newBuilder().setGot(Got.getDefaultInstance()), value));
@@ -123,7 +126,7 @@ class LoadClientTest {
     }
 
     @Test
-    void whoBecomesAMemberWhileItIsConnectedIsFound() throws IOException {
+    void learnsNewMembersWhileConnected() throws IOException {
         n1.welcome(Welcome.newBuilder().setLeader(n1.info()).addMembers(n1.info()))
                 .script((request, body, exchange) -> {
                     exchange.welcome(members().setNode("n1").build());
@@ -160,12 +163,12 @@ class LoadClientTest {
     }
 
     @Test
-    void withoutALeaderRequestsEndWithoutHavingBeenAccepted() {
+    void requestsFailDefinitelyWithoutALeader() {
         AtomicInteger refusals = new AtomicInteger();
         for (ScriptedNode node : List.of(n1, n2)) {
             node.welcome(members()).script((request, body, exchange) -> {
                 if (refusals.incrementAndGet() == 20) {
-                    // So that the timeout finds none under way.
+                    // Refuse new connections, so that no request is in flight at the timeout.
                     n1.greeter(Exchange::hangUp);
                     n2.greeter(Exchange::hangUp);
                 }
@@ -180,7 +183,7 @@ class LoadClientTest {
     }
 
     @Test
-    void writesThatNobodyAnswersAreUnknownAndReadsUnreachable() {
+    void silentNodesLeaveWritesUnknownAndReadsUnreachable() {
         n1.script((request, body, exchange) -> {});
         n2.script((request, body, exchange) -> {});
         LoadClient client = client(Duration.ofSeconds(1), 1, Aim.LEADER, n1.endpoint());
@@ -194,7 +197,7 @@ class LoadClientTest {
     }
 
     @Test
-    void whatTheNodeWouldNotTakeIsNotSent() {
+    void doesNotSendAnOversizedRequest() {
         n1.welcome(members().setLeader(n1.info()).setMaxRequestBytes(100));
         LoadClient client = client(Duration.ofSeconds(20), 1, Aim.LEADER, n1.endpoint());
         client.put(0, KEY, new byte[101], this::count);
@@ -216,7 +219,7 @@ class LoadClientTest {
     }
 
     @Test
-    void aSessionThatExpiredIsReplacedByOne() {
+    void replacesAnExpiredSessionOnlyOnce() {
         Set<Long> sessions = ConcurrentHashMap.newKeySet();
         n1.script((request, body, exchange) -> {
             long session = request.getSession().getHigh();
@@ -232,7 +235,7 @@ class LoadClientTest {
         assertThat(sessions).hasSize(2);
     }
 
-    /** Keeps so many puts under way on each connection until so many have ended. */
+    /** Runs {@code total} puts, keeping {@code inFlight} of them pending on each connection. */
     private void closedLoop(LoadClient client, int connections, int inFlight, int total) {
         AtomicInteger left = new AtomicInteger(total);
         for (int i = 0; i < connections; i++) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.EnumSource.Mode;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The decisions about one request, without a socket and without a clock. */
+/** Tests how one request is routed and retried, without sockets or a real clock. */
 class RetryingRequestTest {
     private static final long MS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long TIMEOUT = 5000 * MS;
@@ -27,19 +27,19 @@ class RetryingRequestTest {
     private static final Endpoint B = new Endpoint("b", 2);
     private static final Endpoint C = new Endpoint("c", 3);
 
-    private final RoutingTable route = new RoutingTable(List.of(A, B, C), 1);
-    private RetryingRequest attempts =
-            new RetryingRequest(route, RetryPolicy.WRITE, null, 0, TIMEOUT);
+    private final RoutingTable routes = new RoutingTable(List.of(A, B, C), 1);
+    private RetryingRequest request =
+            new RetryingRequest(routes, RetryPolicy.WRITE, null, 0, TIMEOUT);
     private long now;
 
     @Test
     void dialsAllEndpointsAtOnce() {
         assertThat(dials()).containsExactly(A, B, C);
-        assertThat(attempts.next(now)).isInstanceOf(RequestStep.Wait.class);
+        assertThat(request.next(now)).isInstanceOf(RequestStep.Wait.class);
     }
 
     @Test
-    void asksWhoeverIsOpenFirstWhenNobodyIsKnownToLead() {
+    void usesTheFirstOpenConnectionWhenNoLeaderIsKnown() {
         dials();
         open(B, "b", null);
         expectSend(B);
@@ -49,7 +49,7 @@ class RetryingRequestTest {
     void waitsAMomentForTheLeaderThatIsBeingDialled() {
         dials();
         open(B, "b", "c");
-        assertThat(attempts.next(now)).isEqualTo(new RequestStep.Wait(RetryingRequest.GRACE));
+        assertThat(request.next(now)).isEqualTo(new RequestStep.Wait(RetryingRequest.LEADER_WAIT));
         now = 3 * MS;
         open(C, "c", "c");
         expectSend(C);
@@ -59,7 +59,7 @@ class RetryingRequestTest {
     void asksOthersWhenTheLeaderCannotBeReachedInAMoment() {
         dials();
         open(B, "b", "c");
-        now = RetryingRequest.GRACE;
+        now = RetryingRequest.LEADER_WAIT;
         expectSend(B);
     }
 
@@ -74,8 +74,8 @@ class RetryingRequestTest {
     @Test
     void dialsALeaderThatWasNotAmongTheEndpoints() {
         dials();
-        route.failed(B, ErrorCode.UNREACHABLE, "connection refused", now);
-        route.failed(C, ErrorCode.UNREACHABLE, "connection refused", now);
+        routes.failed(B, ErrorCode.UNREACHABLE, "connection refused", now);
+        routes.failed(C, ErrorCode.UNREACHABLE, "connection refused", now);
         open(A, "a", "d");
         assertThat(dials()).containsExactly(new Endpoint("d", 4));
     }
@@ -91,7 +91,7 @@ class RetryingRequestTest {
     }
 
     @Test
-    void triesEachNodeInTurnWhileNoneKnowsALeaderAndThenAgainAfterAGrowingWhile() {
+    void triesAllNodesWithBackoffWhileThereIsNoLeader() {
         openAll(null);
         for (Endpoint each : List.of(A, B, C)) {
             send(each);
@@ -99,11 +99,11 @@ class RetryingRequestTest {
         }
         List<Long> waits = new ArrayList<>();
         for (int i = 0; i < 30; i++) {
-            RequestStep.Wait wait = (RequestStep.Wait) attempts.next(now);
+            RequestStep.Wait wait = (RequestStep.Wait) request.next(now);
             waits.add(wait.until() - now);
             now = wait.until();
-            RequestStep.Send send = (RequestStep.Send) attempts.next(now);
-            attempts.sent(send.to(), now);
+            RequestStep.Send send = (RequestStep.Send) request.next(now);
+            request.sent(send.to(), now);
             answer(send.to(), ErrorCode.NO_LEADER, null);
         }
         assertThat(waits.get(0)).isBetween(10 * MS, 20 * MS);
@@ -113,8 +113,8 @@ class RetryingRequestTest {
 
     @ParameterizedTest
     @ValueSource(longs = {400, 5000})
-    void aRefusedWriteIsNotSentAgainSoLateThatItsOutcomeWouldBeUnknown(long timeout) {
-        attempts = new RetryingRequest(route, RetryPolicy.WRITE, null, 0, timeout * MS);
+    void doesNotRetryARefusedWriteNearItsDeadline(long timeout) {
+        request = new RetryingRequest(routes, RetryPolicy.WRITE, null, 0, timeout * MS);
         openAll(null);
         send(A);
         answer(A, ErrorCode.NO_LEADER, null);
@@ -122,7 +122,7 @@ class RetryingRequestTest {
         send(B);
         answer(B, ErrorCode.NO_LEADER, null);
         for (now++; now < timeout * MS; ) {
-            RequestStep step = attempts.next(now);
+            RequestStep step = request.next(now);
             assertThat(step).isInstanceOf(RequestStep.Wait.class);
             now = ((RequestStep.Wait) step).until();
         }
@@ -130,7 +130,7 @@ class RetryingRequestTest {
     }
 
     @Test
-    void aReadIsSentAgainToTheLastAndSoIsAWriteInDoubt() {
+    void retriesReadsAndUnresolvedWritesUntilTheDeadline() {
         begin(RetryPolicy.READ);
         openAll(null);
         send(A);
@@ -146,14 +146,14 @@ class RetryingRequestTest {
     }
 
     @Test
-    void nodesThatNameEachOtherAsLeaderAreNotAskedWithoutPause() {
+    void backsOffInARedirectLoop() {
         openAll(null);
         int sends = 0;
         while (now < TIMEOUT) {
-            RequestStep step = attempts.next(now);
+            RequestStep step = request.next(now);
             if (step instanceof RequestStep.Send send) {
                 sends++;
-                attempts.sent(send.to(), now);
+                request.sent(send.to(), now);
                 answer(send.to(), ErrorCode.NOT_LEADER, send.to().equals(A) ? "b" : "a");
             } else if (step instanceof RequestStep.Wait wait) {
                 now = wait.until();
@@ -164,23 +164,23 @@ class RetryingRequestTest {
     }
 
     @Test
-    void noLeaderUntilTheTimeIsUpMeansNotAccepted() {
+    void timeoutWithoutLeaderIsADefiniteFailure() {
         openAll(null);
         send(A);
         answer(A, ErrorCode.NO_LEADER, null);
         now = TIMEOUT;
         expectEnd(ErrorCode.NO_LEADER);
-        assertThat(attempts.outcome().message()).contains("within 5s");
+        assertThat(request.outcome().message()).contains("within 5s");
     }
 
     @Test
-    void nobodyAnswersMeansUnreachableWithTheCauseOfEach() {
+    void reportsTheCauseForEachUnreachableEndpoint() {
         dials();
-        route.failed(A, ErrorCode.UNREACHABLE, "connection refused", now);
-        route.failed(B, ErrorCode.UNREACHABLE, "unknown host", now);
+        routes.failed(A, ErrorCode.UNREACHABLE, "connection refused", now);
+        routes.failed(B, ErrorCode.UNREACHABLE, "unknown host", now);
         now = TIMEOUT;
         expectEnd(ErrorCode.UNREACHABLE);
-        assertThat(attempts.outcome().causes())
+        assertThat(request.outcome().causes())
                 .containsExactly(
                         new EndpointCause(A, "connection refused"),
                         new EndpointCause(B, "unknown host"),
@@ -188,16 +188,16 @@ class RetryingRequestTest {
     }
 
     @Test
-    void redialsAfterAGrowingWhile() {
+    void reconnectsWithBackoff() {
         dials();
         long last = 0;
         for (int i = 0; i < 6; i++) {
-            route.failed(A, ErrorCode.UNREACHABLE, "connection refused", now);
-            RequestStep.Wait wait = (RequestStep.Wait) attempts.next(now);
+            routes.failed(A, ErrorCode.UNREACHABLE, "connection refused", now);
+            RequestStep.Wait wait = (RequestStep.Wait) request.next(now);
             last = wait.until() - now;
             assertThat(last).isBetween(10 * MS, 250 * MS);
             now = wait.until();
-            while (attempts.next(now) instanceof RequestStep.Wait more) {
+            while (request.next(now) instanceof RequestStep.Wait more) {
                 now = more.until();
             }
             assertThat(dials()).containsExactly(A);
@@ -206,11 +206,11 @@ class RetryingRequestTest {
     }
 
     @Test
-    void aWriteLostAfterItWasSentIsSentAgainAndResolvedByTheAnswer() {
+    void retryResolvesALostWrite() {
         openAll("a");
         send(A);
-        attempts.lost(A, true, "connection reset", now);
-        route.failed(A, ErrorCode.UNREACHABLE, "connection reset", now);
+        request.lost(A, true, "connection reset", now);
+        routes.failed(A, ErrorCode.UNREACHABLE, "connection reset", now);
         send(B);
         answer(B, ErrorCode.NOT_LEADER, "c");
         send(C);
@@ -219,11 +219,11 @@ class RetryingRequestTest {
     }
 
     @Test
-    void aCompareThatFailsAtTheSecondAttemptIsTheAnswerToTheFirst() {
+    void failedCompareResolvesALostWrite() {
         openAll("a");
         send(A);
-        attempts.lost(A, true, "connection reset", now);
-        route.failed(A, ErrorCode.UNREACHABLE, "connection reset", now);
+        request.lost(A, true, "connection reset", now);
+        routes.failed(A, ErrorCode.UNREACHABLE, "connection reset", now);
         send(B);
         answer(B, ErrorCode.COMPARE_FAILED, null);
         expectEnd(ErrorCode.COMPARE_FAILED);
@@ -234,24 +234,24 @@ class RetryingRequestTest {
             value = ErrorCode.class,
             mode = Mode.EXCLUDE,
             names = {"OK", "COMPARE_FAILED", "NOT_FOUND"})
-    void afterAnAttemptOfUnknownFateAnyOtherEndIsUnknown(ErrorCode code) {
+    void otherErrorsLeaveALostWriteUnknown(ErrorCode code) {
         openAll("a");
         send(A);
-        attempts.lost(A, true, "connection reset", now);
-        route.failed(A, ErrorCode.UNREACHABLE, "connection reset", now);
+        request.lost(A, true, "connection reset", now);
+        routes.failed(A, ErrorCode.UNREACHABLE, "connection reset", now);
         send(B);
         answer(B, code, null);
         now = TIMEOUT;
         expectEnd(ErrorCode.UNKNOWN_OUTCOME);
-        assertThat(attempts.outcome().message()).isNotEmpty();
+        assertThat(request.outcome().message()).isNotEmpty();
     }
 
     @Test
     void aWriteLostBeforeItWasSentIsNotUnknown() {
         openAll("a");
         send(A);
-        attempts.lost(A, false, "broken pipe", now);
-        route.failed(A, ErrorCode.UNREACHABLE, "broken pipe", now);
+        request.lost(A, false, "broken pipe", now);
+        routes.failed(A, ErrorCode.UNREACHABLE, "broken pipe", now);
         send(B);
         answer(B, ErrorCode.NO_LEADER, null);
         now = TIMEOUT;
@@ -259,28 +259,28 @@ class RetryingRequestTest {
     }
 
     @Test
-    void aWriteThatNobodyAnsweredIsUnknownAndAReadIsNot() {
+    void silentNodeLeavesAWriteUnknownAndAReadUnreachable() {
         openAll("a");
         send(A);
         now = TIMEOUT;
         expectEnd(ErrorCode.UNKNOWN_OUTCOME);
-        assertThat(attempts.outcome().causes()).contains(new EndpointCause(A, "no answer"));
+        assertThat(request.outcome().causes()).contains(new EndpointCause(A, "no answer"));
 
         now = 0;
         begin(RetryPolicy.READ);
         send(A);
         now = TIMEOUT;
         expectEnd(ErrorCode.UNREACHABLE);
-        assertThat(attempts.outcome().message()).isEqualTo("no answer within 5s");
+        assertThat(request.outcome().message()).isEqualTo("no answer within 5s");
     }
 
     @Test
-    void aReadLostAfterItWasSentIsSentAgain() {
+    void retriesALostRead() {
         begin(RetryPolicy.READ);
         openAll("a");
         send(A);
-        attempts.lost(A, true, "connection reset", now);
-        route.failed(A, ErrorCode.UNREACHABLE, "connection reset", now);
+        request.lost(A, true, "connection reset", now);
+        routes.failed(A, ErrorCode.UNREACHABLE, "connection reset", now);
         send(B);
         answer(B, ErrorCode.NO_QUORUM, null);
         now = TIMEOUT;
@@ -288,11 +288,11 @@ class RetryingRequestTest {
     }
 
     @Test
-    void aLeaderThatDoesNotAnswerMayBeDeadSoOthersAreAsked() {
+    void triesOtherNodesWhenTheLeaderIsSilent() {
         openAll("a");
         send(A);
-        assertThat(attempts.next(now)).isEqualTo(new RequestStep.Wait(RetryingRequest.PATIENCE));
-        now = RetryingRequest.PATIENCE;
+        assertThat(request.next(now)).isEqualTo(new RequestStep.Wait(RetryingRequest.HEDGE_DELAY));
+        now = RetryingRequest.HEDGE_DELAY;
         send(B);
         answer(B, ErrorCode.NOT_LEADER, "c");
         send(C);
@@ -301,27 +301,27 @@ class RetryingRequestTest {
     }
 
     @Test
-    void aRefusalByOneWhileAnotherHasNotAnsweredIsUnknown() {
+    void refusalWithAnAttemptPendingGivesUnknownOutcome() {
         openAll("a");
         send(A);
-        now = RetryingRequest.PATIENCE;
+        now = RetryingRequest.HEDGE_DELAY;
         send(B);
         answer(B, ErrorCode.REFUSED, null);
         expectEnd(ErrorCode.UNKNOWN_OUTCOME);
     }
 
     @Test
-    void theAnswerOfAnEarlierAttemptIsAsGoodAsTheLasts() {
+    void acceptsTheAnswerToAnEarlierAttempt() {
         openAll("a");
         send(A);
-        now = RetryingRequest.PATIENCE;
+        now = RetryingRequest.HEDGE_DELAY;
         send(B);
         answer(A, ErrorCode.OK, null);
         expectEnd(ErrorCode.OK);
     }
 
     @Test
-    void unknownAtTheLeaderIsAskedAgain() {
+    void retriesWhenTheLeaderReportsUnknownOutcome() {
         openAll("a");
         send(A);
         answer(A, ErrorCode.UNKNOWN_OUTCOME, null);
@@ -331,18 +331,18 @@ class RetryingRequestTest {
     }
 
     @Test
-    void whatMayHappenOnlyOnceIsNotRepeatedAfterALoss() {
+    void doesNotRetryALostNonIdempotentRequest() {
         begin(RetryPolicy.ONCE);
         openAll("a");
         send(A);
-        now = RetryingRequest.PATIENCE;
-        assertThat(attempts.next(now)).isInstanceOf(RequestStep.Wait.class);
-        attempts.lost(A, true, "connection reset", now);
+        now = RetryingRequest.HEDGE_DELAY;
+        assertThat(request.next(now)).isInstanceOf(RequestStep.Wait.class);
+        request.lost(A, true, "connection reset", now);
         expectEnd(ErrorCode.UNKNOWN_OUTCOME);
     }
 
     @Test
-    void whatMayHappenOnlyOnceFollowsTheHint() {
+    void nonIdempotentRequestFollowsARedirect() {
         begin(RetryPolicy.ONCE);
         openAll(null);
         send(A);
@@ -353,12 +353,12 @@ class RetryingRequestTest {
     }
 
     @Test
-    void whatIsIdempotentIsRepeatedUntilItIsDone() {
+    void retriesAnIdempotentRequestUntilItSucceeds() {
         begin(RetryPolicy.IDEMPOTENT);
         openAll("a");
         send(A);
-        route.failed(A, ErrorCode.UNREACHABLE, "connection reset", now);
-        attempts.lost(A, true, "connection reset", now);
+        routes.failed(A, ErrorCode.UNREACHABLE, "connection reset", now);
+        request.lost(A, true, "connection reset", now);
         send(B);
         answer(B, ErrorCode.NOT_LEADER, "c");
         send(C);
@@ -370,12 +370,12 @@ class RetryingRequestTest {
     @EnumSource(
             value = ErrorCode.class,
             names = {"REFUSED", "NOT_FOUND", "INVALID"})
-    void aRefusalDoesNotTellWhatAnEarlierIdempotentAttemptDid(ErrorCode code) {
+    void refusalLeavesALostIdempotentRequestUnknown(ErrorCode code) {
         begin(RetryPolicy.IDEMPOTENT);
         openAll("a");
         send(A);
-        route.failed(A, ErrorCode.UNREACHABLE, "connection reset", now);
-        attempts.lost(A, true, "connection reset", now);
+        routes.failed(A, ErrorCode.UNREACHABLE, "connection reset", now);
+        request.lost(A, true, "connection reset", now);
         send(B);
         answer(B, code, null);
         expectEnd(ErrorCode.UNKNOWN_OUTCOME);
@@ -404,8 +404,8 @@ class RetryingRequestTest {
             send(A);
             answer(A, code, null);
             expectEnd(code);
-            assertThat(attempts.outcome().response().getCode()).isEqualTo(code.number());
-            assertThat(attempts.outcome().causes()).isEmpty();
+            assertThat(request.outcome().response().getCode()).isEqualTo(code.number());
+            assertThat(request.outcome().causes()).isEmpty();
         }
     }
 
@@ -413,28 +413,28 @@ class RetryingRequestTest {
     @EnumSource(
             value = ErrorCode.class,
             names = {"NO_LEADER", "NO_QUORUM", "NOT_LEADER", "BUSY", "NO_SPACE"})
-    void whatPassesIsTriedAgainUntilTheTimeIsUp(ErrorCode code) {
+    void retriesTransientErrorsUntilTheTimeout(ErrorCode code) {
         for (RetryPolicy policy : RetryPolicy.values()) {
             now = 0;
             begin(policy);
             openAll("a");
             send(A);
             answer(A, code, null);
-            assertThat(attempts.next(now)).isInstanceOf(RequestStep.Send.class);
+            assertThat(request.next(now)).isInstanceOf(RequestStep.Send.class);
             now = TIMEOUT;
             expectEnd(code == ErrorCode.NOT_LEADER ? ErrorCode.NO_LEADER : code);
         }
     }
 
     @Test
-    void aCodeOfANewerVersionIsNotTakenForAFailureOfAWrite() {
+    void unrecognizedCodeLeavesAWriteUnknown() {
         openAll("a");
         send(A);
-        attempts.answered(A, Response.newBuilder().setCode(99).build(), Frame.EMPTY, now);
+        request.answered(A, Response.newBuilder().setCode(99).build(), Frame.EMPTY, now);
         expectEnd(ErrorCode.UNKNOWN_OUTCOME);
         begin(RetryPolicy.READ);
         send(A);
-        attempts.answered(A, Response.newBuilder().setCode(99).build(), Frame.EMPTY, now);
+        request.answered(A, Response.newBuilder().setCode(99).build(), Frame.EMPTY, now);
         expectEnd(ErrorCode.FAILED);
     }
 
@@ -443,27 +443,27 @@ class RetryingRequestTest {
         openAll("a");
         send(A);
         answer(A, ErrorCode.SESSION_EXPIRED, null);
-        assertThat(attempts.next(now)).isInstanceOf(RequestStep.Renew.class);
+        assertThat(request.next(now)).isInstanceOf(RequestStep.Renew.class);
         send(A);
         answer(A, ErrorCode.SESSION_EXPIRED, null);
         expectEnd(ErrorCode.SESSION_EXPIRED);
     }
 
     @Test
-    void nodesThatWillNotTalkEndTheRequestAtOnce() {
+    void failsImmediatelyWhenAllNodesDenyAccess() {
         dials();
-        route.failed(A, ErrorCode.DENIED, "who are you", now);
-        route.failed(B, ErrorCode.DENIED, "who are you", now);
-        assertThat(attempts.next(now)).isInstanceOf(RequestStep.Wait.class);
-        route.failed(C, ErrorCode.DENIED, "who are you", now);
+        routes.failed(A, ErrorCode.DENIED, "who are you", now);
+        routes.failed(B, ErrorCode.DENIED, "who are you", now);
+        assertThat(request.next(now)).isInstanceOf(RequestStep.Wait.class);
+        routes.failed(C, ErrorCode.DENIED, "who are you", now);
         expectEnd(ErrorCode.DENIED);
-        assertThat(attempts.outcome().message()).isEqualTo("who are you");
+        assertThat(request.outcome().message()).isEqualTo("who are you");
     }
 
     @Test
-    void aNodeThatWouldNotTalkBeforeIsDialledForTheNextRequest() {
+    void nextRequestReconnectsToNodesThatDeniedAccess() {
         for (Endpoint each : dials()) {
-            route.failed(each, ErrorCode.DENIED, "who are you", now);
+            routes.failed(each, ErrorCode.DENIED, "who are you", now);
         }
         expectEnd(ErrorCode.DENIED);
         now = 1000 * MS;
@@ -474,7 +474,7 @@ class RetryingRequestTest {
     @Test
     void oneNodeIsAskedByIdOrAddress() {
         for (String name : List.of("c", "c:3")) {
-            attempts = new RetryingRequest(route, RetryPolicy.READ, name, now, TIMEOUT);
+            request = new RetryingRequest(routes, RetryPolicy.READ, name, now, TIMEOUT);
             openAll("a");
             send(C);
             answer(C, ErrorCode.OK, null);
@@ -483,13 +483,13 @@ class RetryingRequestTest {
     }
 
     @Test
-    void aNodeThatNobodyKnowsIsNotFoundOnceAllWereTried() {
-        attempts = new RetryingRequest(route, RetryPolicy.READ, "x", now, TIMEOUT);
+    void reportsAnUnknownNodeAfterTryingAllEndpoints() {
+        request = new RetryingRequest(routes, RetryPolicy.READ, "x", now, TIMEOUT);
         dials();
         open(A, "a", "a");
         open(B, "b", "a");
-        assertThat(attempts.next(now)).isInstanceOf(RequestStep.Wait.class);
-        route.failed(C, ErrorCode.UNREACHABLE, "connection refused", now);
+        assertThat(request.next(now)).isInstanceOf(RequestStep.Wait.class);
+        routes.failed(C, ErrorCode.UNREACHABLE, "connection refused", now);
         dials();
         expectEnd(ErrorCode.NOT_FOUND);
     }
@@ -497,31 +497,31 @@ class RetryingRequestTest {
     @Test
     void anInterruptEndsARequestThatWasNotSent() {
         dials();
-        attempts.interrupted();
+        request.interrupted();
         expectEnd(ErrorCode.INTERRUPTED);
     }
 
     @Test
-    void anInterruptLeavesAWriteUnknownThatWasSent() {
+    void interruptLeavesASentWriteUnknown() {
         openAll("a");
         send(A);
-        attempts.interrupted();
+        request.interrupted();
         expectEnd(ErrorCode.UNKNOWN_OUTCOME);
-        assertThat(attempts.outcome().message())
+        assertThat(request.outcome().message())
                 .isEqualTo("interrupted after the request was sent; it may still take effect");
     }
 
     @Test
-    void aRequestThatIsOverStaysAsItEnded() {
+    void outcomeOfAFinishedRequestNeverChanges() {
         openAll("a");
         send(A);
-        now = RetryingRequest.PATIENCE;
+        now = RetryingRequest.HEDGE_DELAY;
         send(B);
         answer(A, ErrorCode.OK, null);
         answer(B, ErrorCode.REFUSED, null);
-        attempts.interrupted();
+        request.interrupted();
         expectEnd(ErrorCode.OK);
-        assertThat(attempts.outcome().response().getMessage()).isEqualTo("said OK");
+        assertThat(request.outcome().response().getMessage()).isEqualTo("said OK");
     }
 
     @Test
@@ -529,23 +529,23 @@ class RetryingRequestTest {
         openAll("a");
         send(A);
         answer(A, ErrorCode.OK, null);
-        attempts.interrupted();
+        request.interrupted();
         expectEnd(ErrorCode.OK);
     }
 
     @Test
     void thereIsNoOutcomeBeforeTheEnd() {
-        assertThatThrownBy(attempts::outcome).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(request::outcome).isInstanceOf(IllegalStateException.class);
     }
 
     private void begin(RetryPolicy policy) {
-        attempts = new RetryingRequest(route, policy, null, now, TIMEOUT);
+        request = new RetryingRequest(routes, policy, null, now, TIMEOUT);
     }
 
     private List<Endpoint> dials() {
         List<Endpoint> dialled = new ArrayList<>();
-        while (attempts.next(now) instanceof RequestStep.Dial dial) {
-            route.dialing(dial.to(), now);
+        while (request.next(now) instanceof RequestStep.Dial dial) {
+            routes.dialing(dial.to(), now);
             dialled.add(dial.to());
         }
         return dialled;
@@ -562,7 +562,7 @@ class RetryingRequestTest {
         if (leader != null) {
             welcome.setLeader(member(leader));
         }
-        route.opened(endpoint, welcome.build(), now);
+        routes.opened(endpoint, welcome.build(), now);
     }
 
     /** Node a is at a:1, b at b:2 and so on. */
@@ -574,12 +574,12 @@ class RetryingRequestTest {
     }
 
     private void expectSend(Endpoint to) {
-        assertThat(attempts.next(now)).isEqualTo(new RequestStep.Send(to));
+        assertThat(request.next(now)).isEqualTo(new RequestStep.Send(to));
     }
 
     private void send(Endpoint to) {
         expectSend(to);
-        attempts.sent(to, now);
+        request.sent(to, now);
     }
 
     private void answer(Endpoint from, ErrorCode code, @Nullable String leader) {
@@ -588,11 +588,11 @@ class RetryingRequestTest {
         if (leader != null) {
             response.setLeader(member(leader));
         }
-        attempts.answered(from, response.build(), Frame.EMPTY, now);
+        request.answered(from, response.build(), Frame.EMPTY, now);
     }
 
     private void expectEnd(ErrorCode code) {
-        assertThat(attempts.next(now)).isEqualTo(new RequestStep.End());
-        assertThat(attempts.outcome().code()).isEqualTo(code);
+        assertThat(request.next(now)).isEqualTo(new RequestStep.End());
+        assertThat(request.outcome().code()).isEqualTo(code);
     }
 }

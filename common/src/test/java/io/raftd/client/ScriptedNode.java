@@ -27,10 +27,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A node that speaks frames and does as its script says, over real sockets; a thread a connection.
+ * A fake node for client tests. It speaks the wire protocol over real sockets and answers according
+ * to a script. Each connection has its own thread.
  */
 final class ScriptedNode implements Closeable {
-    /** What to do with a request. */
+    /** Handles one request. */
     interface Script {
         void handle(Request request, byte[] body, Exchange exchange) throws IOException;
     }
@@ -45,12 +46,12 @@ final class ScriptedNode implements Closeable {
     private volatile Greeter greeter = exchange -> exchange.welcome(welcome());
     private volatile Welcome.Builder welcome = Welcome.newBuilder();
 
-    /** How many connections have said HELLO. */
+    /** Returns the number of connections that have sent HELLO. */
     int greetings() {
         return greetings.get();
     }
 
-    /** What to do with a connection that has said HELLO. */
+    /** Responds to a HELLO. */
     interface Greeter {
         void greet(Exchange exchange) throws IOException;
     }
@@ -71,7 +72,7 @@ final class ScriptedNode implements Closeable {
         return this;
     }
 
-    /** Everything of the welcome but the node itself. */
+    /** Sets the WELCOME to send. The node adds its own id and address. */
     ScriptedNode welcome(Welcome.Builder to) {
         welcome = to;
         return this;
@@ -136,7 +137,7 @@ final class ScriptedNode implements Closeable {
         return requireNonNull(Frame.decode(frame.flip(), limits));
     }
 
-    /** Ends all connections; new ones are welcome. */
+    /** Resets all connections but keeps accepting new ones. */
     void hangUp() {
         for (Socket socket : sockets) {
             reset(socket);
@@ -161,7 +162,7 @@ final class ScriptedNode implements Closeable {
         thread.start();
     }
 
-    /** Ends all connections, and refuses new ones. */
+    /** Resets all connections and stops listening. */
     void down() throws IOException {
         server.close();
         hangUp();
@@ -183,7 +184,7 @@ final class ScriptedNode implements Closeable {
         }
     }
 
-    /** One connection, at one request. */
+    /** Lets a script respond to one request on its connection. */
     static final class Exchange {
         private final ScriptedNode node;
         private final Socket socket;
@@ -236,7 +237,7 @@ final class ScriptedNode implements Closeable {
             }
         }
 
-        /** Ends the connection behind what was said. */
+        /** Closes the connection gracefully, so that the bytes already written arrive. */
         void close() throws IOException {
             socket.close();
         }

@@ -12,6 +12,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests the messages for failed file operations. */
 class FileProblemTest {
     @TempDir
     private Path temp;
@@ -21,7 +22,7 @@ class FileProblemTest {
     }
 
     @Test
-    void whatTheSystemRefuses() throws IOException {
+    void usesTheOperatingSystemsWords() throws IOException {
         Path file = Files.createFile(temp.resolve("file"));
         Path none = temp.resolve("none");
         assertThat(reason(() -> Files.newInputStream(none))).isEqualTo("No such file or directory");
@@ -34,7 +35,7 @@ class FileProblemTest {
     }
 
     @Test
-    void anotherFileThanTheOneThatIsNamed() {
+    void namesTheFileOnlyIfItDiffers() {
         IOException inner = new AccessDeniedException("data/log");
         assertThat(FileProblem.reason(Path.of("data"), inner))
                 .isEqualTo("data/log: Permission denied");
@@ -42,7 +43,7 @@ class FileProblemTest {
     }
 
     @Test
-    void anExceptionWithoutAReasonIsNamed() {
+    void fallsBackToTheExceptionName() {
         assertThat(FileProblem.reason(new FileSystemException("f")))
                 .isEqualTo("java.nio.file.FileSystemException: f");
         assertThat(FileProblem.reason(new IOException())).isEqualTo("java.io.IOException");

@@ -8,6 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Tests the parsing and validation of endpoints and node ids. */
 class EndpointTest {
     @ParameterizedTest
     @CsvSource({
@@ -18,7 +19,7 @@ class EndpointTest {
         "[fe80::1%2]:7001,fe80::1%2,7001",
         "[::ffff:10.0.0.1]:7001,::ffff:10.0.0.1,7001"
     })
-    void readsAndWrites(String text, String host, int port) {
+    void parsesAndFormats(String text, String host, int port) {
         Endpoint endpoint = Endpoint.parse(text);
         assertThat(endpoint).isEqualTo(new Endpoint(host, port));
         assertThat(endpoint).hasToString(text);
@@ -46,7 +47,7 @@ class EndpointTest {
                 "a b:7001|characters that no host has",
                 "a/b:7001|characters that no host has"
             })
-    void saysWhatIsWrong(String text, String why) {
+    void explainsInvalidEndpoints(String text, String why) {
         assertThatThrownBy(() -> Endpoint.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("'" + text + "'")
@@ -62,7 +63,7 @@ class EndpointTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", ",", "a:1,", ",a:1", "a:1,,b:2"})
-    void emptyPlacesInListsAreErrors(String text) {
+    void rejectsEmptyListElements(String text) {
         assertThatThrownBy(() -> Endpoint.parseList(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("HOST:PORT");
@@ -70,14 +71,14 @@ class EndpointTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"n1", "N", "0", "a.b_c-d", "n1-", "n..1"})
-    void nodeIds(String id) {
+    void acceptsValidNodeIds(String id) {
         assertThat(NodeId.isValid(id)).isTrue();
         assertThat(NodeId.parse(id)).isEqualTo(id);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "-n1", ".n", "_n", "n 1", "n/1", "n1\n", "\u00e9", "n:1"})
-    void whatIsNoNodeId(String id) {
+    void rejectsInvalidNodeIds(String id) {
         assertThat(NodeId.isValid(id)).isFalse();
         assertThatThrownBy(() -> NodeId.parse(id))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -91,7 +92,7 @@ class EndpointTest {
     }
 
     @Test
-    void onlyWhatIsCertainCountsAsAnotherPlace() {
+    void endpointsAreApartOnlyIfPortOrIpDiffers() {
         assertThat(Endpoint.areApart("10.0.0.1:7001", "10.0.0.1:7002")).isTrue();
         assertThat(Endpoint.areApart("10.0.0.1:7001", "10.0.0.2:7001")).isTrue();
         assertThat(Endpoint.areApart("n1.example:7001", "10.0.0.2:7002")).isTrue();

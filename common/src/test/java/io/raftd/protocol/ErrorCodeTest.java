@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
+/** Pins the wire number and exit code of every error code. */
 class ErrorCodeTest {
     @Test
     void numbersAndExitCodesAreFixed() {
@@ -42,14 +43,14 @@ class ErrorCodeTest {
     }
 
     @Test
-    void numbersLeadBack() {
+    void findsEachCodeByNumber() {
         for (ErrorCode code : ErrorCode.values()) {
             assertThat(ErrorCode.of(code.number())).isEqualTo(code);
         }
     }
 
     @Test
-    void numbersOfNewerVersionsAreNone() {
+    void unknownNumberGivesNull() {
         assertThat(ErrorCode.of(26)).isNull();
         assertThat(ErrorCode.of(-1)).isNull();
     }

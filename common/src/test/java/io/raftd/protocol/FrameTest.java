@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Tests the encoding and decoding of wire frames, including truncated and invalid input. */
 class FrameTest {
     private static final FrameLimits LIMITS = FrameLimits.request(1 << 20);
     private static final Request REQUEST = Request.newBuilder()
@@ -27,7 +28,7 @@ class FrameTest {
     private static final byte[] VALUE = {1, 2, 3};
 
     @Test
-    void bytesOnTheWireAreThese() {
+    void encodesTheExpectedBytes() {
         byte[] frame = Frame.encode(FrameKind.REQUEST, 0x0102030405060708L, REQUEST, VALUE);
         assertThat(HexFormat.of().formatHex(frame))
                 .isEqualTo("d2af0104" + "00000008" + "00000003" + "0102030405060708"
@@ -55,7 +56,7 @@ class FrameTest {
     }
 
     @Test
-    void everyTruncationWaitsForMoreAndTakesNothing() throws Exception {
+    void incompleteFrameConsumesNothing() throws Exception {
         byte[] frame = Frame.encode(FrameKind.REQUEST, 7, REQUEST, VALUE);
         for (int length = 0; length < frame.length; length++) {
             ByteBuffer in = ByteBuffer.wrap(frame, 0, length);
@@ -65,7 +66,7 @@ class FrameTest {
     }
 
     @Test
-    void lengthsAtTheLimitPassAndOneMoreDoesNot() throws Exception {
+    void acceptsLengthsUpToTheLimit() throws Exception {
         FramePrefix.of(word(), LIMITS.maxHeader(), LIMITS.maxBody(), 0, LIMITS);
         refused(
                 "frame header of 1114113 bytes > 1114112",
@@ -123,12 +124,12 @@ class FrameTest {
         "d2ae0104,begins with d2ae0104",
         "ffffffff,begins with ffffffff"
     })
-    void whatIsNoFrameIsNamed(String hex, String text) {
+    void describesOtherProtocols(String hex, String text) {
         refused(text, ErrorCode.INVALID, Integer.parseUnsignedInt(hex, 16), 0, 0);
     }
 
     @Test
-    void fourBytesAreEnoughToTellWhatIsNoFrame() {
+    void rejectsWrongMagicBeforeThePrefixIsComplete() {
         byte[] alert = {0x15, 3, 3, 0, 2, 2, 70};
         assertThatThrownBy(() -> Frame.decode(ByteBuffer.wrap(alert), LIMITS))
                 .hasMessageContaining("begins with 15030300");

@@ -10,11 +10,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Tests the wire format of cluster ids and disk ids. */
 class UuidsTest {
     private static final UUID ID = UUID.fromString("01020304-0506-0708-090a-0b0c0d0e0f10");
 
     @Test
-    void bytesOnTheWireAreThese() {
+    void encodesTheExpectedBytes() {
         assertThat(HexFormat.of().formatHex(Uuids.bytes(ID).toByteArray()))
                 .isEqualTo("0102030405060708090a0b0c0d0e0f10");
     }
@@ -26,7 +27,7 @@ class UuidsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 15, 17})
-    void otherLengthsAreNoId(int length) {
+    void rejectsOtherLengths(int length) {
         assertThatThrownBy(() -> Uuids.uuid(ByteString.copyFrom(new byte[length])))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("id of " + length + " bytes, not 16");

@@ -6,14 +6,15 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster as one look at its nodes shows it.
+ * The state and health of a cluster, derived from one status poll of its nodes.
  *
- * @param leader the claim of the highest term that a quorum of the voters confirms, else null
- * @param term of that leader, else the highest that any member answered; null when none did
- * @param lease in that configuration; null: none, each linearizable read asks a quorum
- * @param quorum null while no configuration is known
- * @param nodes the members in the order of the configuration, then others that answered
- * @param removed who was removed from the cluster, the latest last
+ * @param leader the leader that a quorum of voters confirms, or null
+ * @param term the leader's term, or without a leader the highest reported term. It is null if no
+ *     member answered.
+ * @param lease the read lease, or null if every linearizable read asks a quorum
+ * @param quorum the voter counts, or null if no configuration is known
+ * @param nodes the members in configuration order, followed by other nodes that answered
+ * @param removed the replicas removed from the cluster, oldest first
  */
 public record ClusterView(
         @Nullable UUID clusterId,
@@ -28,17 +29,17 @@ public record ClusterView(
         @Nullable Quorum quorum,
         List<NodeView> nodes,
         List<Removed> removed) {
-    /** A replica that has left for good: a node id on one disk. */
+    /** A permanently removed replica, identified by its node id and disk id. */
     public record Removed(String id, String diskId) {}
 
-    /** Something that a node wants looked after. */
+    /** A problem that a node reports and that needs an operator's attention. */
     public record Alarm(String code, String node) {
-        /** The node holds entries that contradict a leader's. */
+        /** Returns whether the node has entries that conflict with a leader's entries. */
         public boolean isDiverged() {
             return code.equals("DIVERGED");
         }
 
-        /** The node's disk has no room for new entries. */
+        /** Returns whether the node's disk has no space for new entries. */
         boolean isFull() {
             return code.equals("NO_SPACE");
         }
@@ -52,20 +53,23 @@ public record ClusterView(
     }
 
     /**
-     * What the answers amount to.
+     * Builds a view of the cluster that most of the answering nodes belong to.
      *
-     * @param maxLag the most entries that a voter may be behind the leader in a healthy cluster
+     * @param maxLag the number of entries by which a voter may lag in a healthy cluster
      */
     public static ClusterView of(List<Sighting> sightings, long maxLag) {
         return of(null, sightings, maxLag);
     }
 
-    /** As above, of that cluster; null: of the one that most of the answers belong to. */
+    /** Builds a view of the given cluster. Null selects the cluster with the most answers. */
     public static ClusterView of(@Nullable UUID cluster, List<Sighting> sightings, long maxLag) {
         return new ClusterViewBuilder(cluster, sightings, maxLag).view();
     }
 
-    /** One node by itself, which answered: whether it takes part and knows a leader. */
+    /**
+     * Builds a view of a single node that answered. Its health reflects whether the node is a
+     * member and knows a leader.
+     */
     public static ClusterView ofNode(Sighting sighting, long maxLag) {
         return ClusterViewBuilder.alone(sighting, maxLag);
     }
@@ -79,7 +83,7 @@ public record ClusterView(
                 : Health.DEGRADED;
     }
 
-    /** The same with one more thing to complain of. */
+    /** Returns a copy with one more reason. */
     public ClusterView with(Reason reason) {
         List<Reason> more = new ArrayList<>(reasons);
         more.add(reason);
@@ -98,7 +102,7 @@ public record ClusterView(
                 removed);
     }
 
-    /** Whether any node answered. */
+    /** Returns whether any node answered. */
     public boolean isAnswered() {
         return nodes.stream().anyMatch(NodeView::isReachable);
     }
@@ -114,9 +118,9 @@ public record ClusterView(
     }
 
     /**
-     * The member of that name, see {@link NodeView#isCalled}, or null. Of several, as when a
-     * learner is to take the place of a voter that lost its disk, one that answers, and of these a
-     * voter.
+     * Returns the member that {@link NodeView#isCalled} matches, or null. Two members can match
+     * while a learner replaces a voter that lost its disk. Reachable members then come first, and
+     * voters come before learners.
      */
     public @Nullable NodeView member(String name) {
         NodeView found = null;
@@ -128,21 +132,20 @@ public record ClusterView(
         return found;
     }
 
-    /** Every member of that name; voters first. */
+    /** Returns all members with this name, voters first. */
     public List<NodeView> allCalled(String name) {
         return members().stream().filter(node -> node.isCalled(name)).toList();
     }
 
-    /** The leader as it answered, or null. */
+    /** Returns the leader if it answered, otherwise null. */
     public @Nullable NodeView leaderNode() {
         NodeView node = leader == null ? null : member(leader);
         return node != null && node.isReachable() ? node : null;
     }
 
     /**
-     * The voters that would still hold the cluster up without {@code stopped}: members that answer,
-     * that the leader hears from, that could elect another one, and that are no more than
-     * {@code maxLag} behind it.
+     * Returns the quorum that would remain if the given node stopped. A voter counts if it answers,
+     * is in contact with the leader, is able to vote, and lags by at most {@code maxLag} entries.
      */
     public Quorum without(NodeView stopped, long maxLag) {
         int voters = 0;

@@ -22,18 +22,21 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Puts the sightings of one look together. */
+/**
+ * Builds a {@link ClusterView} from the status that each node reported. It determines the leader
+ * and the members, and collects the reasons why the cluster is unhealthy.
+ */
 final class ClusterViewBuilder {
-    /** Who counts: a node id with the disk that holds its log. */
+    /** The identity of a member: its node id and the disk that holds its log. */
     private record Replica(String node, ByteString disk) {}
 
     private record Claim(long term, String leader) {}
 
     private final List<Sighting> sightings;
     private final long maxLag;
-    /** Each replica's answer once, in the order of the sightings. */
+    /** The first answer from each replica, in input order. */
     private final Map<Replica, Sighting> answers = new LinkedHashMap<>();
-    /** The answers of the cluster that this is about. */
+    /** The statuses of the nodes that belong to the selected cluster. */
     private final List<Status> own;
 
     private final ByteString cluster;
@@ -43,8 +46,11 @@ final class ClusterViewBuilder {
     private final List<NodeView> nodes = new ArrayList<>();
     private final List<Reason> reasons = new ArrayList<>();
 
-    /** {@code about}: the cluster; where no node of it answers, the one that most belong to. */
-    ClusterViewBuilder(@Nullable UUID about, List<Sighting> sightings, long maxLag) {
+    /**
+     * Selects the cluster {@code preferred} if one of its nodes answered, otherwise the cluster
+     * with the most answers.
+     */
+    ClusterViewBuilder(@Nullable UUID preferred, List<Sighting> sightings, long maxLag) {
         this.sightings = sightings;
         this.maxLag = maxLag;
         for (Sighting s : sightings) {
@@ -53,10 +59,10 @@ final class ClusterViewBuilder {
             }
         }
         List<Status> statuses = statuses();
-        ByteString told = about == null ? ByteString.EMPTY : Uuids.bytes(about);
-        boolean isSeen = about != null
-                && statuses.stream().anyMatch(status -> status.getCluster().equals(told));
-        cluster = isSeen ? told : commonestCluster(statuses);
+        ByteString preferredId = preferred == null ? ByteString.EMPTY : Uuids.bytes(preferred);
+        boolean isSeen = preferred != null
+                && statuses.stream().anyMatch(status -> status.getCluster().equals(preferredId));
+        cluster = isSeen ? preferredId : commonestCluster(statuses);
         own = statuses.stream()
                 .filter(status -> !cluster.isEmpty() && status.getCluster().equals(cluster))
                 .toList();
@@ -69,24 +75,24 @@ final class ClusterViewBuilder {
     }
 
     static ClusterView alone(Sighting sighting, long maxLag) {
-        ClusterViewBuilder composition = new ClusterViewBuilder(null, List.of(sighting), maxLag);
+        ClusterViewBuilder builder = new ClusterViewBuilder(null, List.of(sighting), maxLag);
         Status status = Objects.requireNonNull(sighting.status(), "no answer");
-        composition.addOthers();
-        List<ClusterView.Alarm> alarms = composition.alarms();
-        composition.judgeAlone(status, alarms);
+        builder.addOthers();
+        List<ClusterView.Alarm> alarms = builder.alarms();
+        builder.checkSingleNode(status, alarms);
         return new ClusterView(
-                uuid(composition.cluster),
-                composition.reasons,
+                uuid(builder.cluster),
+                builder.reasons,
                 emptyToNull(status.getLeader()),
                 status.getTerm(),
                 status.getConfigIndex(),
                 status.getJoint(),
-                composition.lease(),
+                builder.lease(),
                 status.getCommitIndex(),
                 alarms,
                 null,
-                composition.nodes,
-                composition.removed());
+                builder.nodes,
+                builder.removed());
     }
 
     private List<Status> statuses() {
@@ -115,7 +121,7 @@ final class ClusterViewBuilder {
         return commonest;
     }
 
-    /** The claim of the highest term that a majority of the voters makes. */
+    /** Returns the leader and term that a majority of the voters report, or null. */
     private @Nullable Claim confirmedClaim(List<MemberInfo> voters) {
         Map<Claim, Integer> votes = new HashMap<>();
         for (MemberInfo voter : voters) {
@@ -151,7 +157,7 @@ final class ClusterViewBuilder {
         addOthers();
         Quorum quorum = cluster.isEmpty() ? null : quorum();
         List<ClusterView.Alarm> alarms = alarms();
-        judge(quorum, alarms);
+        check(quorum, alarms);
         return new ClusterView(
                 uuid(cluster),
                 reasons,
@@ -177,14 +183,14 @@ final class ClusterViewBuilder {
                     text(member.getDisk()),
                     membership,
                     status,
-                    status == null ? absence(member) : null,
+                    status == null ? unreachableReason(member) : null,
                     progress(member),
                     transfer(member, status),
                     status == null || sighting == null ? null : sighting.clockOffsetMs()));
         }
     }
 
-    /** As the member tells it, else as the leader does. */
+    /** Returns the member's snapshot transfer. Prefers the member's own report to the leader's. */
     private @Nullable Transfer transfer(MemberInfo member, @Nullable Status status) {
         if (status != null && status.hasTransfer()) {
             return transfer(status.getTransfer());
@@ -214,8 +220,8 @@ final class ClusterViewBuilder {
         return removed;
     }
 
-    /** Why the member did not answer. */
-    private String absence(MemberInfo member) {
+    /** Returns the reason why the member did not answer. */
+    private String unreachableReason(MemberInfo member) {
         for (Sighting s : sightings) {
             if (s.address().equals(member.getAddress())) {
                 return s.status() == null
@@ -256,7 +262,8 @@ final class ClusterViewBuilder {
     }
 
     /**
-     * Those who answered but are no members; and while no members are known, who did not answer.
+     * Adds the non-members that answered. If no cluster is known, also adds the addresses that did
+     * not answer.
      */
     private void addOthers() {
         Set<Status> members = new HashSet<>();
@@ -270,7 +277,7 @@ final class ClusterViewBuilder {
                         text(status.getDisk()),
                         Membership.NONE,
                         status,
-                        stranger(status),
+                        nonMemberProblem(status),
                         null,
                         status.hasTransfer() ? transfer(status.getTransfer()) : null,
                         s.clockOffsetMs()));
@@ -294,7 +301,7 @@ final class ClusterViewBuilder {
         }
     }
 
-    private @Nullable String stranger(Status status) {
+    private @Nullable String nonMemberProblem(Status status) {
         if (!status.getHint().isEmpty()) {
             return status.getHint();
         }
@@ -326,7 +333,7 @@ final class ClusterViewBuilder {
         return alarms;
     }
 
-    private void judge(@Nullable Quorum quorum, List<ClusterView.Alarm> alarms) {
+    private void check(@Nullable Quorum quorum, List<ClusterView.Alarm> alarms) {
         if (quorum == null) {
             add(Code.NOT_FORMED, null, "no node that answers belongs to a cluster yet");
         } else if (!quorum.isThere()) {
@@ -338,11 +345,11 @@ final class ClusterViewBuilder {
                     "no leader that " + quorum.needed() + " of " + quorum.voters()
                             + " voters confirm");
         } else {
-            judgeRoom(quorum, claim.leader, alarms);
+            checkDiskSpace(quorum, claim.leader, alarms);
         }
         for (NodeView node : nodes) {
             if (node.membership() != Membership.NONE) {
-                judge(node);
+                check(node);
             } else if (node.status() != null && isForeign(node.status())) {
                 add(
                         Code.OTHER_CLUSTER,
@@ -350,21 +357,21 @@ final class ClusterViewBuilder {
                         node.name() + " at " + node.address() + " " + otherCluster(node.status()));
             }
         }
-        judge(alarms);
+        check(alarms);
         reasons.addAll(StateSize.reasons(own));
-        judgeDigests();
+        checkDigests();
     }
 
-    /** Writes need room on the leader's disk, and on those of a quorum. */
-    private void judgeRoom(Quorum quorum, String leading, List<ClusterView.Alarm> alarms) {
+    /** Checks that the leader and a quorum of voters have disk space, because writes need both. */
+    private void checkDiskSpace(Quorum quorum, String leading, List<ClusterView.Alarm> alarms) {
         List<String> full = alarms.stream()
                 .filter(ClusterView.Alarm::isFull)
                 .map(ClusterView.Alarm::node)
                 .toList();
-        long withRoom = nodes.stream()
+        long withSpace = nodes.stream()
                 .filter(node -> node.isVoter() && node.isReachable() && !full.contains(node.id()))
                 .count();
-        if (withRoom < quorum.needed() || full.contains(leading)) {
+        if (withSpace < quorum.needed() || full.contains(leading)) {
             add(
                     Code.WRITES_REFUSED,
                     null,
@@ -372,7 +379,7 @@ final class ClusterViewBuilder {
         }
     }
 
-    private void judgeAlone(Status status, List<ClusterView.Alarm> alarms) {
+    private void checkSingleNode(Status status, List<ClusterView.Alarm> alarms) {
         String node = status.getNode();
         long behind = status.getCommitIndex() - status.getAppliedIndex();
         if (cluster.isEmpty()) {
@@ -386,17 +393,17 @@ final class ClusterViewBuilder {
             add(Code.REBUILDING, node, rebuilding(node));
         }
         reasons.addAll(StateSize.reasons(own));
-        judge(alarms);
+        check(alarms);
     }
 
-    private void judge(List<ClusterView.Alarm> alarms) {
+    private void check(List<ClusterView.Alarm> alarms) {
         for (ClusterView.Alarm alarm : alarms) {
             Code code = alarm.isDiverged() ? Code.DIVERGED : Code.ALARM;
             add(code, alarm.node(), alarm.node() + " raises " + alarm.code());
         }
     }
 
-    private void judge(NodeView node) {
+    private void check(NodeView node) {
         Progress progress = node.progress();
         Long lag = progress == null ? null : progress.lag();
         if (!node.isReachable()) {
@@ -423,8 +430,8 @@ final class ClusterViewBuilder {
         return node + " is rebuilding its log, and does not vote until it has caught up";
     }
 
-    /** Equal prefixes of the log make equal states: replicas at one index must have one digest. */
-    private void judgeDigests() {
+    /** Checks that replicas at the same index have the same state digest. */
+    private void checkDigests() {
         Map<Long, Status> first = new HashMap<>();
         for (Status status : own) {
             Status other = status.getDigestIndex() == 0

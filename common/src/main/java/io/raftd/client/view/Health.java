@@ -1,11 +1,11 @@
 package io.raftd.client.view;
 
-/** How well a cluster is. */
+/** The overall health of a cluster. */
 public enum Health {
-    /** A leader that a quorum confirms, and nothing to complain of. */
+    /** A quorum confirms the leader, and no problems were found. */
     HEALTHY,
-    /** It serves, but not all is as it should be. */
+    /** The cluster serves requests but has a problem. */
     DEGRADED,
-    /** There is no quorum, or none that agrees on a leader. */
+    /** The cluster cannot serve requests, for example because it has no quorum or no leader. */
     UNAVAILABLE
 }

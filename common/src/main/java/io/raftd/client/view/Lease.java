@@ -1,20 +1,24 @@
 package io.raftd.client.view;
 
 /**
- * The terms on which a leader answers reads without asking a quorum.
+ * The settings of the read lease, which lets a leader answer reads without asking a quorum.
  *
- * @param durationMs voters elect no other leader for so long after they have heard one
- * @param maxDriftPpm by how many millionths clocks may differ in rate
+ * @param durationMs how long voters refuse to elect a new leader after hearing from the current
+ *     leader
+ * @param maxDriftPpm the maximum difference between clock rates, in parts per million
  */
 public record Lease(long durationMs, long maxDriftPpm) {
     private static final long MILLION = 1_000_000;
 
-    /** As it comes over the wire. */
+    /** Converts a lease from its wire format. */
     public static Lease of(io.raftd.protocol.wire.Lease wire) {
         return new Lease(wire.getDurationMs(), wire.getMaxDriftPpm());
     }
 
-    /** How long a leader counts on a quorum's answer, by a clock that may be the slower one. */
+    /**
+     * Returns how long the leader relies on a quorum's answer. This is the duration reduced by the
+     * maximum drift.
+     */
     public long trustedMs() {
         return durationMs * MILLION / (MILLION + maxDriftPpm);
     }

@@ -1,17 +1,17 @@
 package io.raftd.client.view;
 
 import io.raftd.protocol.wire.Status;
-
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node: a member of the cluster, or another that answered. What is unknown is null.
+ * One node in a {@link ClusterView}. It is a member of the cluster or another node that was polled.
+ * Unknown values are null.
  *
- * @param id null for an address that never answered while no configuration names it
- * @param status its own view of itself, while it is reachable
- * @param error why it is not reachable, or what is wrong with it
- * @param progress as the leader sees it; null without a leader that answers
- * @param transfer of a snapshot to it; null when none is under way
+ * @param id the node id, or null if the address neither answered nor appears in a configuration
+ * @param status the status that the node reported, or null if it is unreachable
+ * @param error the reason why the node is unreachable, or another problem with it
+ * @param progress the replication progress, or null if no leader answered
+ * @param transfer the snapshot transfer to the node, or null if none is in progress
  */
 public record NodeView(
         @Nullable String id,
@@ -25,29 +25,32 @@ public record NodeView(
         @Nullable Long clockOffsetMs) {
     private static final int SHOWN_DISK = 8;
 
-    /** Its place in the configuration. */
+    /** A node's role in the configuration. */
     public enum Membership {
         VOTER,
         LEARNER,
-        /** Not in the configuration, or there is none. */
+        /** The node is not in the configuration, or no configuration is known. */
         NONE
     }
 
     /**
-     * How far the leader has brought a member.
+     * A member's replication progress as the leader reports it.
      *
-     * @param lastContactMs since it last answered the leader; null when it never did in this term
-     * @param reachable whether the leader hears from it
+     * @param lastContactMs the time since the member last answered the leader, or null if it has
+     *     not answered in this term
+     * @param reachable whether the member has answered the leader recently
      */
     public record Progress(
             long matchIndex, long lagEntries, @Nullable Long lastContactMs, boolean reachable) {
-        /** The entries that it lacks; null until the leader has heard from it, and can know. */
+        /**
+         * Returns the number of missing entries, or null until the member has answered the leader.
+         */
         public @Nullable Long lag() {
             return lastContactMs == null ? null : (Long) lagEntries;
         }
     }
 
-    /** How much of a snapshot has been transferred; {@code etaMs}: how long the rest will take. */
+    /** The progress of a snapshot transfer, with the estimated remaining time in {@code etaMs}. */
     public record Transfer(
             String kind,
             long doneBytes,
@@ -66,14 +69,14 @@ public record NodeView(
         return membership == Membership.LEARNER;
     }
 
-    /** Whether it has lost its log, and does not vote until it has it again. */
+    /** Returns whether the node has lost its log. It does not vote until it has caught up. */
     public boolean isRebuilding() {
         return status != null && status.getState().equals("rebuilding");
     }
 
     /**
-     * Whether this is the node with that id, address or disk id, or with {@code id/} and the
-     * beginning of its disk id, as messages name it.
+     * Returns whether the name is this node's id, address or disk id. The form {@code id/disk} that
+     * messages use also matches, given at least 8 characters of the disk id.
      */
     public boolean isCalled(String name) {
         return name.equals(id)
@@ -85,7 +88,7 @@ public record NodeView(
                         && (id + "/" + diskId).startsWith(name);
     }
 
-    /** Its id, or its address where no id is known. */
+    /** Returns the node's id, or its address if the id is unknown. */
     public String name() {
         return id == null ? address : id;
     }

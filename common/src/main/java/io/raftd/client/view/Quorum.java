@@ -1,6 +1,9 @@
 package io.raftd.client.view;
 
-/** The arithmetic of majorities: needed = voters / 2 + 1. */
+/**
+ * The number of voters in a cluster and how many of them are reachable. A quorum is more than half
+ * of the voters.
+ */
 public record Quorum(int voters, int reachable) {
     public int needed() {
         return voters / 2 + 1;
@@ -10,7 +13,10 @@ public record Quorum(int voters, int reachable) {
         return reachable >= needed();
     }
 
-    /** How many of the reachable voters may fail before there is no quorum; >= 0. */
+    /**
+     * Returns how many more voters can fail without losing the quorum. The result is never
+     * negative.
+     */
     public int canLose() {
         return Math.max(0, reachable - needed());
     }

@@ -3,17 +3,17 @@ package io.raftd.client.view;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a cluster is not healthy.
+ * A reason why a cluster is not healthy.
  *
- * @param node whom it is about, or null when it is about all
+ * @param node the affected node, or null if the whole cluster is affected
  */
 public record Reason(Code code, @Nullable String node, String message) {
-    /** What kind of reason. */
+    /** The kind of problem. The codes up to NOT_SERVING make the cluster unavailable. */
     public enum Code {
         NOT_FORMED,
         NO_QUORUM,
         NO_LEADER,
-        /** Too many disks are full, or the leader's is. Reads are served. */
+        /** The leader's disk or too many other disks are full. Reads are still served. */
         WRITES_REFUSED,
         NOT_SERVING,
         UNREACHABLE,
@@ -22,11 +22,14 @@ public record Reason(Code code, @Nullable String node, String message) {
         REBUILDING,
         ALARM,
         DIVERGED,
-        /** The state comes near its limit, or fits only once; all works as ever. */
+        /**
+         * The state is close to its limit, or a second copy would not fit in the heap. The cluster
+         * still works normally.
+         */
         STATE_SIZE,
         OTHER_CLUSTER;
 
-        /** Whether it leaves the cluster unable to serve. */
+        /** Returns whether this problem makes the cluster unavailable. */
         boolean isFatal() {
             return compareTo(NOT_SERVING) <= 0;
         }

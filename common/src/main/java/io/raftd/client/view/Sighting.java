@@ -1,13 +1,12 @@
 package io.raftd.client.view;
 
 import io.raftd.protocol.wire.Status;
-
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of asking one address for its status: the status, or else why there is none.
+ * The result of asking one address for its status. It holds either the status or an error.
  *
- * @param clockOffsetMs the node's clock minus ours; null where there is no status
+ * @param clockOffsetMs the node's clock minus the local clock, or null if there is no status
  */
 public record Sighting(
         String address,

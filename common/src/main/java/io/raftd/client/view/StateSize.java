@@ -9,14 +9,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much memory the replicated state takes, and how much it may take.
+ * The memory that the replicated state uses, and its limit. Both are in bytes.
  *
- * @param limit the smallest one that any member names
+ * @param limit the smallest limit that any member reports
  */
 public record StateSize(long bytes, long limit) {
     private static final int WARNING_PERCENT = 80;
 
-    /** Of the cluster; null when no node of it names a limit. */
+    /** Returns the cluster's state size, or null if no member reports a limit. */
     public static @Nullable StateSize of(ClusterView cluster) {
         return of(cluster.members().stream()
                 .map(NodeView::status)
@@ -24,7 +24,9 @@ public record StateSize(long bytes, long limit) {
                 .toList());
     }
 
-    /** Of nodes of one cluster; null when none of them names a limit. */
+    /**
+     * Returns the largest size and smallest limit of these nodes, or null if none reports a limit.
+     */
     static @Nullable StateSize of(List<Status> nodes) {
         long bytes = 0;
         long limit = Long.MAX_VALUE;
@@ -37,12 +39,15 @@ public record StateSize(long bytes, long limit) {
         return limit == Long.MAX_VALUE ? null : new StateSize(bytes, limit);
     }
 
-    /** Rounded down; more than 100 when the state was larger before there was a limit. */
+    /**
+     * Returns the percentage used, rounded down. It can exceed 100 if the state grew before the
+     * limit was set.
+     */
     public long percent() {
         return (long) (100.0 * bytes / limit);
     }
 
-    /** What an operator should know before writes are refused, or a node runs out of memory. */
+    /** Returns early warnings that writes may be refused or that a node may run out of memory. */
     static List<Reason> reasons(List<Status> nodes) {
         List<Reason> reasons = new ArrayList<>();
         StateSize size = of(nodes);
@@ -65,7 +70,7 @@ public record StateSize(long bytes, long limit) {
         return reasons;
     }
 
-    /** As in {@code 31.0 of 38.0 MiB (81%)}. */
+    /** Formats the size like {@code 31.0 of 38.0 MiB (81%)}. */
     @Override
     public String toString() {
         return String.format(

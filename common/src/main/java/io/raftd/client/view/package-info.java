@@ -1,6 +1,6 @@
 /**
- * A cluster as one look at its nodes shows it: {@link io.raftd.client.view.ClusterView} is a pure
- * function of what they answered.
+ * Derives the state and health of a cluster from one status poll of its nodes.
+ * {@link io.raftd.client.view.ClusterView} is a pure function of their answers.
  */
 @NullMarked
 package io.raftd.client.view;

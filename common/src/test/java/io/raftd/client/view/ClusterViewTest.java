@@ -18,6 +18,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests how the leader, members, quorum and health of a cluster are derived from its nodes'
+ * statuses.
+ */
 class ClusterViewTest {
     private static final long MAX_LAG = 100;
     private static final UUID CLUSTER = new UUID(1, 1);
@@ -26,7 +30,8 @@ class ClusterViewTest {
 
     @Test
     void aClusterWhoseMembersAllAnswerIsHealthy() {
-        ClusterView view = look(leader("n1", 3), follower("n2", 3, "n1"), follower("n3", 3, "n1"));
+        ClusterView view =
+                viewOf(leader("n1", 3), follower("n2", 3, "n1"), follower("n3", 3, "n1"));
         assertThat(view.health()).isEqualTo(Health.HEALTHY);
         assertThat(view.reasons()).isEmpty();
         assertThat(view.clusterId()).isEqualTo(CLUSTER);
@@ -39,11 +44,11 @@ class ClusterViewTest {
     }
 
     @Test
-    void theLeaderKnowsHowFarEachMemberIs() {
+    void takesProgressFromTheLeader() {
         Status.Builder leader = status("n1", 3).setRole("leader").setLeader("n1");
         leader.addPeers(peer("n2", 48).setLastContactMs(7).setRecentlyActive(true));
         leader.addPeers(peer("n3", 20));
-        ClusterView view = look(answer(leader), follower("n2", 3, "n1"), follower("n3", 3, "n1"));
+        ClusterView view = viewOf(answer(leader), follower("n2", 3, "n1"), follower("n3", 3, "n1"));
         assertThat(progress(view, "n1")).isEqualTo(new Progress(50, 0, 0L, true));
         assertThat(progress(view, "n2")).isEqualTo(new Progress(48, 2, 7L, true));
         assertThat(progress(view, "n3")).isEqualTo(new Progress(20, 30, null, false));
@@ -52,12 +57,12 @@ class ClusterViewTest {
     }
 
     @Test
-    void theLeaseIsThatOfTheLeadersConfiguration() {
-        ClusterView without = look(leader("n1", 3), follower("n2", 3, "n1"), silent("n3"));
+    void takesTheReadLeaseFromTheLeader() {
+        ClusterView without = viewOf(leader("n1", 3), follower("n2", 3, "n1"), silent("n3"));
         assertThat(without.lease()).isNull();
         Status.Builder leader = status("n1", 3).setRole("leader").setLeader("n1");
         leader.getLeaseBuilder().setDurationMs(1000).setMaxDriftPpm(10_000);
-        ClusterView view = look(answer(leader), follower("n2", 3, "n1"), silent("n3"));
+        ClusterView view = viewOf(answer(leader), follower("n2", 3, "n1"), silent("n3"));
         assertThat(view.lease()).isEqualTo(new Lease(1000, 10_000));
         assertThat(view.with(new Reason(Code.NOT_SERVING, null, "")).lease())
                 .isEqualTo(view.lease());
@@ -65,18 +70,18 @@ class ClusterViewTest {
     }
 
     @Test
-    void aLeaderCountsOnTheLeaseLessTheDrift() {
+    void driftShortensTheTrustedLeaseTime() {
         assertThat(new Lease(1000, 10_000).trustedMs()).isEqualTo(990);
         assertThat(new Lease(1000, 1_000_000).trustedMs()).isEqualTo(500);
         assertThat(new Lease(10, 1).trustedMs()).isEqualTo(9);
     }
 
-    /** It follows and acknowledges, and is of no use when the leader is lost. */
+    /** A rebuilding voter acknowledges entries but cannot help to elect a new leader. */
     @Test
     void aVoterWithoutItsLogDegradesTheCluster() {
         Status.Builder n3 = status("n3", 3).setRole("follower").setLeader("n1");
         ClusterView view =
-                look(leader("n1", 3), follower("n2", 3, "n1"), answer(n3.setState("rebuilding")));
+                viewOf(leader("n1", 3), follower("n2", 3, "n1"), answer(n3.setState("rebuilding")));
         assertThat(view.health()).isEqualTo(Health.DEGRADED);
         assertThat(codes(view)).containsExactly(Code.REBUILDING);
         NodeView n2 = requireNonNull(view.member("n2"));
@@ -86,8 +91,8 @@ class ClusterViewTest {
     }
 
     @Test
-    void aLeaderThatOnlyItselfConfirmsIsNone() {
-        ClusterView view = look(leader("n1", 3), silent("n2"), silent("n3"));
+    void ignoresALeaderWithoutQuorum() {
+        ClusterView view = viewOf(leader("n1", 3), silent("n2"), silent("n3"));
         assertThat(view.leader()).isNull();
         assertThat(view.term()).isEqualTo(3);
         assertThat(view.health()).isEqualTo(Health.UNAVAILABLE);
@@ -96,23 +101,24 @@ class ClusterViewTest {
     }
 
     @Test
-    void ofTwoClaimsTheOneThatAQuorumConfirmsCounts() {
-        ClusterView view = look(leader("n1", 3), leader("n2", 4), follower("n3", 4, "n2"));
+    void choosesTheLeaderThatAQuorumConfirms() {
+        ClusterView view = viewOf(leader("n1", 3), leader("n2", 4), follower("n3", 4, "n2"));
         assertThat(view.leader()).isEqualTo("n2");
         assertThat(view.term()).isEqualTo(4);
     }
 
     @Test
     void aHigherTermThatNoQuorumConfirmsDoesNotUnseatTheLeader() {
-        ClusterView view = look(leader("n1", 3), follower("n2", 3, "n1"), answer(status("n3", 9)));
+        ClusterView view =
+                viewOf(leader("n1", 3), follower("n2", 3, "n1"), answer(status("n3", 9)));
         assertThat(view.leader()).isEqualTo("n1");
         assertThat(view.term()).isEqualTo(3);
     }
 
     @Test
-    void aQuorumWithoutALeaderServesNothing() {
+    void clusterWithoutLeaderIsUnavailable() {
         ClusterView view =
-                look(answer(status("n1", 5)), answer(status("n2", 6)), answer(status("n3", 5)));
+                viewOf(answer(status("n1", 5)), answer(status("n2", 6)), answer(status("n3", 5)));
         assertThat(view.leader()).isNull();
         assertThat(view.term()).isEqualTo(6);
         assertThat(view.health()).isEqualTo(Health.UNAVAILABLE);
@@ -121,7 +127,7 @@ class ClusterViewTest {
 
     @Test
     void aLeaderThatDoesNotAnswerUsIsStillTheLeader() {
-        ClusterView view = look(silent("n1"), follower("n2", 3, "n1"), follower("n3", 3, "n1"));
+        ClusterView view = viewOf(silent("n1"), follower("n2", 3, "n1"), follower("n3", 3, "n1"));
         assertThat(view.leader()).isEqualTo("n1");
         assertThat(view.leaderNode()).isNull();
         assertThat(progress(view, "n2")).isNull();
@@ -129,24 +135,24 @@ class ClusterViewTest {
     }
 
     @Test
-    void aMemberMayBeSoManyEntriesBehindAndNoMore() {
+    void reportsLagOnlyAboveTheLimit() {
         Status.Builder leader =
                 status("n1", 3).setRole("leader").setLeader("n1").setLastIndex(200);
         leader.addPeers(peer("n2", 100).setRecentlyActive(true).setLastContactMs(1));
         leader.addPeers(peer("n3", 99).setRecentlyActive(true).setLastContactMs(1));
-        ClusterView view = look(answer(leader), follower("n2", 3, "n1"), follower("n3", 3, "n1"));
+        ClusterView view = viewOf(answer(leader), follower("n2", 3, "n1"), follower("n3", 3, "n1"));
         assertThat(view.reasons())
                 .containsExactly(
                         new Reason(Code.LAGGING, "n3", "n3 is 101 entries behind, more than 100"));
     }
 
     @Test
-    void howFarAMemberIsBehindIsUnknownUntilTheLeaderHasHeardFromIt() {
+    void lagIsUnknownUntilTheMemberAnswersTheLeader() {
         Status.Builder leader =
                 status("n1", 3).setRole("leader").setLeader("n1").setLastIndex(200);
         leader.addPeers(peer("n2", 0).setRecentlyActive(true));
         leader.addPeers(peer("n3", 180).setRecentlyActive(true).setLastContactMs(1));
-        ClusterView view = look(answer(leader), follower("n2", 3, "n1"), follower("n3", 3, "n1"));
+        ClusterView view = viewOf(answer(leader), follower("n2", 3, "n1"), follower("n3", 3, "n1"));
         assertThat(lag(view, "n1")).isZero();
         assertThat(lag(view, "n2")).isNull();
         assertThat(lag(view, "n3")).isEqualTo(20);
@@ -154,18 +160,18 @@ class ClusterViewTest {
     }
 
     @Test
-    void alarmsDegrade() {
+    void reportsAlarms() {
         Status.Builder full = status("n2", 3).setLeader("n1").addAlarms("NO_SPACE");
-        ClusterView view = look(leader("n1", 3), answer(full), follower("n3", 3, "n1"));
+        ClusterView view = viewOf(leader("n1", 3), answer(full), follower("n3", 3, "n1"));
         assertThat(view.alarms()).containsExactly(new ClusterView.Alarm("NO_SPACE", "n2"));
         assertThat(codes(view)).containsExactly(Code.ALARM);
     }
 
     @Test
-    void withoutRoomOnAQuorumOfDisksWritesAreRefused() {
+    void writesAreRefusedWhenMostDisksAreFull() {
         Status.Builder second = status("n2", 3).setLeader("n1").addAlarms("NO_SPACE");
         Status.Builder third = status("n3", 3).setLeader("n1").addAlarms("NO_SPACE");
-        ClusterView view = look(leader("n1", 3), answer(second), answer(third));
+        ClusterView view = viewOf(leader("n1", 3), answer(second), answer(third));
         assertThat(view.health()).isEqualTo(Health.UNAVAILABLE);
         assertThat(view.reasons())
                 .contains(new Reason(
@@ -177,7 +183,7 @@ class ClusterViewTest {
     @Test
     void aLeaderWithAFullDiskRefusesWrites() {
         Status.Builder leader = status("n1", 3).setRole("leader").setLeader("n1");
-        ClusterView view = look(
+        ClusterView view = viewOf(
                 answer(leader.addAlarms("NO_SPACE")),
                 follower("n2", 3, "n1"),
                 follower("n3", 3, "n1"));
@@ -185,8 +191,8 @@ class ClusterViewTest {
     }
 
     @Test
-    void statesOfOneIndexMustBeOne() {
-        ClusterView view = look(
+    void detectsDifferentDigestsAtTheSameIndex() {
+        ClusterView view = viewOf(
                 leader("n1", 3),
                 answer(status("n2", 3).setLeader("n1").setDigestIndex(40).setStateDigest(7)),
                 answer(status("n3", 3).setLeader("n1").setDigestIndex(40).setStateDigest(8)));
@@ -195,8 +201,8 @@ class ClusterViewTest {
     }
 
     @Test
-    void statesOfDifferentIndexesTellNothing() {
-        ClusterView view = look(
+    void ignoresDigestsAtDifferentIndexes() {
+        ClusterView view = viewOf(
                 leader("n1", 3),
                 answer(status("n2", 3).setLeader("n1").setDigestIndex(40).setStateDigest(7)),
                 answer(status("n3", 3).setLeader("n1").setDigestIndex(50).setStateDigest(8)));
@@ -204,28 +210,28 @@ class ClusterViewTest {
     }
 
     @Test
-    void aNodeWithANewDiskIsNotTheMemberOfItsName() {
+    void nodeWithANewDiskIsNotAMember() {
         Status.Builder wiped = Status.newBuilder()
                 .setNode("n3")
                 .setDisk(Uuids.bytes(new UUID(9, 9)))
                 .setAddress("n3:1")
                 .setState("waiting")
                 .setHint("run: raftctl member replace n3 n3");
-        ClusterView view = look(leader("n1", 3), follower("n2", 3, "n1"), answer(wiped));
+        ClusterView view = viewOf(leader("n1", 3), follower("n2", 3, "n1"), answer(wiped));
         assertThat(view.nodes()).hasSize(4);
         NodeView member = requireNonNull(view.member("n3"));
         assertThat(member.isReachable()).isFalse();
         assertThat(member.error()).contains("another answers at its address", "n3");
-        NodeView stranger = view.nodes().get(3);
-        assertThat(stranger.membership()).isEqualTo(Membership.NONE);
-        assertThat(stranger.error()).isEqualTo("run: raftctl member replace n3 n3");
+        NodeView nonMember = view.nodes().get(3);
+        assertThat(nonMember.membership()).isEqualTo(Membership.NONE);
+        assertThat(nonMember.error()).isEqualTo("run: raftctl member replace n3 n3");
         assertThat(view.quorum()).isEqualTo(new Quorum(3, 2));
     }
 
     @Test
     void aNodeOfAnotherClusterDoesNotCount() {
         Status.Builder foreign = status("x1", 8).setCluster(Uuids.bytes(OTHER_CLUSTER));
-        ClusterView view = look(
+        ClusterView view = viewOf(
                 answer(foreign), leader("n1", 3), follower("n2", 3, "n1"), follower("n3", 3, "n1"));
         assertThat(view.clusterId()).isEqualTo(CLUSTER);
         assertThat(codes(view)).containsExactly(Code.OTHER_CLUSTER);
@@ -235,7 +241,7 @@ class ClusterViewTest {
     }
 
     @Test
-    void theClusterThatWasToldIsShownThoughMoreNodesOfAnotherAnswer() {
+    void prefersTheRequestedClusterToALargerOne() {
         Status.Builder foreign = status("x1", 8).setCluster(Uuids.bytes(OTHER_CLUSTER));
         ClusterView view = ClusterView.of(
                 OTHER_CLUSTER,
@@ -248,13 +254,13 @@ class ClusterViewTest {
     @Test
     void oneNodeAskedTwiceCountsOnce() {
         Sighting again = new Sighting("localhost:1", leader("n1", 3).status(), null, 0L);
-        ClusterView view = look(leader("n1", 3), again, follower("n2", 3, "n1"), silent("n3"));
+        ClusterView view = viewOf(leader("n1", 3), again, follower("n2", 3, "n1"), silent("n3"));
         assertThat(view.nodes()).hasSize(3);
         assertThat(view.quorum()).isEqualTo(new Quorum(3, 2));
     }
 
     @Test
-    void endpointsThatAreNoMembersAreLeftOutOnceMembersAreKnown() {
+    void omitsUnreachableNonMembers() {
         ClusterView view = ClusterView.of(
                 List.of(alone(), Sighting.failed("127.0.0.1:7002", "connection refused")), MAX_LAG);
         assertThat(view.nodes()).hasSize(1);
@@ -279,7 +285,7 @@ class ClusterViewTest {
     }
 
     @Test
-    void nodesThatHaveNotFormedYetAreNoCluster() {
+    void reportsAClusterThatHasNotFormed() {
         Status.Builder forming = Status.newBuilder()
                 .setNode("n1")
                 .setDisk(disk("n1"))
@@ -307,8 +313,11 @@ class ClusterViewTest {
         assertThat(codes(view)).containsExactly(Code.UNREACHABLE);
     }
 
-    /** n3 has lost its disk, and follows as a learner with a new one, at the same address. */
-    private static ClusterView pair() {
+    /**
+     * Returns a view in which n3 has lost its disk and has rejoined as a learner at the same
+     * address.
+     */
+    private static ClusterView withReplacedDisk() {
         MemberInfo fresh = MemberInfo.newBuilder()
                 .setNode("n3")
                 .setDisk(Uuids.bytes(NEW_DISK))
@@ -323,7 +332,7 @@ class ClusterViewTest {
                 .setMatchIndex(20)
                 .setRecentlyActive(true));
         Status.Builder learner = status("n3", 3).setDisk(fresh.getDisk()).setRole("learner");
-        return look(
+        return viewOf(
                 answer(leader.addLearners(fresh)),
                 follower("n2", 3, "n1"),
                 answer(learner.setLeader("n1").addLearners(fresh)));
@@ -331,7 +340,7 @@ class ClusterViewTest {
 
     @Test
     void aLostVoterAndTheLearnerInItsPlaceAreBothShown() {
-        ClusterView view = pair();
+        ClusterView view = withReplacedDisk();
         assertThat(view.members()).extracting(NodeView::id).containsExactly("n1", "n2", "n3", "n3");
         assertThat(view.members())
                 .extracting(NodeView::membership)
@@ -342,8 +351,8 @@ class ClusterViewTest {
     }
 
     @Test
-    void theIdIsOfTheOneThatAnswersAndTheDiskTellsThemApart() {
-        ClusterView view = pair();
+    void resolvesADuplicateIdByReachabilityOrDiskId() {
+        ClusterView view = withReplacedDisk();
         String lost = String.valueOf(view.members().get(2).diskId());
         NodeView named = requireNonNull(view.member("n3"));
         assertThat(named.isLearner()).isTrue();
@@ -357,7 +366,7 @@ class ClusterViewTest {
     }
 
     @Test
-    void aLearnerThatCatchesUpIsNothingToComplainOf() {
+    void laggingLearnerIsHealthy() {
         Status.Builder leader =
                 status("n1", 3).setRole("leader").setLeader("n1").setLastIndex(100_000);
         for (String peer : List.of("n2", "n3")) {
@@ -370,7 +379,7 @@ class ClusterViewTest {
                         .setDoneBytes(5)
                         .setTotalBytes(50)));
         leader.addLearners(member("n4"));
-        ClusterView view = look(
+        ClusterView view = viewOf(
                 answer(leader),
                 follower("n2", 3, "n1"),
                 follower("n3", 3, "n1"),
@@ -382,7 +391,7 @@ class ClusterViewTest {
     }
 
     @Test
-    void aTransferIsAsItsReceiverTells() {
+    void takesTransferProgressFromTheReceiver() {
         Status.Builder receiver = status("n3", 3)
                 .setTransfer(SnapshotTransfer.newBuilder()
                         .setKind("snapshot")
@@ -394,27 +403,27 @@ class ClusterViewTest {
                 .setLeader("n1")
                 .addPeers(
                         peer("n3", 1).setTransfer(SnapshotTransfer.newBuilder().setTotalBytes(2)));
-        ClusterView view = look(answer(leader), answer(status("n2", 3)), answer(receiver));
+        ClusterView view = viewOf(answer(leader), answer(status("n2", 3)), answer(receiver));
         assertThat(requireNonNull(view.member("n3")).transfer())
                 .isEqualTo(new NodeView.Transfer("snapshot", 1, 2, 700L));
     }
 
     @Test
-    void whoWasRemovedIsRemembered() {
+    void listsRemovedReplicas() {
         Status.Builder leader = status("n1", 3).setRole("leader").setLeader("n1");
         leader.addRemovedBuilder().setNode("n9").setDisk(Uuids.bytes(new UUID(9, 1)));
-        ClusterView view = look(answer(leader), follower("n2", 3, "n1"), follower("n3", 3, "n1"));
+        ClusterView view = viewOf(answer(leader), follower("n2", 3, "n1"), follower("n3", 3, "n1"));
         assertThat(view.removed())
                 .containsExactly(new ClusterView.Removed("n9", new UUID(9, 1).toString()));
     }
 
     @Test
-    void withoutOneVoterTheOthersMustBeLive() {
+    void computesTheQuorumWithoutOneVoter() {
         ClusterView healthy =
-                look(leader("n1", 3), follower("n2", 3, "n1"), follower("n3", 3, "n1"));
+                viewOf(leader("n1", 3), follower("n2", 3, "n1"), follower("n3", 3, "n1"));
         NodeView n1 = requireNonNull(healthy.member("n1"));
         assertThat(healthy.without(n1, MAX_LAG)).isEqualTo(new Quorum(3, 2));
-        ClusterView two = look(leader("n1", 3), follower("n2", 3, "n1"), silent("n3"));
+        ClusterView two = viewOf(leader("n1", 3), follower("n2", 3, "n1"), silent("n3"));
         NodeView n2 = requireNonNull(two.member("n2"));
         assertThat(two.without(n2, MAX_LAG).isThere()).isFalse();
         NodeView n3 = requireNonNull(two.member("n3"));
@@ -425,7 +434,7 @@ class ClusterViewTest {
     }
 
     @Test
-    void aNodeByItselfIsJudgedByWhatItKnows() {
+    void derivesSingleNodeHealthFromItsOwnStatus() {
         assertThat(ofNode(status("n1", 3).setLeader("n2")).health()).isEqualTo(Health.HEALTHY);
         assertThat(codes(ofNode(status("n1", 3)))).containsExactly(Code.NO_LEADER);
         assertThat(codes(ofNode(status("n1", 3).setCluster(ByteString.EMPTY))))
@@ -444,7 +453,7 @@ class ClusterViewTest {
         assertThat(new Quorum(1, 1)).hasToString("1 of 1 voter reachable, 1 needed");
     }
 
-    private static ClusterView look(Sighting... sightings) {
+    private static ClusterView viewOf(Sighting... sightings) {
         return ClusterView.of(List.of(sightings), MAX_LAG);
     }
 
