@@ -73,7 +73,7 @@ final class LogRecovery implements LogVisitor {
     /** Returns whether the log is empty although it was created with the cluster's first entry. */
     private boolean hasLostGenesis() {
         SegmentHeader oldest = segments.get(0).header();
-        return terms.isEmpty() && oldest.firstIndex() == 1 && !oldest.anew();
+        return terms.isEmpty() && oldest.firstIndex() == 1 && !oldest.reset();
     }
 
     /**

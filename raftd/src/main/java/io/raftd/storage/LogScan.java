@@ -84,7 +84,7 @@ final class LogScan {
     }
 
     private boolean beginsAnew(SegmentHeader header, String name) {
-        return header.anew()
+        return header.reset()
                 && header.file().equals(file(name))
                 && (cluster == null || header.cluster().equals(cluster));
     }

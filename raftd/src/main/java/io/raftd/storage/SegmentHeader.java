@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param chain the CRC of the record before this segment
  * @param previousTerm the term of that record
- * @param anew the reset flag, which means that earlier segments are not part of the log
+ * @param reset the reset flag, which means that earlier segments are not part of the log
  */
 public record SegmentHeader(
-        UUID cluster, long firstIndex, int chain, long previousTerm, boolean anew, long nonce) {
+        UUID cluster, long firstIndex, int chain, long previousTerm, boolean reset, long nonce) {
     static final int BYTES = 4096;
 
     private static final long MAGIC = 0x72616674646C6F67L;
@@ -61,7 +61,7 @@ public record SegmentHeader(
         b.putLong(0, MAGIC).putInt(8, VERSION);
         b.putLong(16, cluster.getMostSignificantBits())
                 .putLong(24, cluster.getLeastSignificantBits());
-        b.putLong(32, firstIndex).putInt(40, chain).putInt(44, anew ? 1 : 0);
+        b.putLong(32, firstIndex).putInt(40, chain).putInt(44, reset ? 1 : 0);
         b.putLong(48, nonce).putLong(56, previousTerm);
         return b.putInt(CRC_AT, crc(b.array())).array();
     }

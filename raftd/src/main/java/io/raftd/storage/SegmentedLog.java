@@ -216,11 +216,11 @@ final class SegmentedLog {
     }
 
     /** Creates a segment file durably. Returns null if the disk is full. */
-    private @Nullable Segment createSegment(Slot start, boolean anew) {
+    private @Nullable Segment createSegment(Slot start, boolean reset) {
         UUID random = uuids.get();
         long nonce = random.getMostSignificantBits() ^ random.getLeastSignificantBits();
-        SegmentHeader header =
-                new SegmentHeader(cluster, start.index(), start.chain(), start.term(), anew, nonce);
+        SegmentHeader header = new SegmentHeader(
+                cluster, start.index(), start.chain(), start.term(), reset, nonce);
         String temporary = header.file() + TEMP_SUFFIX;
         if (!disk.tryCreate(temporary)) {
             return null;

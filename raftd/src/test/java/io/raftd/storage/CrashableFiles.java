@@ -30,7 +30,7 @@ public final class CrashableFiles implements Files {
     private final List<String> directories = new ArrayList<>(List.of(""));
 
     /** The changes that have not been fsynced, in order. */
-    private final List<Change> changes = new ArrayList<>();
+    private final List<FileChange> changes = new ArrayList<>();
 
     private long capacity = Long.MAX_VALUE;
     private boolean reserves = true;
@@ -53,20 +53,20 @@ public final class CrashableFiles implements Files {
     }
 
     /** A change that a power loss may undo. */
-    private sealed interface Change {}
+    private sealed interface FileChange {}
 
-    private record Written(Content file, int position, byte[] bytes) implements Change {}
+    private record Written(Content file, int position, byte[] bytes) implements FileChange {}
 
-    private record Resized(Content file, int size) implements Change {}
+    private record Resized(Content file, int size) implements FileChange {}
 
     /** An atomic directory change that maps each name to its new content, or to {@link #GONE}. */
-    private record NameChange(Map<String, Content> to) implements Change {
+    private record NameChange(Map<String, Content> to) implements FileChange {
         String directory() {
             return CrashableFiles.directory(to.keySet().iterator().next());
         }
     }
 
-    private record MadeDirectory(String directory) implements Change {}
+    private record MadeDirectory(String directory) implements FileChange {}
 
     /** Decides which unsynced changes survive a power loss. */
     private interface SurvivalPolicy {
@@ -144,7 +144,7 @@ public final class CrashableFiles implements Files {
         durableNames.forEach(
                 (name, content) -> files.durableNames.put(name, twin(copies, content)));
         visible.forEach((name, content) -> files.visible.put(name, twin(copies, content)));
-        for (Change change : changes) {
+        for (FileChange change : changes) {
             if (change instanceof Written w) {
                 files.changes.add(new Written(twin(copies, w.file), w.position, w.bytes));
             } else if (change instanceof Resized r) {
@@ -255,7 +255,7 @@ public final class CrashableFiles implements Files {
         Map<String, Content> after = new LinkedHashMap<>();
         List<String> lostDirectories = new ArrayList<>();
         durableNames.forEach((name, content) -> after.put(name, copy(copies, content)));
-        for (Change change : changes) {
+        for (FileChange change : changes) {
             if (change instanceof Written w) {
                 write(copy(copies, w.file), w, policy);
             } else if (change instanceof Resized r && policy.survives()) {
@@ -404,7 +404,7 @@ public final class CrashableFiles implements Files {
     public void fsync(String file) throws IOException {
         Content content = content(file);
         changed("fsync", file);
-        for (Change c : changes) {
+        for (FileChange c : changes) {
             if (c instanceof Written w && w.file == content) {
                 content.durable = put(content.durable.clone(), w.position, w.bytes);
             } else if (c instanceof Resized r && r.file == content) {

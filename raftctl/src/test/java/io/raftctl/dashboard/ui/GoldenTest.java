@@ -104,54 +104,32 @@ class GoldenTest {
 
     private void edgeCases() {
         screens.put("waiting", small(TestScreen.plain()));
-        screens.put(
-                "too-small", new TestScreen(TestScreen.plain(), new FakeActionRunner(), 59, 14));
-        screens.put(
-                "dead-60x15",
-                dead(new TestScreen(TestScreen.plain(), new FakeActionRunner(), 60, 15)));
-        screens.put(
-                "stale-60x15",
-                stale(new TestScreen(TestScreen.plain(), new FakeActionRunner(), 60, 15)));
-        screens.put(
-                "transfer-60x15",
-                stale(new TestScreen(TestScreen.plain(), new FakeActionRunner(), 60, 15))
-                        .type("T"));
-        screens.put(
-                "help-60x15",
-                stale(new TestScreen(TestScreen.plain(), new FakeActionRunner(), 60, 15))
-                        .type("?"));
+        screens.put("too-small", plain(59, 14));
+        screens.put("dead-60x15", dead(plain(60, 15)));
+        screens.put("stale-60x15", stale(plain(60, 15)));
+        screens.put("transfer-60x15", stale(plain(60, 15)).type("T"));
+        screens.put("help-60x15", stale(plain(60, 15)).type("?"));
         screens.put(
                 "unreachable-from-the-start",
                 small(TestScreen.plain())
                         .on(new PollFixture(3).silenceAll().poll())
                         .on(new UiEvent.Ticked(PollFixture.NOON + 4000)));
         screens.put("stale", stale(small(TestScreen.plain())));
-        screens.put(
-                "stale-cards",
-                stale(new TestScreen(TestScreen.plain(), new FakeActionRunner(), 120, 40)));
+        screens.put("stale-cards", stale(plain(120, 40)));
         screens.put("stale-matrix", stale(small(TestScreen.plain())).type("3"));
         screens.put("stale-performance", stale(small(TestScreen.plain())).type("6"));
         screens.put("dead", dead(small(TestScreen.plain())));
-        screens.put(
-                "dead-cards",
-                dead(new TestScreen(TestScreen.plain(), new FakeActionRunner(), 120, 40)));
+        screens.put("dead-cards", dead(plain(120, 40)));
         screens.put("no-leader", small(TestScreen.plain()).on(leaderless().poll()));
         screens.put("split-matrix", small(TestScreen.plain()).on(split().poll()).type("3"));
         screens.put("conflict", small(TestScreen.plain()).on(forked(121).poll()).type("4"));
         screens.put("diverged", small(TestScreen.plain()).on(forked(115).poll()).type("4"));
-        screens.put(
-                "conflict-200x50",
-                new TestScreen(TestScreen.plain(), new FakeActionRunner(), 200, 50)
-                        .on(forked(121).poll())
-                        .type("4"));
+        screens.put("conflict-200x50", plain(200, 50).on(forked(121).poll()).type("4"));
         screens.put("seven", small(TestScreen.plain()).on(new PollFixture(7).poll()));
         screens.put(
                 "seven-matrix",
                 small(TestScreen.plain()).on(new PollFixture(7).poll()).type("3"));
-        screens.put(
-                "seven-cards",
-                new TestScreen(TestScreen.plain(), new FakeActionRunner(), 120, 40)
-                        .on(new PollFixture(7).poll()));
+        screens.put("seven-cards", plain(120, 40).on(new PollFixture(7).poll()));
         screens.put(
                 "paused",
                 busy(small(new DashboardOptions(true, false, true, false, 500))).type("p"));
@@ -166,6 +144,10 @@ class GoldenTest {
                     stale(small(new DashboardOptions(false, true, false, false, 500)))
                             .type(String.valueOf(view)));
         }
+    }
+
+    private static TestScreen plain(int columns, int rows) {
+        return new TestScreen(TestScreen.plain(), new FakeActionRunner(), columns, rows);
     }
 
     private static TestScreen small(DashboardOptions options) {
@@ -228,10 +210,7 @@ class GoldenTest {
         screens.put("filter", busy(small(TestScreen.plain())).type("5/vote"));
         screens.put("filtered", busy(small(TestScreen.plain())).type("2/n3").press(KeyType.Enter));
         screens.put("details-node", busy(small(TestScreen.plain())).type("j").press(KeyType.Enter));
-        screens.put(
-                "details-node-120x40",
-                busy(new TestScreen(TestScreen.plain(), new FakeActionRunner(), 120, 40))
-                        .press(KeyType.Enter));
+        screens.put("details-node-120x40", busy(plain(120, 40)).press(KeyType.Enter));
         screens.put(
                 "details-event", busy(small(TestScreen.plain())).type("5kkk").press(KeyType.Enter));
         screens.put(

@@ -3,20 +3,25 @@ package io.raftd.node.journal;
 import java.io.IOException;
 
 /**
- * Where the node's history is kept for people: bounded, the oldest forgotten first, and of no use
- * to the node itself. One thread at a time, which may wait for the disk.
+ * Stores a node's events for operators. The journal has a size limit and drops its oldest events
+ * first. Consensus does not depend on it.
+ *
+ * <p>Methods may block on the disk. Only one thread may call them at a time.
  */
 public interface Journal extends AutoCloseable {
     /**
-     * Adds an event behind all others, under the next number. Nothing of it remains when this
-     * fails, and the next one may succeed.
+     * Appends an event with the next sequence number. If this fails, no part of the event is
+     * stored, and later appends may still succeed.
      */
     void append(byte[] event) throws IOException;
 
-    /** The events behind number {@code after}, oldest first, of about so many bytes at most. */
+    /**
+     * Returns the events after sequence number {@code after}, oldest first, up to about
+     * {@code maxBytes}.
+     */
     JournalPage read(long after, int maxBytes) throws IOException;
 
-    /** What was found amiss since the last call, in words for the operator; mostly nothing. */
+    /** Returns a message about problems found since the last call, or an empty string. */
     String complaint();
 
     @Override

@@ -3,13 +3,13 @@ package io.raftd.node.journal;
 import java.util.List;
 
 /**
- * A part of a {@link Journal}.
+ * The result of one read from a {@link Journal}.
  *
- * @param more there are further events behind these
- * @param lastSeq the number of the newest event of all, 0 when there is none
- * @param flaws what could not be read, in words for people, each told with one page only
+ * @param more whether further events follow this page
+ * @param lastSeq the sequence number of the journal's newest event, or 0 if it is empty
+ * @param flaws messages about unreadable parts of the journal; each appears on only one page
  */
 public record JournalPage(List<Item> items, boolean more, long lastSeq, List<String> flaws) {
-    /** An event and its number, from 1; numbers grow, but some may be missing. */
+    /** An event with its sequence number. Numbers start at 1 and increase, but may have gaps. */
     public record Item(long seq, byte[] event) {}
 }

@@ -1,4 +1,7 @@
-/** The history of a node for people: the storage keeps it, and the server reads and writes it. */
+/**
+ * The interface of a node's event journal. Package {@code storage} implements it, and package
+ * {@code server} uses it.
+ */
 @NullMarked
 package io.raftd.node.journal;
 
