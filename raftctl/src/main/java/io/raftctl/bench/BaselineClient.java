@@ -6,13 +6,13 @@ import java.net.Socket;
 import java.util.HexFormat;
 
 /**
- * The least that a JVM does that asks a node something: one connection, some bytes out, an answer
- * in, and no library. A program of its own, for the time that it takes as a process.
+ * A minimal Java program that connects to a node, sends some bytes, and waits for an answer. It
+ * uses no libraries. The start-up benchmark runs it as a baseline for raftctl.
  */
 final class BaselineClient {
     private BaselineClient() {}
 
-    /** The node's host and port, and the bytes in hexadecimal. */
+    /** Takes the node's host, its port, and the bytes to send in hexadecimal. */
     public static void main(String[] args) throws IOException {
         try (Socket socket = new Socket(args[0], Integer.parseInt(args[1]))) {
             OutputStream out = socket.getOutputStream();

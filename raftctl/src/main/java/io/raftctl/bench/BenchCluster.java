@@ -27,13 +27,13 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Three daemons of their own, as a playground starts them, on free ports: for what kills and starts
- * nodes. Gone when closed, with their data; a signal interrupts the thread that started them, so
- * that they are closed.
+ * A temporary three-node cluster on free local ports, for benchmarks that kill or restart nodes.
+ * Closing it stops the nodes and deletes their data. A signal interrupts the thread that started
+ * the cluster, so that this thread can close it.
  */
 final class BenchCluster implements Closeable {
     private static final Duration UP_TIMEOUT = Duration.ofMinutes(2);
-    private static final Duration LOOK = Duration.ofSeconds(2);
+    private static final Duration POLL_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration INTERVAL = Duration.ofMillis(5);
     private static final int NODES = 3;
 
@@ -53,15 +53,14 @@ final class BenchCluster implements Closeable {
         this.launch = launch;
         this.settings = settings;
         List<Endpoint> endpoints = Endpoint.parseList(playground.endpoints());
-        this.reach = new ClientOptions(endpoints, Globals.REQUEST_TIMEOUT, LOOK);
+        this.reach = new ClientOptions(endpoints, Globals.REQUEST_TIMEOUT, POLL_TIMEOUT);
         this.client = new ClusterClient(reach);
     }
 
     /**
-     * Returns when a leader serves.
+     * Starts a cluster and waits until its leader serves requests.
      *
-     * @param parent the directory in which to make one for the data; null: where the system keeps
-     *     what is temporary
+     * @param parent the parent of the data directory, or null for the system's temporary directory
      */
     static BenchCluster start(Globals globals, @Nullable Path parent) {
         NodeLauncher.Settings settings =
@@ -116,11 +115,11 @@ final class BenchCluster implements Closeable {
         return playground.nodes();
     }
 
-    /** The node that says so of itself in the highest term; waits until there is one. */
+    /** Waits for a leader and returns it. If several nodes claim to lead, the highest term wins. */
     LocalNode leader() {
         Status[] found = {Status.getDefaultInstance()};
         await(UP_TIMEOUT, "no node leads", () -> {
-            for (NodeReply reply : client.askAll(QUERY, LOOK)) {
+            for (NodeReply reply : client.askAll(QUERY, POLL_TIMEOUT)) {
                 Status status = reply.outcome().response().getStatus();
                 if (status.getRole().equals("leader") && status.getTerm() > found[0].getTerm()) {
                     found[0] = status;
@@ -131,10 +130,10 @@ final class BenchCluster implements Closeable {
         return playground.node(found[0].getNode());
     }
 
-    /** Returns when every node follows or leads, and has applied what the leader has committed. */
-    void awaitWhole() {
+    /** Waits until there is a leader and every node has applied all committed entries. */
+    void awaitCaughtUp() {
         await(UP_TIMEOUT, "not all nodes are up to date", () -> {
-            List<Status> all = client.askAll(QUERY, LOOK).stream()
+            List<Status> all = client.askAll(QUERY, POLL_TIMEOUT).stream()
                     .filter(reply -> reply.outcome().ok())
                     .map(reply -> reply.outcome().response().getStatus())
                     .toList();
@@ -146,19 +145,19 @@ final class BenchCluster implements Closeable {
         });
     }
 
-    /** Sends the signal that kills, and does not wait for the end. */
-    static void strike(ProcessHandle process) {
+    /** Sends SIGKILL without waiting for the process to exit. */
+    static void sendKill(ProcessHandle process) {
         process.destroyForcibly();
     }
 
-    /** The process of a node that runs. */
+    /** Returns the process of a running node. */
     static ProcessHandle process(LocalNode node) {
         Long pid = node.pid();
         return ProcessHandle.of(pid == null ? -1 : pid)
                 .orElseThrow(() -> new Failure(ErrorCode.FAILED, node.id() + " does not run"));
     }
 
-    /** Kills a node, if it has not been already, and returns when it is gone. */
+    /** Kills a node if it is still running, and waits for it to exit. */
     void kill(LocalNode node) {
         playground.kill(node);
     }
@@ -171,7 +170,7 @@ final class BenchCluster implements Closeable {
         playground.pause(node, paused);
     }
 
-    /** The memory of a node that is resident, in KiB. */
+    /** Returns a node's resident memory in KiB. */
     static long residentKiB(LocalNode node) {
         Path status = Path.of("/proc/" + process(node).pid() + "/status");
         try {
@@ -187,20 +186,20 @@ final class BenchCluster implements Closeable {
         throw new Failure(ErrorCode.FAILED, status + " has no VmRSS");
     }
 
-    /** Returns when the condition holds; fails with these words after the time. */
-    static void await(Duration bound, String otherwise, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + bound.toNanos();
+    /** Waits for the condition. Fails with the message {@code failure} after the timeout. */
+    static void await(Duration timeout, String failure, BooleanSupplier condition) {
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
                 throw new Failure(
-                        ErrorCode.WAIT_TIMED_OUT, otherwise + " within " + bound.toSeconds() + "s");
+                        ErrorCode.WAIT_TIMED_OUT, failure + " within " + timeout.toSeconds() + "s");
             }
-            rest(INTERVAL);
+            sleep(INTERVAL);
         }
     }
 
-    /** Lets time pass, as the workload has it. */
-    static void rest(Duration time) {
+    /** Sleeps for a pause that the workload prescribes. */
+    static void sleep(Duration time) {
         long end = System.nanoTime() + time.toNanos();
         for (long left = time.toNanos(); left > 0; left = end - System.nanoTime()) {
             LockSupport.parkNanos(left);
@@ -210,7 +209,7 @@ final class BenchCluster implements Closeable {
         }
     }
 
-    /** To the end, even by a thread interrupted. */
+    /** Cleans up completely, even if the thread has been interrupted. */
     @Override
     public void close() {
         boolean interrupted = Thread.interrupted();

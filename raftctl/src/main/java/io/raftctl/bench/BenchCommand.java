@@ -6,7 +6,7 @@ import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
 import java.util.List;
 
-/** {@code raftctl bench}. */
+/** {@code raftctl bench}: the group of commands that measure a cluster's performance. */
 public final class BenchCommand implements Verb, VerbGroup {
     private final Globals globals;
 

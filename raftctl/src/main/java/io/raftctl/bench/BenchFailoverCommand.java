@@ -1,6 +1,6 @@
 package io.raftctl.bench;
 
-import io.raftctl.bench.ReadBackCheck.Findings;
+import io.raftctl.bench.ReadBackCheck.Verification;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
@@ -17,18 +17,21 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl bench W7}. */
+/**
+ * {@code raftctl bench W7}: kills or pauses the leader of a temporary cluster, and measures the
+ * time until a write succeeds again.
+ */
 final class BenchFailoverCommand implements Verb, Callable<Integer> {
     private static final long TICK = TimeUnit.MILLISECONDS.toNanos(5);
-    private static final long CALM = TimeUnit.MILLISECONDS.toNanos(1500);
-    private static final long CALM_SPREAD = TimeUnit.MILLISECONDS.toNanos(500);
-    private static final long PATIENCE = TimeUnit.SECONDS.toNanos(30);
+    private static final long FAULT_DELAY = TimeUnit.MILLISECONDS.toNanos(1500);
+    private static final long FAULT_JITTER = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long FAILOVER_TIMEOUT = TimeUnit.SECONDS.toNanos(30);
     private static final Duration SETTLING = Duration.ofMillis(2500);
     private static final int CLIENTS = 3;
     private static final int KEYS = 10_000;
     private static final int SIZE = 256;
-    private static final int MOST_UNDER_WAY = 1500;
-    private static final int FEWEST_BEFORE = 30;
+    private static final int MAX_IN_FLIGHT = 1500;
+    private static final int MIN_WRITES_BEFORE_FAULT = 30;
     private static final int MAX_TRIALS = 1000;
 
     private final Globals globals;
@@ -74,22 +77,22 @@ final class BenchFailoverCommand implements Verb, Callable<Integer> {
     public Integer call() {
         LoadOptions.check("--trials", trials, 1, MAX_TRIALS);
         List<Long> times = new ArrayList<>();
-        Findings findings;
+        Verification verification;
         try (BenchCluster cluster = BenchCluster.start(globals, dir)) {
             for (int trial = 1; trial <= trials; trial++) {
                 times.add(trial(cluster).toMillis());
                 globals.say("trial " + trial + " of " + trials + ": " + times.get(times.size() - 1)
                         + " ms");
                 if (trial < trials) {
-                    BenchCluster.rest(SETTLING);
+                    BenchCluster.sleep(SETTLING);
                 }
             }
             try (ClientTraffic traffic = new ClientTraffic(cluster.reach(), CLIENTS, Aim.LEADER)) {
-                findings = new ReadBackCheck(traffic, CLIENTS, ledger).run();
+                verification = new ReadBackCheck(traffic, CLIENTS, ledger).run();
             }
         }
-        report(times, findings);
-        LoadReport.check(findings);
+        report(times, verification);
+        LoadReport.check(verification);
         return 0;
     }
 
@@ -98,12 +101,12 @@ final class BenchFailoverCommand implements Verb, Callable<Integer> {
         ProcessHandle process = BenchCluster.process(leader);
         try (ClientTraffic traffic = new ClientTraffic(cluster.reach(), CLIENTS, Aim.EACH)) {
             traffic.connect(CLIENTS);
-            long calm = CALM + random.nextLong(CALM_SPREAD);
-            Duration time = nextSuccess(traffic, calm, () -> {
+            long faultDelay = FAULT_DELAY + random.nextLong(FAULT_JITTER);
+            Duration time = nextSuccess(traffic, faultDelay, () -> {
                 if (stop) {
                     cluster.pause(leader, true);
                 } else {
-                    BenchCluster.strike(process);
+                    BenchCluster.sendKill(process);
                 }
             });
             if (stop) {
@@ -113,42 +116,45 @@ final class BenchFailoverCommand implements Verb, Callable<Integer> {
                 cluster.start(leader);
             }
             finish(traffic);
-            cluster.awaitWhole();
+            cluster.awaitCaughtUp();
             return time;
         }
     }
 
-    /** The time from the blow, so long after the beginning, to the next success. */
-    Duration nextSuccess(Traffic traffic, long calm, Runnable blow) {
+    /**
+     * Sends writes at a steady rate and injects the fault after {@code faultDelay} ns. Returns the
+     * time from the fault until a write sent after it succeeds.
+     */
+    Duration nextSuccess(Traffic traffic, long faultDelay, Runnable fault) {
         long begin = traffic.now();
         long before = acknowledged;
-        long[] struck = {Long.MAX_VALUE};
+        long[] faultAt = {Long.MAX_VALUE};
         long[] success = {Long.MAX_VALUE};
         for (long tick = 0; success[0] == Long.MAX_VALUE; ) {
             long due = begin + tick * TICK;
-            traffic.turn(Math.min(due, struck[0] == Long.MAX_VALUE ? begin + calm : due));
+            traffic.turn(Math.min(due, faultAt[0] == Long.MAX_VALUE ? begin + faultDelay : due));
             long now = traffic.now();
             Failure.checkInterrupted();
-            if (struck[0] == Long.MAX_VALUE && now >= begin + calm) {
+            if (faultAt[0] == Long.MAX_VALUE && now >= begin + faultDelay) {
                 checkService(acknowledged - before);
-                struck[0] = now;
-                blow.run();
+                faultAt[0] = now;
+                fault.run();
             } else if (now >= due) {
                 tick++;
-                if (traffic.inFlight() < MOST_UNDER_WAY) {
-                    put(traffic, tick, struck[0] != Long.MAX_VALUE, success);
+                if (traffic.inFlight() < MAX_IN_FLIGHT) {
+                    put(traffic, tick, faultAt[0] != Long.MAX_VALUE, success);
                 }
             }
-            if (now - begin > calm + PATIENCE) {
+            if (now - begin > faultDelay + FAILOVER_TIMEOUT) {
                 throw new Failure(
                         ErrorCode.NO_LEADER, "no write succeeded within 30s of the leader's end");
             }
         }
-        return Duration.ofNanos(success[0] - struck[0]);
+        return Duration.ofNanos(success[0] - faultAt[0]);
     }
 
     private static void checkService(long acknowledged) {
-        if (acknowledged < FEWEST_BEFORE) {
+        if (acknowledged < MIN_WRITES_BEFORE_FAULT) {
             throw new Failure(
                     ErrorCode.FAILED,
                     "only " + acknowledged + " writes succeeded while the leader was well");
@@ -178,23 +184,23 @@ final class BenchFailoverCommand implements Verb, Callable<Integer> {
         });
     }
 
-    /** Waits for what is under way, as it is verified. */
+    /** Waits for the pending writes, because verification needs their outcomes. */
     private static void finish(Traffic traffic) {
         while (traffic.inFlight() > 0) {
-            traffic.turn(traffic.now() + CALM);
+            traffic.turn(traffic.now() + FAULT_DELAY);
             Failure.checkInterrupted();
         }
     }
 
-    private void report(List<Long> times, Findings findings) {
+    private void report(List<Long> times, Verification verification) {
         String text =
                 "%s the leader to the next write: median %d ms of %s\nverified: %d keys, %d wrong"
                         .formatted(
                                 stop ? "stopping" : "killing",
                                 TimingReport.median(times),
                                 TimingReport.list(times),
-                                findings.keys(),
-                                findings.wrong());
+                                verification.keys(),
+                                verification.wrong());
         globals.output()
                 .print(new TimingReport(
                         "W7",
@@ -206,6 +212,6 @@ final class BenchFailoverCommand implements Verb, Callable<Integer> {
                                 .put("acknowledged", acknowledged)
                                 .put("failed", errors)
                                 .put("inDoubt", unknown)
-                                .put("wrong", findings.wrong())));
+                                .put("wrong", verification.wrong())));
     }
 }

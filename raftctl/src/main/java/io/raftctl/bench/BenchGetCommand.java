@@ -6,7 +6,10 @@ import io.raftctl.cli.Verb;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl bench get}. */
+/**
+ * {@code raftctl bench get}: writes a set of keys, then measures the throughput and latency of
+ * reads.
+ */
 final class BenchGetCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl bench W9}. */
+/**
+ * {@code raftctl bench W9}: measures the resident memory of a temporary cluster's nodes, when idle
+ * and after a write load.
+ */
 final class BenchMemoryCommand implements Verb, Callable<Integer> {
     private static final Duration IDLE = Duration.ofMillis(1500);
     private static final long MIB = 1024;
@@ -54,7 +57,7 @@ final class BenchMemoryCommand implements Verb, Callable<Integer> {
         List<Long> loaded;
         int leader;
         try (BenchCluster cluster = BenchCluster.start(globals, dir)) {
-            BenchCluster.rest(IDLE);
+            BenchCluster.sleep(IDLE);
             idle = resident(cluster);
             LoadPlan plan = BenchWorkloadCommand.plan("W3", duration);
             LoadRun load = new LoadRun(globals, cluster.reach(), plan.keys(), plan.size());

@@ -6,7 +6,9 @@ import io.raftctl.cli.Verb;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl bench mixed}. */
+/**
+ * {@code raftctl bench mixed}: measures a mix of reads and writes, and verifies the values read.
+ */
 final class BenchMixedCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 

@@ -6,7 +6,10 @@ import io.raftctl.cli.Verb;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl bench put}. */
+/**
+ * {@code raftctl bench put}: measures the throughput and latency of writes, then verifies the
+ * written values.
+ */
 final class BenchPutCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 

@@ -25,7 +25,10 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl bench W8}. */
+/**
+ * {@code raftctl bench W8}: restarts a follower of a temporary cluster, and measures the time until
+ * it answers a linearizable read.
+ */
 final class BenchRestartCommand implements Verb, Callable<Integer> {
     private static final ByteString MARKER = ByteString.copyFromUtf8("bench/marker");
     private static final Request READ =
@@ -144,7 +147,7 @@ final class BenchRestartCommand implements Verb, Callable<Integer> {
         }
     }
 
-    /** Asks that node alone. */
+    /** Waits until this particular node returns the marker value. */
     private static void awaitMark(LocalNode node, ByteString mark) {
         List<Endpoint> alone = List.of(Endpoint.parse(node.address()));
         try (ClusterClient client = new ClusterClient(new ClientOptions(alone, ATTEMPT, ATTEMPT))) {

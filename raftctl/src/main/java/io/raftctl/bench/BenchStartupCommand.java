@@ -24,12 +24,15 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** {@code raftctl bench W10}. */
+/**
+ * {@code raftctl bench W10}: measures how long a {@code raftctl kv get} process takes, and compares
+ * it with a minimal Java client.
+ */
 final class BenchStartupCommand implements Verb, Callable<Integer> {
     private static final String KEY = "bench/marker";
-    private static final int REHEARSALS = 3;
+    private static final int WARMUP_RUNS = 3;
     private static final int MAX_TRIALS = 1000;
-    private static final long LONGEST = 60;
+    private static final long TIMEOUT_SECONDS = 60;
 
     private final Globals globals;
 
@@ -62,24 +65,24 @@ final class BenchStartupCommand implements Verb, Callable<Integer> {
             ByteString key = ByteString.copyFromUtf8(KEY);
             Failure.check(client.put(key, ByteString.copyFromUtf8("here")));
         }
-        List<String> bare = bare();
+        List<String> baseline = baseline();
         List<Long> gets = new ArrayList<>();
-        List<Long> bares = new ArrayList<>();
-        for (int i = -REHEARSALS; i < trials; i++) {
+        List<Long> baselines = new ArrayList<>();
+        for (int i = -WARMUP_RUNS; i < trials; i++) {
             long one = micros(get);
-            long other = micros(bare);
+            long other = micros(baseline);
             if (i >= 0) {
                 gets.add(one);
-                bares.add(other);
+                baselines.add(other);
             }
         }
-        double ratio = (double) TimingReport.median(gets) / TimingReport.median(bares);
+        double ratio = (double) TimingReport.median(gets) / TimingReport.median(baselines);
         String text = String.format(
                 Locale.ROOT,
                 "one kv get as a process: median %.1f ms; a JVM with one message: %.1f ms;"
                         + " ratio %.2f",
                 TimingReport.median(gets) / 1e3,
-                TimingReport.median(bares) / 1e3,
+                TimingReport.median(baselines) / 1e3,
                 ratio);
         globals.output()
                 .print(new TimingReport(
@@ -88,8 +91,8 @@ final class BenchStartupCommand implements Verb, Callable<Integer> {
                         "Us",
                         gets,
                         text,
-                        json -> json.numbers("bareTrialsUs", bares)
-                                .put("bareMedianUs", TimingReport.median(bares))));
+                        json -> json.numbers("bareTrialsUs", baselines)
+                                .put("bareMedianUs", TimingReport.median(baselines))));
         return 0;
     }
 
@@ -102,7 +105,7 @@ final class BenchStartupCommand implements Verb, Callable<Integer> {
                 root.resolve("raftctl/bin/raftctl").toString(), "-e", endpoints, "kv", "get", KEY);
     }
 
-    private List<String> bare() {
+    private List<String> baseline() {
         Endpoint node = globals.endpoints().get(0);
         Hello hello = Hello.newBuilder().setPurpose(Hello.Purpose.CLIENT).build();
         byte[] frame = Frame.encode(FrameKind.HELLO, 0, hello, Frame.EMPTY);
@@ -116,7 +119,7 @@ final class BenchStartupCommand implements Verb, Callable<Integer> {
                 HexFormat.of().formatHex(frame));
     }
 
-    /** From the start of the process to its end, which has to be a good one. */
+    /** Runs a command and returns its duration in microseconds. Fails unless the exit code is 0. */
     private static long micros(List<String> command) {
         long start = System.nanoTime();
         try {
@@ -124,7 +127,7 @@ final class BenchStartupCommand implements Verb, Callable<Integer> {
                     .redirectOutput(Redirect.DISCARD)
                     .redirectError(Redirect.DISCARD)
                     .start();
-            if (!process.waitFor(LONGEST, TimeUnit.SECONDS)) {
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
                 throw new Failure(ErrorCode.WAIT_TIMED_OUT, command.get(0) + " does not end");
             }

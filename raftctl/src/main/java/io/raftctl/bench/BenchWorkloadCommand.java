@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl bench W1} to {@code W6}: loads that mean the same whatever is measured. */
+/**
+ * {@code raftctl bench W1} to {@code W6}: runs a standard workload. Its parameters are fixed so
+ * that results are comparable between systems.
+ */
 final class BenchWorkloadCommand implements Verb, Callable<Integer> {
     private static final Duration WARMUP = Duration.ofSeconds(30);
     private static final Duration DURATION = Duration.ofSeconds(6);
@@ -17,9 +20,9 @@ final class BenchWorkloadCommand implements Verb, Callable<Integer> {
     private static final int BIG = 64 << 10;
     private static final int BIG_KEYS = 100;
     private static final int BIG_CLIENTS = 4;
-    private static final int BIG_MOST = 24_000;
+    private static final int BIG_MAX_REQUESTS = 24_000;
 
-    /** What the workloads are, for people. */
+    /** The description of each workload for the help text. */
     static final Map<String, String> ABOUT = Map.of(
             "W1", "puts, 1 under way",
             "W2", "puts, 64 under way over 8 connections",
@@ -85,10 +88,10 @@ final class BenchWorkloadCommand implements Verb, Callable<Integer> {
     }
 
     private static LoadPlan warming(int inflight) {
-        return LoadPlan.closed("put", inflight, false, WARMUP).cold();
+        return LoadPlan.closed("put", inflight, false, WARMUP).withoutWarmup();
     }
 
-    /** The load of that name. */
+    /** Returns the plan of the named workload. A null duration selects the default. */
     static LoadPlan plan(String name, @Nullable Duration given) {
         Duration time = given == null ? DURATION : given;
         return switch (name) {
@@ -99,7 +102,7 @@ final class BenchWorkloadCommand implements Verb, Callable<Integer> {
             case "W5" -> LoadPlan.closed("get", 64, true, time);
             case "W6" ->
                 LoadPlan.closed("put", 16, false, given == null ? BIG_DURATION : given)
-                        .of(BIG_MOST, BIG_CLIENTS, BIG, BIG_KEYS);
+                        .of(BIG_MAX_REQUESTS, BIG_CLIENTS, BIG, BIG_KEYS);
             default -> throw new IllegalArgumentException(name);
         };
     }

@@ -13,27 +13,28 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Traffic over connections. The system's selector waits in whole ms, and what is due would be late
- * by as much: a thread that waits more exactly cuts it short.
+ * Sends benchmark requests to a real cluster through a {@link LoadClient}. The selector's timeout
+ * has a resolution of 1 ms, which would delay scheduled requests. A timer thread therefore wakes
+ * the selector at the exact time.
  */
 final class ClientTraffic implements Traffic, Closeable {
     private final LoadClient client;
-    private final Thread alarm = new Thread(this::ring, "alarm");
-    private final AtomicLong ringAt = new AtomicLong(Long.MAX_VALUE);
+    private final Thread alarm = new Thread(this::runAlarm, "alarm");
+    private final AtomicLong wakeAt = new AtomicLong(Long.MAX_VALUE);
     private volatile boolean closed;
 
-    ClientTraffic(ClientOptions reach, int connections, Aim aim) {
-        this(reach, null, connections, aim);
+    ClientTraffic(ClientOptions options, int connections, Aim aim) {
+        this(options, null, connections, aim);
     }
 
-    /** To that cluster only; null: to the one that the endpoints lead to. */
-    ClientTraffic(ClientOptions reach, @Nullable UUID cluster, int connections, Aim aim) {
-        client = new LoadClient(reach, cluster, connections, aim);
+    /** Connects to the given cluster, or to the endpoints' cluster if that is null. */
+    ClientTraffic(ClientOptions options, @Nullable UUID cluster, int connections, Aim aim) {
+        client = new LoadClient(options, cluster, connections, aim);
         alarm.setDaemon(true);
         alarm.start();
     }
 
-    /** Returns when every connection has had an answer, or the timeout is over. */
+    /** Sends one read over each connection, and waits until all are answered or time out. */
     void connect(int connections) {
         for (int i = 0; i < connections; i++) {
             client.get(i, KeyPicker.key(0), true, (code, response, body) -> {});
@@ -61,21 +62,21 @@ final class ClientTraffic implements Traffic, Closeable {
 
     @Override
     public void turn(long until) {
-        boolean sooner = until < ringAt.get();
-        ringAt.set(until);
+        boolean sooner = until < wakeAt.get();
+        wakeAt.set(until);
         if (sooner) {
             LockSupport.unpark(alarm);
         }
         client.turn(until);
     }
 
-    private void ring() {
+    private void runAlarm() {
         while (!closed) {
-            long at = ringAt.get();
+            long at = wakeAt.get();
             long left = at == Long.MAX_VALUE ? at : at - System.nanoTime();
             if (left > 0) {
                 LockSupport.parkNanos(this, left);
-            } else if (ringAt.compareAndSet(at, Long.MAX_VALUE)) {
+            } else if (wakeAt.compareAndSet(at, Long.MAX_VALUE)) {
                 wake();
             }
         }

@@ -7,14 +7,18 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a load did in a stretch of time that has just ended, at the latest with the load's own.
+ * The request counts of one interval of a running benchmark, printed for {@code --every}. The last
+ * interval ends when the load ends.
  *
- * @param timeMs when it ended, by the wall clock, since 1970
+ * @param timeMs the end of the interval, in ms since the epoch
  */
 record IntervalReport(
         LoadPlan plan, long timeMs, long durationNs, long ops, long errors, long unknown)
         implements Document {
-    /** What lies between two looks at a load; {@code before} is null when it is told of first. */
+    /**
+     * Returns the difference between two cumulative results. For the first interval, {@code before}
+     * is null.
+     */
     static IntervalReport between(
             LoadPlan plan, long timeMs, @Nullable LoadResult before, LoadResult after) {
         return before == null

@@ -1,11 +1,11 @@
 package io.raftctl.bench;
 
-/** How often each key is chosen. */
+/** Determines how often a benchmark chooses each key. */
 enum KeyDistribution {
-    /** All keys alike. */
+    /** All keys are equally likely. */
     UNIFORM,
-    /** The key with the number i in proportion to (i + 1)^-0.99: few keys get most requests. */
+    /** Key i is chosen in proportion to (i + 1)^-0.99, so a few keys get most requests. */
     ZIPF,
-    /** One after the other, and again from the first. */
+    /** Keys are chosen in order, starting over after the last key. */
     SEQUENTIAL
 }

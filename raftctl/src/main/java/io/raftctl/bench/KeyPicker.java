@@ -5,11 +5,12 @@ import java.util.SplittableRandom;
 import java.util.function.IntSupplier;
 
 /**
- * Chooses keys by their numbers, from 0. The same seed makes the same choices. Zipf is drawn in
- * constant time, as Gray et al. do in "Quickly Generating Billion-Record Synthetic Databases".
+ * Chooses the key for each benchmark request. Keys are numbered from 0, and the same seed gives the
+ * same choices. The Zipf distribution is sampled in constant time, following Gray et al., "Quickly
+ * Generating Billion-Record Synthetic Databases".
  */
 final class KeyPicker {
-    /** The exponent that the YCSB benchmark made usual. */
+    /** The Zipf exponent of the YCSB benchmark. */
     private static final double SKEW = 0.99;
 
     private static final byte[] PREFIX = {'b', 'e', 'n', 'c', 'h', '/'};
@@ -27,17 +28,19 @@ final class KeyPicker {
         };
     }
 
-    /** The number of the next key. */
+    /** Returns the number of the next key. */
     int next() {
         return next.getAsInt();
     }
 
-    /** True in so many of a hundred cases. */
-    boolean chance(int percent) {
+    /** Returns true with the given probability. */
+    boolean withProbability(int percent) {
         return percent > 0 && (percent >= 100 || random.nextInt(100) < percent);
     }
 
-    /** The key of a number: {@value #KEY_BYTES} bytes, below bench/. */
+    /**
+     * Returns the key with this number. It has {@value #KEY_BYTES} bytes and starts with bench/.
+     */
     static ByteString key(int number) {
         byte[] key = new byte[KEY_BYTES];
         System.arraycopy(PREFIX, 0, key, 0, PREFIX.length);

@@ -11,19 +11,26 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one load, in one thread. Closed: as many requests are always under way as the plan says,
- * each followed by the next when it ends. Open, when there is a rate: requests are due at equal
- * distances whatever became of those before, and a request's latency counts from when it was due,
- * so that the time for which a slow answer held up others is theirs, too (coordinated omission).
+ * Generates one benchmark load on a single thread, and measures it.
+ *
+ * <p>Without a rate, the loop is closed. It keeps a fixed number of requests in flight and sends a
+ * new request whenever one completes.
+ *
+ * <p>With a rate, the loop is open. Requests are due at fixed intervals, regardless of earlier
+ * requests. Latency counts from the due time, so it includes any delay caused by slow earlier
+ * answers. This avoids coordinated omission.
  */
 final class LoadLoop {
     private static final int DIGITS = 3;
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
-    /** Told now and then how far the load is. */
+    /** Receives periodic progress reports. */
     interface Watcher {
-        /** So many requests a second have ended since the last time, whether they count or not. */
-        void look(LoadResult sofar, long elapsedNs, long ended);
+        /**
+         * Reports the result so far. {@code completed} is the number of requests completed per
+         * second since the last report, including warm-up requests.
+         */
+        void report(LoadResult soFar, long elapsedNs, long completed);
     }
 
     private final LoadPlan plan;
@@ -34,12 +41,12 @@ final class LoadLoop {
     private final Histogram latencyUs = new Histogram(DIGITS);
     private final ArrayDeque<Slot> free = new ArrayDeque<>();
     private final long begin;
-    private final long counted;
+    private final long measureFrom;
     private final long end;
     private long interval = SECOND;
     private long writes;
     private long issued;
-    private long ended;
+    private long completed;
     private long ops;
     private long opsInTime;
     private long errors;
@@ -47,7 +54,7 @@ final class LoadLoop {
     private long finished;
     private @Nullable ErrorCode cause;
 
-    /** The load begins now, by the traffic's clock. */
+    /** Creates a load that starts at the traffic's current time. */
     LoadLoop(
             LoadPlan plan,
             Traffic traffic,
@@ -60,31 +67,34 @@ final class LoadLoop {
         this.ledger = ledger;
         this.keys = keys;
         begin = traffic.now();
-        counted = begin + plan.warmup().toNanos();
-        end = counted + plan.duration().toNanos();
+        measureFrom = begin + plan.warmup().toNanos();
+        end = measureFrom + plan.duration().toNanos();
         for (int i = 0; i < plan.inflight(); i++) {
             free.add(new Slot(i % plan.clients()));
         }
     }
 
-    /** Writes go on counting from here, so that no two of a run have one number. */
+    /**
+     * Sets the number of the first write, which keeps write numbers unique across the loads of a
+     * run.
+     */
     LoadLoop after(long number) {
         writes = number;
         return this;
     }
 
-    /** The watcher is told each time so much has passed, and not once a second. */
+    /** Sets the interval between progress reports. The default is one second. */
     LoadLoop every(Duration time) {
         interval = time.toNanos();
         return this;
     }
 
-    /** How many writes have been numbered. */
+    /** Returns the number that the next write will get. */
     long writes() {
         return writes;
     }
 
-    /** Room for one request at a time, and that request. */
+    /** Holds one request in flight, and is reused for the next request. */
     private final class Slot implements Completion {
         private final int connection;
         private byte @Nullable [] value;
@@ -102,7 +112,7 @@ final class LoadLoop {
             issued++;
             from = since;
             key = keys.next();
-            reading = keys.chance(plan.reads());
+            reading = keys.withProbability(plan.reads());
             if (reading) {
                 floor = plan.stale() ? 0 : ledger.revision(key);
                 traffic.get(connection, KeyPicker.key(key), plan.stale(), this);
@@ -119,17 +129,17 @@ final class LoadLoop {
         @Override
         public void done(ErrorCode code, Response response, byte[] body) {
             long now = traffic.now();
-            ended++;
-            settle(code, response, body);
+            completed++;
+            updateLedger(code, response, body);
             count(code, from, now);
-            if (plan.rate() == null && isOpen(now)) {
+            if (plan.rate() == null && isRunning(now)) {
                 issue(now);
             } else {
                 free.add(this);
             }
         }
 
-        private void settle(ErrorCode code, Response response, byte[] body) {
+        private void updateLedger(ErrorCode code, Response response, byte[] body) {
             if (!reading && code == ErrorCode.OK) {
                 ledger.acknowledged(key, write, response.getWritten().getRevision());
             } else if (!reading && code == ErrorCode.UNKNOWN_OUTCOME) {
@@ -142,12 +152,12 @@ final class LoadLoop {
         }
     }
 
-    private boolean isOpen(long now) {
-        return now < end && (plan.most() == 0 || issued < plan.most());
+    private boolean isRunning(long now) {
+        return now < end && (plan.maxRequests() == 0 || issued < plan.maxRequests());
     }
 
     private void count(ErrorCode code, long from, long now) {
-        if ((plan.rate() == null ? now : from) < counted) {
+        if ((plan.rate() == null ? now : from) < measureFrom) {
             return;
         }
         switch (code) {
@@ -167,34 +177,35 @@ final class LoadLoop {
         }
     }
 
-    /** Runs it until every request has ended. */
+    /** Runs the load until all its requests have completed. */
     LoadResult run(Watcher watcher) {
-        long told = begin;
-        long endedThen = 0;
+        long reportedAt = begin;
+        long completedAtReport = 0;
         send(begin);
         long now = begin;
-        while (isOpen(now)) {
-            traffic.turn(Math.min(Math.min(end, told + interval), nextDue()));
+        while (isRunning(now)) {
+            traffic.turn(Math.min(Math.min(end, reportedAt + interval), nextDue()));
             now = traffic.now();
             send(now);
             checkInterrupt();
-            if (now - told >= interval) {
-                long rate = Math.round((ended - endedThen) * (double) SECOND / (now - told));
-                watcher.look(measured(now), now - begin, rate);
-                endedThen = ended;
-                told = now;
+            if (now - reportedAt >= interval) {
+                long rate = Math.round(
+                        (completed - completedAtReport) * (double) SECOND / (now - reportedAt));
+                watcher.report(measured(now), now - begin, rate);
+                completedAtReport = completed;
+                reportedAt = now;
             }
         }
         while (traffic.inFlight() > 0) {
             traffic.turn(traffic.now() + SECOND);
             checkInterrupt();
         }
-        return measured(plan.most() > 0 && issued >= plan.most() ? finished : end);
+        return measured(plan.maxRequests() > 0 && issued >= plan.maxRequests() ? finished : end);
     }
 
     private LoadResult measured(long until) {
         return new LoadResult(
-                Math.max(0, Math.min(until, end) - counted),
+                Math.max(0, Math.min(until, end) - measureFrom),
                 ops,
                 opsInTime,
                 errors,
@@ -204,10 +215,10 @@ final class LoadLoop {
                 latencyUs);
     }
 
-    /** What is due and has room. */
+    /** Sends the requests that are due, as long as slots are free. */
     private void send(long now) {
         if (plan.rate() == null) {
-            while (issued < plan.inflight() && isOpen(now)) {
+            while (issued < plan.inflight() && isRunning(now)) {
                 free.remove().issue(now);
             }
         } else {
@@ -217,7 +228,7 @@ final class LoadLoop {
         }
     }
 
-    /** When the request of that number is to be sent. */
+    /** Returns the time at which the request with this number is due. */
     private long due(long number) {
         Integer rate = plan.rate();
         return rate == null ? begin : begin + number * SECOND / rate;
@@ -236,7 +247,7 @@ final class LoadLoop {
         return Math.max(0, all - issued);
     }
 
-    /** What is under way when it is interrupted may still take effect, if it is writes. */
+    /** Fails if the thread is interrupted. Pending writes then have an unknown outcome. */
     private void checkInterrupt() {
         if (Thread.currentThread().isInterrupted()) {
             throw plan.writes()

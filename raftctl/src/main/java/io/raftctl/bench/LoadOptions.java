@@ -9,9 +9,11 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.TypeConversionException;
 
-/** How much load, and of what kind. */
+/**
+ * The command-line options that shape the load of {@code bench put}, {@code get} and {@code mixed}.
+ */
 final class LoadOptions {
-    /** The most requests that one session may have under way. */
+    /** The maximum number of pending requests in one session. */
     private static final int WINDOW = 1024;
 
     private static final int DEFAULT_INFLIGHT = 64;
@@ -79,7 +81,7 @@ final class LoadOptions {
         throw new TypeConversionException("'" + text + "' is none of uniform, zipf, sequential");
     }
 
-    /** Whether a load is told of piece by piece, while it runs. */
+    /** The {@code --every} option, which prints interim results while a load runs. */
     static final class Intervals {
         private @Nullable Duration every;
 
@@ -91,7 +93,10 @@ final class LoadOptions {
                     .takes(Duration.class, value -> every = value);
         }
 
-        /** How long each is; null: none is told of. A usage error where they can't be printed. */
+        /**
+         * Returns the interval, or null if the option is absent. Rejects its use with {@code -o
+         * json}.
+         */
         @Nullable
         Duration check(Globals globals) {
             if (every != null && globals.format() == OutputFormat.JSON) {
@@ -101,14 +106,17 @@ final class LoadOptions {
         }
     }
 
-    /** The load of so many reads in a hundred; a usage error if its numbers make no sense. */
+    /**
+     * Validates the options and returns a plan in which {@code reads} percent of the requests are
+     * reads.
+     */
     LoadPlan plan(String op, int reads, boolean stale) {
         check("--clients", clients, 1, MAX_CLIENTS);
-        int most = clients * WINDOW;
-        int under = inflight != null
+        int max = clients * WINDOW;
+        int concurrency = inflight != null
                 ? inflight
-                : rate != null ? most : Math.max(clients, DEFAULT_INFLIGHT);
-        check("--inflight", under, clients, most);
+                : rate != null ? max : Math.max(clients, DEFAULT_INFLIGHT);
+        check("--inflight", concurrency, clients, max);
         check("--size", size, 0, MAX_SIZE);
         check("--keys", keys, 1, MAX_KEYS);
         if (rate != null) {
@@ -120,7 +128,7 @@ final class LoadOptions {
                 reads,
                 stale,
                 clients,
-                under,
+                concurrency,
                 size,
                 keys,
                 distribution,
@@ -130,9 +138,9 @@ final class LoadOptions {
                 0);
     }
 
-    static void check(String option, int value, int least, int most) {
-        if (value < least || value > most) {
-            throw Failure.usage(option + " " + value + " is not within " + least + " to " + most);
+    static void check(String option, int value, int min, int max) {
+        if (value < min || value > max) {
+            throw Failure.usage(option + " " + value + " is not within " + min + " to " + max);
         }
     }
 }

@@ -4,21 +4,21 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A load.
+ * The parameters of one benchmark load.
  *
- * @param op what it is called: put, get or mixed
- * @param workload the name of the workload that it is, or null
- * @param reads how many requests of a hundred are reads, the others being writes
- * @param stale whether reads take each node's word
- * @param clients connections
- * @param inflight requests under way at once: always so many, or at most when there is a rate
- * @param size bytes of a value
- * @param keys how many keys there are
- * @param distribution how often each is chosen
- * @param rate requests a second, sent when they are due; null: each when one before it has ended
- * @param warmup how long it runs before anything counts
- * @param duration how long it counts
- * @param most ends the load after so many requests; 0: time alone does
+ * @param op put, get or mixed
+ * @param workload the name of the standard workload, or null
+ * @param reads the percentage of requests that are reads
+ * @param stale whether reads may return stale values
+ * @param clients the number of connections
+ * @param inflight the number of concurrent requests. With a rate, this is an upper limit.
+ * @param size the size of a value in bytes
+ * @param keys the number of keys
+ * @param distribution how keys are chosen
+ * @param rate requests per second, or null to send a request whenever another completes
+ * @param warmup how long the load runs before measuring starts
+ * @param duration how long the load is measured
+ * @param maxRequests the number of requests after which the load stops, or 0 for no limit
  */
 record LoadPlan(
         String op,
@@ -33,13 +33,13 @@ record LoadPlan(
         @Nullable Integer rate,
         Duration warmup,
         Duration duration,
-        long most) {
+        long maxRequests) {
     private static final int KEYS = 10_000;
     private static final int CLIENTS = 8;
     private static final int SIZE = 256;
     private static final Duration RAMP = Duration.ofSeconds(1);
 
-    /** A closed loop on uniformly chosen keys of 20 bytes, as the workloads are that have names. */
+    /** Returns a closed-loop plan with the defaults of the standard workloads. */
     static LoadPlan closed(String op, int inflight, boolean stale, Duration duration) {
         return new LoadPlan(
                 op,
@@ -75,10 +75,13 @@ record LoadPlan(
                 rate,
                 warmup,
                 duration,
-                most);
+                maxRequests);
     }
 
-    /** The same until so many requests have been made, over so many connections to so many keys. */
+    /**
+     * Returns a copy without warm-up that has this request limit, connection count, value size and
+     * key count.
+     */
     LoadPlan of(long requests, int connections, int bytes, int keyCount) {
         return new LoadPlan(
                 op,
@@ -96,7 +99,7 @@ record LoadPlan(
                 requests);
     }
 
-    /** The same, for so long. */
+    /** Returns a copy with this duration. */
     LoadPlan lasting(Duration time) {
         return new LoadPlan(
                 op,
@@ -111,11 +114,11 @@ record LoadPlan(
                 rate,
                 warmup,
                 time,
-                most);
+                maxRequests);
     }
 
-    /** The same, counted from its beginning. */
-    LoadPlan cold() {
-        return of(most, clients, size, keys);
+    /** Returns a copy without warm-up. */
+    LoadPlan withoutWarmup() {
+        return of(maxRequests, clients, size, keys);
     }
 }

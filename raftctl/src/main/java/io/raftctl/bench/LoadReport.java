@@ -1,6 +1,6 @@
 package io.raftctl.bench;
 
-import io.raftctl.bench.ReadBackCheck.Findings;
+import io.raftctl.bench.ReadBackCheck.Verification;
 import io.raftctl.cli.Failure;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
@@ -11,12 +11,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a load came to.
+ * Prints the final result of a benchmark load as text or JSON.
  *
- * @param findings of what was read back; null where nothing was written
+ * @param verification the result of reading the keys back, or null if nothing was written
  */
 record LoadReport(
-        LoadPlan plan, LoadResult measured, @Nullable Findings findings) implements Document {
+        LoadPlan plan, LoadResult measured, @Nullable Verification verification)
+        implements Document {
     @Override
     public void text(TextPage page) {
         String name = plan.workload() == null ? plan.op() : plan.workload() + ", " + plan.op();
@@ -37,21 +38,23 @@ record LoadReport(
             page.line("not kept up: " + measured.unsent() + " requests were due and not sent, of "
                     + plan.rate() + " a second");
         }
-        if (findings != null) {
-            page.line(said(findings));
+        if (verification != null) {
+            page.line(describe(verification));
         }
     }
 
-    private static String said(Findings findings) {
-        StringBuilder text = new StringBuilder("verified: ").append(findings.keys());
-        text.append(findings.sample() ? " keys, a sample, read back" : " keys read back");
-        if (findings.overwritten() > 0) {
-            text.append(", ").append(findings.overwritten()).append(" overwritten by another run");
+    private static String describe(Verification verification) {
+        StringBuilder text = new StringBuilder("verified: ").append(verification.keys());
+        text.append(verification.sample() ? " keys, a sample, read back" : " keys read back");
+        if (verification.overwritten() > 0) {
+            text.append(", ")
+                    .append(verification.overwritten())
+                    .append(" overwritten by another run");
         }
-        if (findings.unread() > 0) {
-            text.append(", ").append(findings.unread()).append(" more could not be");
+        if (verification.unread() > 0) {
+            text.append(", ").append(verification.unread()).append(" more could not be");
         }
-        return text.append(", ").append(findings.wrong()).append(" wrong").toString();
+        return text.append(", ").append(verification.wrong()).append(" wrong").toString();
     }
 
     private long durationMs() {
@@ -81,16 +84,16 @@ record LoadReport(
                 .put("distribution", plan.distribution().name().toLowerCase(Locale.ROOT))
                 .put("readPercent", plan.reads())
                 .put("warmupMs", plan.warmup().toMillis());
-        if (findings == null) {
+        if (verification == null) {
             json.nothing("verified");
         } else {
             json.object(
                     "verified",
-                    () -> json.put("keys", findings.keys())
-                            .put("sample", findings.sample())
-                            .put("overwritten", findings.overwritten())
-                            .put("unread", findings.unread())
-                            .put("wrong", findings.wrong()));
+                    () -> json.put("keys", verification.keys())
+                            .put("sample", verification.sample())
+                            .put("overwritten", verification.overwritten())
+                            .put("unread", verification.unread())
+                            .put("wrong", verification.wrong()));
         }
     }
 
@@ -102,20 +105,22 @@ record LoadReport(
                 .put("maxUs", measured.latencyUs().getMaxValue());
     }
 
-    /** Fails where what was read is wrong, or what was written could not be read. */
+    /** Fails if a read returned a wrong value or a written key could not be read back. */
     void check() {
-        check(findings);
+        check(verification);
     }
 
-    /** Fails where what was read is wrong, or what was written could not be read. */
-    static void check(@Nullable Findings findings) {
-        if (findings != null && findings.complaint() != null) {
+    /** Fails if a read returned a wrong value or a written key could not be read back. */
+    static void check(@Nullable Verification verification) {
+        if (verification != null && verification.firstProblem() != null) {
             throw new Failure(
                     ErrorCode.DIVERGED,
-                    findings.wrong() + " wrong reads, the first: " + findings.complaint());
+                    verification.wrong() + " wrong reads, the first: "
+                            + verification.firstProblem());
         }
-        if (findings != null && findings.cause() != null) {
-            throw new Failure(findings.cause(), findings.unread() + " keys could not be read back");
+        if (verification != null && verification.cause() != null) {
+            throw new Failure(
+                    verification.cause(), verification.unread() + " keys could not be read back");
         }
     }
 }

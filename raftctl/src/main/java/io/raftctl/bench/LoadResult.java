@@ -5,18 +5,18 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of a load.
+ * The counts and latencies measured during a benchmark load.
  *
- * @param durationNs how long it counted
- * @param ops requests that did what they were to do, with those answered after the end
- * @param opsInTime those that had done so at the end
- * @param errors requests that failed for sure
- * @param unknown writes that may have taken effect, or not
- * @param unsent requests that were due and not sent when the time was over, as so many were under
- *     way already; none without a rate
- * @param cause how the first request ended that is among errors or unknown; null: there is none
- * @param latencyUs in us, of each of {@code ops}: since it was sent, or since it was due when there
- *     is a rate
+ * @param durationNs the length of the measured period
+ * @param ops the successful requests, including those answered after the period
+ * @param opsInTime the successful requests answered within the period
+ * @param errors the requests that definitely failed
+ * @param unknown the writes with an unknown outcome
+ * @param unsent the requests that were due but never sent because too many were in flight. This is
+ *     0 without a rate.
+ * @param cause the code of the first unsuccessful request, or null
+ * @param latencyUs the latencies of the successful requests in microseconds. They count from the
+ *     due time if there is a rate, otherwise from sending.
  */
 record LoadResult(
         long durationNs,

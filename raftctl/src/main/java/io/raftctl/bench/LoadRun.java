@@ -1,6 +1,6 @@
 package io.raftctl.bench;
 
-import io.raftctl.bench.ReadBackCheck.Findings;
+import io.raftctl.bench.ReadBackCheck.Verification;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
@@ -15,15 +15,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One run against a cluster: loads one after the other on the same keys, and what they wrote. */
+/**
+ * One benchmark run against a cluster. It applies a series of loads to the same keys, records their
+ * writes, and verifies them at the end.
+ */
 final class LoadRun {
     private static final Duration SECOND = Duration.ofSeconds(1);
-    private static final int FILLING = 512;
+    private static final int FILL_IN_FLIGHT = 512;
     private static final int CLIENTS = 8;
 
     private final Globals globals;
     private final ClientOptions reach;
-    /** The only one that the load goes to; null: the one that the endpoints lead to. */
+    /** The required cluster, or null for the cluster that the endpoints lead to. */
     private @Nullable UUID cluster;
 
     private final SplittableRandom random = new SplittableRandom();
@@ -31,7 +34,10 @@ final class LoadRun {
     private final WriteLedger ledger;
     private long writes;
 
-    /** On the cluster that the command line names, with values of that size. */
+    /**
+     * Creates a run against the cluster given on the command line, with values of {@code size}
+     * bytes.
+     */
     LoadRun(Globals globals, int keys, int size) {
         this(globals, globals.reach(Globals.REQUEST_TIMEOUT), keys, size);
         cluster = globals.cluster();
@@ -45,8 +51,8 @@ final class LoadRun {
     }
 
     /**
-     * Fails at once, rather than after many requests, if the cluster serves nothing. The load then
-     * goes to this cluster only.
+     * Fails early if the cluster is not serving requests. Otherwise restricts the run to the
+     * cluster that answered.
      */
     LoadRun checkService() {
         try (ClusterClient client = new ClusterClient(reach, cluster, new ClusterMemory())) {
@@ -65,7 +71,7 @@ final class LoadRun {
                 0,
                 false,
                 CLIENTS,
-                FILLING,
+                FILL_IN_FLIGHT,
                 size,
                 keys,
                 KeyDistribution.SEQUENTIAL,
@@ -81,13 +87,13 @@ final class LoadRun {
         }
     }
 
-    /** Runs a load to its end. */
-    LoadResult apply(LoadPlan plan, String what) {
-        return apply(plan, what, SECOND, sofar -> {});
+    /** Runs a load to completion. The label {@code label} appears in the progress display. */
+    LoadResult apply(LoadPlan plan, String label) {
+        return apply(plan, label, SECOND, soFar -> {});
     }
 
     private LoadResult apply(
-            LoadPlan plan, String what, Duration interval, Consumer<LoadResult> teller) {
+            LoadPlan plan, String label, Duration interval, Consumer<LoadResult> listener) {
         Aim aim = plan.stale() ? Aim.SPREAD : Aim.LEADER;
         KeyPicker keys = new KeyPicker(plan.distribution(), plan.keys(), random.nextLong());
         try (ClientTraffic traffic = new ClientTraffic(reach, cluster, plan.clients(), aim);
@@ -97,48 +103,50 @@ final class LoadRun {
                     .after(writes)
                     .every(interval);
             long total = plan.warmup().plus(plan.duration()).toSeconds();
-            LoadResult measured = loop.run((sofar, elapsedNs, ended) -> {
-                teller.accept(sofar);
+            LoadResult measured = loop.run((soFar, elapsedNs, rate) -> {
+                listener.accept(soFar);
                 progress.show(
-                        plan.most() > 0 ? sofar.ops() : TimeUnit.NANOSECONDS.toSeconds(elapsedNs),
-                        plan.most() > 0 ? plan.most() : total,
-                        said(what, sofar, ended));
+                        plan.maxRequests() > 0
+                                ? soFar.ops()
+                                : TimeUnit.NANOSECONDS.toSeconds(elapsedNs),
+                        plan.maxRequests() > 0 ? plan.maxRequests() : total,
+                        progressText(label, soFar, rate));
             });
             writes = loop.writes();
             return measured;
         }
     }
 
-    private static String said(String what, LoadResult sofar, long ended) {
-        String trouble = sofar.errors() + sofar.unknown() == 0
+    private static String progressText(String label, LoadResult soFar, long rate) {
+        String trouble = soFar.errors() + soFar.unknown() == 0
                 ? ""
-                : ", " + sofar.errors() + " errors, " + sofar.unknown() + " unknown";
-        String latency = sofar.ops() == 0 ? "" : ", p99 " + sofar.percentile(99) + " us";
-        return what + ": " + ended + " a second" + latency + trouble;
+                : ", " + soFar.errors() + " errors, " + soFar.unknown() + " unknown";
+        String latency = soFar.ops() == 0 ? "" : ", p99 " + soFar.percentile(99) + " us";
+        return label + ": " + rate + " a second" + latency + trouble;
     }
 
-    /** Prints the parts of a load, from when it counts. */
-    private final class Teller implements Consumer<LoadResult> {
+    /** Prints a report for each interval after the warm-up. */
+    private final class IntervalPrinter implements Consumer<LoadResult> {
         private final LoadPlan plan;
         private @Nullable LoadResult before;
 
-        Teller(LoadPlan plan) {
+        IntervalPrinter(LoadPlan plan) {
             this.plan = plan;
         }
 
         @Override
-        public void accept(LoadResult sofar) {
-            if (sofar.durationNs() > 0) {
+        public void accept(LoadResult soFar) {
+            if (soFar.durationNs() > 0) {
                 long now = System.currentTimeMillis();
-                globals.output().print(IntervalReport.between(plan, now, before, sofar));
-                before = sofar;
+                globals.output().print(IntervalReport.between(plan, now, before, soFar));
+                before = soFar;
             }
         }
     }
 
-    /** Reads back what was written; null where nothing was. */
+    /** Reads the written keys back. Returns null if nothing was written. */
     @Nullable
-    Findings verify() {
+    Verification verify() {
         if (writes == 0) {
             return null;
         }
@@ -148,14 +156,15 @@ final class LoadRun {
     }
 
     /**
-     * Runs a load, verifies, and tells what came of it.
+     * Runs a load, verifies its writes, and prints the result.
      *
-     * @param every how long each part of it is that is told of, too; null: none is
+     * @param every the interval between interim reports, or null for no interim reports
      */
     void measure(LoadPlan plan, @Nullable Duration every) {
-        String what = plan.workload() == null ? plan.op() : plan.workload();
-        LoadResult measured =
-                every == null ? apply(plan, what) : apply(plan, what, every, new Teller(plan));
+        String label = plan.workload() == null ? plan.op() : plan.workload();
+        LoadResult measured = every == null
+                ? apply(plan, label)
+                : apply(plan, label, every, new IntervalPrinter(plan));
         LoadReport report = new LoadReport(plan, measured, verify());
         globals.output().print(report);
         report.check();

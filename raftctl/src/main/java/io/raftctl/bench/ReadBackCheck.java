@@ -7,29 +7,32 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads back, linearizably, each key that a run has written, and compares. */
+/**
+ * Verifies a benchmark run. It reads each written key linearizably and compares the value with the
+ * {@link WriteLedger}.
+ */
 final class ReadBackCheck {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final int AT_ONCE = 64;
 
     /**
-     * What was found.
+     * The result of the verification.
      *
-     * @param keys how many keys were read back and compared
-     * @param sample whether the run has written more keys than that
-     * @param overwritten keys that another run has written since
-     * @param unread keys that could not be read
-     * @param wrong reads of a value that cannot be right, those of the load among them
-     * @param complaint the first of these; null: there are none
-     * @param cause why the first unread key could not be read; null: there are none
+     * @param keys the number of keys read and compared
+     * @param sample whether only a sample of the keys was checked
+     * @param overwritten the number of keys that another run has overwritten
+     * @param unread the number of keys that could not be read
+     * @param wrong the number of wrong reads, including reads during the load
+     * @param firstProblem a description of the first wrong read, or null
+     * @param cause the error for the first key that could not be read, or null
      */
-    record Findings(
+    record Verification(
             long keys,
             boolean sample,
             long overwritten,
             long unread,
             long wrong,
-            @Nullable String complaint,
+            @Nullable String firstProblem,
             @Nullable ErrorCode cause) {}
 
     private final Traffic traffic;
@@ -46,7 +49,7 @@ final class ReadBackCheck {
         this.ledger = ledger;
     }
 
-    Findings run() {
+    Verification run() {
         int[] written = written();
         int[] next = {0};
         for (int i = 0; i < Math.min(AT_ONCE, written.length); i++) {
@@ -56,13 +59,13 @@ final class ReadBackCheck {
             traffic.turn(traffic.now() + SECOND);
             Failure.checkInterrupted();
         }
-        return new Findings(
+        return new Verification(
                 keys,
                 ledger.isSample(),
                 overwritten,
                 unread,
                 ledger.wrongReads(),
-                ledger.complaint(),
+                ledger.firstProblem(),
                 cause);
     }
 
@@ -79,8 +82,8 @@ final class ReadBackCheck {
         int key = written[next[0]++];
         traffic.get(connection, KeyPicker.key(key), false, (code, response, body) -> {
             switch (code) {
-                case OK -> judged(ledger.after(key, response.getGot(), body));
-                case NOT_FOUND -> judged(ledger.after(key, null, body));
+                case OK -> count(ledger.after(key, response.getGot(), body));
+                case NOT_FOUND -> count(ledger.after(key, null, body));
                 default -> {
                     unread++;
                     cause = cause == null ? code : cause;
@@ -90,7 +93,7 @@ final class ReadBackCheck {
         });
     }
 
-    private void judged(Verdict verdict) {
+    private void count(Verdict verdict) {
         keys++;
         overwritten += verdict == Verdict.OVERWRITTEN ? 1 : 0;
     }

@@ -7,13 +7,14 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * What a workload that is no load came to: times, and their median.
+ * Prints the result of a benchmark that takes a few separate measurements, such as failover times,
+ * together with their median.
  *
- * @param op what it is called
- * @param unit of the times, as {@code Ms}
- * @param times in the order in which they were taken; not empty
- * @param text what it says to people, behind the workload's name
- * @param more members of the JSON object
+ * @param op the name of the measured operation
+ * @param unit the unit suffix for JSON keys, such as {@code Ms}
+ * @param times one or more measurements, in the order taken
+ * @param text the summary that follows the workload's name in text output
+ * @param more adds further fields to the JSON object
  */
 record TimingReport(
         String workload, String op, String unit, List<Long> times, String text, Consumer<Json> more)
@@ -31,7 +32,7 @@ record TimingReport(
         page.line(workload + ", " + op + ": " + text);
     }
 
-    /** The members that every object of a bench has are there, and null. */
+    /** Writes the JSON object. The fields that only load benchmarks fill are present and null. */
     @Override
     public void json(Json json) {
         json.put("op", op).put("workload", workload);

@@ -3,20 +3,28 @@ package io.raftctl.bench;
 import com.google.protobuf.ByteString;
 import io.raftd.client.LoadClient.Completion;
 
-/** Requests to a cluster, and the clock by which they are measured; passive, of one thread. */
+/**
+ * A benchmark's access to a cluster and to the clock. One thread submits requests and calls
+ * {@link #turn} to make progress.
+ */
 interface Traffic {
-    /** Sets a key's value; the array may be used again only when that has ended. */
+    /** Sets a key's value. The caller must not reuse the array until the request completes. */
     void put(int connection, ByteString key, byte[] value, Completion completion);
 
     /** Reads a key's value. */
     void get(int connection, ByteString key, boolean stale, Completion completion);
 
-    /** Requests whose end has not been told. */
+    /** Returns the number of requests whose completion has not run yet. */
     int inFlight();
 
-    /** Sends, waits for answers until that time at the latest, and tells the ends. */
+    /**
+     * Sends queued requests, waits for answers until the given time at most, and runs completions.
+     */
     void turn(long until);
 
-    /** In ns: when the answers whose ends are being told came, or when the last turn ended. */
+    /**
+     * Returns the time in ns. Inside a completion it is the answer's arrival time. Otherwise it is
+     * the end of the last turn.
+     */
     long now();
 }

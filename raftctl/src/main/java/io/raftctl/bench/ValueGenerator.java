@@ -5,10 +5,10 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 
 /**
- * The values of one run. Each begins with the run's id and the write's number, 8 bytes each, and
- * goes on with bytes that are the same in the whole run: what is read back tells which write it is
- * of, and whether it is whole. A value of fewer than {@value #HEADER} bytes holds as much of that
- * as it can.
+ * Generates the values of one benchmark run, so that a value read back can be traced to its write
+ * and checked for damage. A value starts with the run's id and the write's number, 8 bytes each.
+ * The remaining bytes are the same throughout the run. A value shorter than {@value #HEADER} bytes
+ * holds a truncated header.
  */
 final class ValueGenerator {
     static final int HEADER = 2 * Long.BYTES;
@@ -16,32 +16,32 @@ final class ValueGenerator {
     /** The upper 16 bits of every run's id. */
     private static final long MARK = 0xBE7CL << 48;
 
-    private static final long MARKED = 0xFFFFL << 48;
+    private static final long MARK_MASK = 0xFFFFL << 48;
 
     private final long run;
     private final byte[] pattern;
     private final byte[] scratch = new byte[HEADER];
 
-    /** Of a run with an id drawn from the seed, and values of that size. */
+    /** Creates a generator for values of {@code size} bytes. The seed determines the run's id. */
     ValueGenerator(long seed, int size) {
         SplittableRandom random = new SplittableRandom(seed);
-        run = MARK | random.nextLong() & ~MARKED;
+        run = MARK | random.nextLong() & ~MARK_MASK;
         pattern = new byte[size];
         random.nextBytes(pattern);
     }
 
-    /** Room for a value, to be stamped. */
+    /** Returns a new value whose header {@link #stamp} has yet to fill in. */
     byte[] blank() {
         return pattern.clone();
     }
 
-    /** Makes a value, of this run already, that of the write with this number. */
+    /** Writes the header for this write number into a value from {@link #blank}. */
     void stamp(byte[] value, long write) {
         ByteBuffer.wrap(scratch).putLong(run).putLong(write);
         System.arraycopy(scratch, 0, value, 0, Math.min(HEADER, value.length));
     }
 
-    /** Whether a value is that of this write, in every byte. */
+    /** Returns whether the value is exactly the value of this write. */
     boolean isOf(long write, byte[] value) {
         if (value.length != pattern.length) {
             return false;
@@ -52,7 +52,10 @@ final class ValueGenerator {
                 && Arrays.equals(value, head, value.length, pattern, head, value.length);
     }
 
-    /** Whether another run wrote it, as far as its size lets that be told. */
+    /**
+     * Returns whether another run may have written the value. This is always true if this run's
+     * values are too short for a header.
+     */
     boolean isForeign(byte[] value) {
         if (pattern.length < HEADER) {
             return true;
@@ -61,6 +64,6 @@ final class ValueGenerator {
             return false;
         }
         long id = ByteBuffer.wrap(value).getLong();
-        return (id & MARKED) == MARK && id != run;
+        return (id & MARK_MASK) == MARK && id != run;
     }
 }

@@ -10,21 +10,23 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of the writes of a run, by which what is read is judged. The store's revision, which
- * every write raises by one, puts the writes of a key in order, so that the last acknowledged one
- * is known though many were under way at once. At most {@value #MOST} keys are watched, evenly
- * spread; the memory is bounded by that.
+ * Records the outcomes of a benchmark's writes, and checks reads against them. Each write
+ * increments the store's revision, so revisions identify the last write of a key even when writes
+ * overlap. To bound memory, the ledger tracks an evenly spaced sample of at most
+ * {@value #MAX_TRACKED} keys.
  */
 final class WriteLedger {
-    static final int MOST = 100_000;
+    static final int MAX_TRACKED = 100_000;
 
-    /** What a value read after the run is. */
+    /** The result of checking a read. */
     enum Verdict {
-        /** That of the last write acknowledged, or of one whose outcome is unknown. */
+        /**
+         * The value comes from the last acknowledged write or from a write with an unknown outcome.
+         */
         RIGHT,
-        /** That of another run, which wrote later. */
+        /** Another run has overwritten the value. */
         OVERWRITTEN,
-        /** None that it may be. */
+        /** No permitted write explains the value. */
         WRONG
     }
 
@@ -36,39 +38,39 @@ final class WriteLedger {
     private final BitSet uncertain = new BitSet();
     private int doubts;
     private long wrong;
-    private @Nullable String complaint;
+    private @Nullable String firstProblem;
 
     WriteLedger(int keys, ValueGenerator values) {
         this.values = values;
-        this.stride = (keys + MOST - 1) / MOST;
-        int watched = (keys + stride - 1) / stride;
-        this.revisions = new long[watched];
-        this.writes = new long[watched];
+        this.stride = (keys + MAX_TRACKED - 1) / MAX_TRACKED;
+        int tracked = (keys + stride - 1) / stride;
+        this.revisions = new long[tracked];
+        this.writes = new long[tracked];
     }
 
-    /** Whether some keys are not watched. */
+    /** Returns whether only some of the keys are tracked. */
     boolean isSample() {
         return stride > 1;
     }
 
-    private boolean isWatched(int key) {
+    private boolean isTracked(int key) {
         return key % stride == 0;
     }
 
-    /** The write has taken effect, as this revision of the store. */
+    /** Records that a write took effect at this revision. */
     void acknowledged(int key, long write, long revision) {
-        if (isWatched(key) && revision > revisions[key / stride]) {
+        if (isTracked(key) && revision > revisions[key / stride]) {
             revisions[key / stride] = revision;
             writes[key / stride] = write;
         }
     }
 
-    /** The write may take effect at any time from now on, or have done so, or never. */
+    /** Records a write with an unknown outcome. It may take effect at any time, or never. */
     void doubtful(int key, long write) {
-        if (!isWatched(key)) {
+        if (!isTracked(key)) {
             return;
         }
-        if (doubts < MOST) {
+        if (doubts < MAX_TRACKED) {
             doubts++;
             doubtful.computeIfAbsent(key, k -> new ArrayList<>()).add(write);
         } else {
@@ -76,24 +78,26 @@ final class WriteLedger {
         }
     }
 
-    /** The revision at which the key was written last, as far as acknowledged; 0: never. */
+    /** Returns the revision of the key's last acknowledged write, or 0 if none is recorded. */
     long revision(int key) {
-        return isWatched(key) ? revisions[key / stride] : 0;
+        return isTracked(key) ? revisions[key / stride] : 0;
     }
 
-    /** Takes each key that has an acknowledged write, and is watched, in order. */
-    void each(IntConsumer taker) {
+    /** Visits each tracked key that has an acknowledged write, in order. */
+    void each(IntConsumer visitor) {
         for (int i = 0; i < revisions.length; i++) {
             if (revisions[i] > 0) {
-                taker.accept(i * stride);
+                visitor.accept(i * stride);
             }
         }
     }
 
     /**
-     * Judges a linearizable read between the writes, which began when {@code floor} was the key's
-     * revision; {@code got} is null when there was no such key. A greater revision than the last
-     * acknowledged one may be of a write that is under way.
+     * Checks a linearizable read made during the load. A revision newer than the last acknowledged
+     * write is accepted, because it may come from a pending write.
+     *
+     * @param floor the key's acknowledged revision when the read started
+     * @param got the read's result, or null if the key was missing
      */
     Verdict during(int key, long floor, @Nullable Got got, byte[] value) {
         long revision = got == null ? 0 : got.getModRevision();
@@ -120,7 +124,7 @@ final class WriteLedger {
                 : wrong(key, "holds another value than was written at revision " + revision(key));
     }
 
-    /** Judges a linearizable read of a watched key after all writes. */
+    /** Checks a linearizable read of a tracked key after all writes have completed. */
     Verdict after(int key, @Nullable Got got, byte[] value) {
         long last = revision(key);
         long revision = got == null ? 0 : got.getModRevision();
@@ -146,20 +150,19 @@ final class WriteLedger {
 
     private Verdict wrong(int key, String what) {
         wrong++;
-        if (complaint == null) {
-            complaint = KeyPicker.key(key).toStringUtf8() + " " + what;
+        if (firstProblem == null) {
+            firstProblem = KeyPicker.key(key).toStringUtf8() + " " + what;
         }
         return Verdict.WRONG;
     }
 
-    /** How many reads were wrong. */
     long wrongReads() {
         return wrong;
     }
 
-    /** What was wrong first, with the key's name; null: nothing. */
+    /** Returns a description of the first wrong read, or null. */
     @Nullable
-    String complaint() {
-        return complaint;
+    String firstProblem() {
+        return firstProblem;
     }
 }

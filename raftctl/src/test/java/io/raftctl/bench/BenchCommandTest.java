@@ -24,17 +24,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Tests the options, output and verification of {@code raftctl bench} against a fake cluster. */
 class BenchCommandTest {
     private final FakeCluster cluster = new FakeCluster();
     private final Set<String> keys = ConcurrentHashMap.newKeySet();
     private final AtomicInteger puts = new AtomicInteger();
     private final AtomicInteger gets = new AtomicInteger();
-    private final Map<String, Held> held = new HashMap<>();
+    private final Map<String, Stored> stored = new HashMap<>();
     private long revision;
 
-    private record Held(long revision, byte[] value) {}
+    private record Stored(long revision, byte[] value) {}
 
-    /** A store, as far as keys and revisions go. */
+    /** Makes the fake cluster store values and revisions. */
     @BeforeEach
     void store() {
         cluster.on(OpCase.PUT, (node, request, body) -> {
@@ -50,14 +51,14 @@ class BenchCommandTest {
     }
 
     private synchronized Answer put(String key, byte[] value) {
-        Held now = new Held(++revision, value);
-        held.put(key, now);
+        Stored now = new Stored(++revision, value);
+        stored.put(key, now);
         return Answer.of(
                 Response.newBuilder().setWritten(Written.newBuilder().setRevision(now.revision)));
     }
 
     private synchronized Answer get(String key) {
-        Held found = held.get(key);
+        Stored found = stored.get(key);
         return found == null
                 ? Answer.failed(ErrorCode.NOT_FOUND, key)
                 : new Answer(
@@ -131,7 +132,7 @@ class BenchCommandTest {
     }
 
     @Test
-    void errorsAreCountedApart() {
+    void countsErrorsSeparately() {
         AtomicInteger n = new AtomicInteger();
         cluster.on(
                 OpCase.PUT,
@@ -157,7 +158,7 @@ class BenchCommandTest {
     }
 
     @Test
-    void partsOfALoadAreToldWhileItRuns() {
+    void printsIntervalReports() {
         Result result = bench("put", "--keys", "3", "--every", "50ms", "-o", "jsonl");
         List<JsonObject> lines = result.out()
                 .lines()
@@ -171,7 +172,7 @@ class BenchCommandTest {
                             "schema time op workload intervalMs ops opsPerSecond errors unknown");
             assertThat(part.get("intervalMs").getAsLong()).isBetween(0L, 250L);
         });
-        // The last is seen when it has been so long, too, and ends with the load.
+        // The last interval may be shorter, because it ends with the load.
         assertThat(parts.subList(0, parts.size() - 1))
                 .allSatisfy(part ->
                         assertThat(part.get("intervalMs").getAsLong()).isGreaterThanOrEqualTo(50));
@@ -229,7 +230,7 @@ class BenchCommandTest {
     }
 
     @Test
-    void aRateOpensTheLoop() {
+    void rateSelectsAnOpenLoop() {
         JsonObject json =
                 bench("put", "--rate", "100", "--keys", "5", "-o", "json").json();
         assertThat(json.get("ops").getAsInt()).isEqualTo(20);
@@ -240,7 +241,7 @@ class BenchCommandTest {
     }
 
     @Test
-    void whatTheClusterDoesNotKeepUpWithIsSaid() {
+    void reportsWhenTheRateIsNotReached() {
         Result result = bench("put", "--rate", "1000000", "--inflight", "8", "--keys", "5");
         assertThat(result.exit()).isZero();
         assertThat(result.out()).contains("not kept up: ", " of 1000000 a second");
@@ -273,7 +274,7 @@ class BenchCommandTest {
     }
 
     private synchronized Answer lose(String key, Answer answer) {
-        held.remove(key);
+        stored.remove(key);
         return answer;
     }
 
@@ -290,11 +291,11 @@ class BenchCommandTest {
     }
 
     /**
-     * An old value is wrong at once, whatever is there in the end. By then more has been answered
-     * than is ever under way, each key's second write with it.
+     * A stale read is an error even if the final value is right. The 200th read is late enough that
+     * both keys have been overwritten.
      */
     @Test
-    void aLinearizableReadThatIsOldFailsLoudly() {
+    void staleLinearizableReadFailsTheRun() {
         AtomicInteger n = new AtomicInteger();
         cluster.on(
                 OpCase.GET,
@@ -312,7 +313,7 @@ class BenchCommandTest {
     }
 
     @Test
-    void namesMeanLoads() {
+    void workloadNamesSelectFixedPlans() {
         Result result = cluster.cli()
                 .run("bench", "W6", "--warmup", "4ms", "--duration", "100ms", "-o", "json");
         JsonObject json = result.json();

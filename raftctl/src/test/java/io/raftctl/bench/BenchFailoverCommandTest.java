@@ -11,41 +11,44 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** Tests how the failover benchmark measures an outage, using simulated traffic. */
 class BenchFailoverCommandTest {
     private static final long MS = MILLISECONDS.toNanos(1);
 
     private final BenchFailoverCommand failover = new BenchFailoverCommand(new Cli().globals());
-    private final List<String> blows = new ArrayList<>();
+    private final List<String> faults = new ArrayList<>();
 
-    /** Writes under way at the blow, at 1 s, are answered late, and do not count. */
+    /** The fault occurs at 1 s. Writes pending at that time succeed later but must not count. */
     @Test
-    void theFirstSuccessOfAWriteMadeAfterTheBlowCounts() {
+    void measuresUntilAWriteSentAfterTheFaultSucceeds() {
         FakeTraffic traffic = new FakeTraffic(sent -> {
             if (sent < 990 * MS) {
                 return sent + MS;
             }
             return sent < 1000 * MS ? 1100 * MS : Math.max(sent + MS, 1400 * MS);
         });
-        Duration time = failover.nextSuccess(traffic, 1000 * MS, () -> blows.add("blow"));
+        Duration time = failover.nextSuccess(traffic, 1000 * MS, () -> faults.add("fault"));
         assertThat(time).isEqualTo(Duration.ofMillis(400));
-        assertThat(blows).hasSize(1);
-        // 200 a second, during the outage as before.
+        assertThat(faults).hasSize(1);
+        // The rate stays at 200 writes per second during the outage.
         assertThat(traffic.sent().size()).isBetween(278, 282);
     }
 
     @Test
     void aLeaderThatDidNotServeIsNotMeasured() {
         FakeTraffic traffic = new FakeTraffic(sent -> 5000 * MS);
-        assertThatThrownBy(() -> failover.nextSuccess(traffic, 1000 * MS, () -> blows.add("blow")))
+        assertThatThrownBy(
+                        () -> failover.nextSuccess(traffic, 1000 * MS, () -> faults.add("fault")))
                 .isInstanceOf(Failure.class)
                 .hasMessage("only 0 writes succeeded while the leader was well");
-        assertThat(blows).isEmpty();
+        assertThat(faults).isEmpty();
     }
 
     @Test
     void noSuccessInTimeIsAFailure() {
         FakeTraffic traffic = new FakeTraffic(sent -> sent < 990 * MS ? sent + MS : 100_000 * MS);
-        assertThatThrownBy(() -> failover.nextSuccess(traffic, 1000 * MS, () -> blows.add("blow")))
+        assertThatThrownBy(
+                        () -> failover.nextSuccess(traffic, 1000 * MS, () -> faults.add("fault")))
                 .isInstanceOf(Failure.class)
                 .hasMessage("no write succeeded within 30s of the leader's end");
     }

@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.function.LongUnaryOperator;
 
-/** A store behind a clock that moves only when somebody waits. */
+/** An in-memory store for benchmark tests. Its simulated clock advances only in {@link #turn}. */
 final class FakeTraffic implements Traffic {
-    /** What the store holds of a key. */
-    record Held(long revision, byte[] value) {}
+    /** The stored revision and value of a key. */
+    record Stored(long revision, byte[] value) {}
 
     private record Answer(
             long at,
@@ -29,38 +29,41 @@ final class FakeTraffic implements Traffic {
 
     private final PriorityQueue<Answer> answers = new PriorityQueue<>(
             Comparator.comparingLong(Answer::at).thenComparingLong(Answer::number));
-    private final Map<ByteString, Held> held = new HashMap<>();
+    private final Map<ByteString, Stored> stored = new HashMap<>();
     private final LongUnaryOperator answeredAt;
     private final List<Long> sent = new ArrayList<>();
-    private final Map<Long, ErrorCode> fates = new HashMap<>();
+    private final Map<Long, ErrorCode> outcomes = new HashMap<>();
     private long now;
     private long revision;
 
-    /** What is sent at a time is answered at the time that it is mapped to. */
+    /** Takes a function from a request's send time to its answer time. */
     FakeTraffic(LongUnaryOperator answeredAt) {
         this.answeredAt = answeredAt;
     }
 
-    /** The put with that number, from 0, ends so; it takes effect when that is unknown. */
+    /**
+     * Sets the result of the put with this request number, counted from 0. A put with
+     * UNKNOWN_OUTCOME takes effect.
+     */
     FakeTraffic end(long put, ErrorCode code) {
-        fates.put(put, code);
+        outcomes.put(put, code);
         return this;
     }
 
-    /** When requests were sent. */
+    /** Returns the send time of each request. */
     List<Long> sent() {
         return sent;
     }
 
-    Map<ByteString, Held> held() {
-        return held;
+    Map<ByteString, Stored> stored() {
+        return stored;
     }
 
     @Override
     public void put(int connection, ByteString key, byte[] value, Completion completion) {
-        ErrorCode code = fates.getOrDefault((long) sent.size(), ErrorCode.OK);
+        ErrorCode code = outcomes.getOrDefault((long) sent.size(), ErrorCode.OK);
         if (code == ErrorCode.OK || code == ErrorCode.UNKNOWN_OUTCOME) {
-            held.put(key, new Held(++revision, value.clone()));
+            stored.put(key, new Stored(++revision, value.clone()));
         }
         Response response = Response.newBuilder()
                 .setWritten(Written.newBuilder().setRevision(revision))
@@ -70,7 +73,7 @@ final class FakeTraffic implements Traffic {
 
     @Override
     public void get(int connection, ByteString key, boolean stale, Completion completion) {
-        Held found = held.get(key);
+        Stored found = stored.get(key);
         if (found == null) {
             add(ErrorCode.NOT_FOUND, Response.getDefaultInstance(), new byte[0], completion);
         } else {

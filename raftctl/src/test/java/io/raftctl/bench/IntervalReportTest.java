@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 
+/** Tests the request counts in a benchmark's interim reports. */
 class IntervalReportTest {
     private static final LoadPlan PLAN = new LoadPlan(
             "put",
@@ -29,7 +30,7 @@ class IntervalReportTest {
     }
 
     @Test
-    void whatIsAnsweredAfterTheEndIsOfNoPart() {
+    void excludesAnswersAfterTheEndOfTheLoad() {
         LoadResult before = measured(1, 30, 30);
         LoadResult end = measured(2, 45, 40);
         assertThat(IntervalReport.between(PLAN, 0, before, end).ops()).isEqualTo(10);

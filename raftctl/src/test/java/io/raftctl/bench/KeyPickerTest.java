@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+/** Tests the distribution and format of benchmark keys. */
 class KeyPickerTest {
     private static final int DRAWS = 100_000;
 
@@ -21,21 +22,21 @@ class KeyPickerTest {
 
     @ParameterizedTest
     @EnumSource
-    void aSeedMakesTheSameChoicesAndOneKeyIsEnough(KeyDistribution distribution) {
+    void isDeterministicAndWorksWithFewKeys(KeyDistribution distribution) {
         assertThat(counts(distribution, 50, 7)).isEqualTo(counts(distribution, 50, 7));
         assertThat(counts(distribution, 1, 7)[0]).isEqualTo(DRAWS);
         assertThat(counts(distribution, 2, 7)).doesNotContain(0);
     }
 
     @Test
-    void uniformLikesAllKeysAlike() {
+    void uniformChoosesAllKeysEqually() {
         for (int count : counts(KeyDistribution.UNIFORM, 100, 1)) {
             assertThat(count).isCloseTo(DRAWS / 100, within(200));
         }
     }
 
     @Test
-    void zipfLikesEachKeyByItsRank() {
+    void zipfChoosesKeysByRank() {
         double zeta = 0;
         for (int i = 1; i <= 1000; i++) {
             zeta += Math.pow(i, -0.99);
@@ -53,7 +54,7 @@ class KeyPickerTest {
     }
 
     @Test
-    void sequentialGoesRound() {
+    void sequentialWrapsAround() {
         KeyPicker picker = new KeyPicker(KeyDistribution.SEQUENTIAL, 3, 1);
         for (int i = 0; i < 10; i++) {
             assertThat(picker.next()).isEqualTo(i % 3);
@@ -61,19 +62,19 @@ class KeyPickerTest {
     }
 
     @Test
-    void chanceIsAPercentage() {
+    void probabilityIsAPercentage() {
         KeyPicker picker = new KeyPicker(KeyDistribution.UNIFORM, 3, 1);
         int hits = 0;
         for (int i = 0; i < DRAWS; i++) {
-            assertThat(picker.chance(0)).isFalse();
-            assertThat(picker.chance(100)).isTrue();
-            hits += picker.chance(90) ? 1 : 0;
+            assertThat(picker.withProbability(0)).isFalse();
+            assertThat(picker.withProbability(100)).isTrue();
+            hits += picker.withProbability(90) ? 1 : 0;
         }
         assertThat(hits).isCloseTo(DRAWS / 10 * 9, within(500));
     }
 
     @Test
-    void keysAreOfTwentyBytes() {
+    void keysHaveTwentyBytes() {
         assertThat(KeyPicker.key(0).toStringUtf8()).isEqualTo("bench/00000000000000");
         assertThat(KeyPicker.key(9_876_543).toStringUtf8()).isEqualTo("bench/00000009876543");
     }

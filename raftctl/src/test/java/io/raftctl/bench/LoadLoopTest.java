@@ -11,6 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
+/** Tests the pacing and measurements of closed-loop and open-loop loads, using simulated time. */
 class LoadLoopTest {
     private static final int KEYS = 10;
     private static final int SIZE = 32;
@@ -42,11 +43,11 @@ class LoadLoopTest {
     }
 
     private LoadResult run(LoadPlan plan, FakeTraffic traffic) {
-        return loop(plan, traffic).run((sofar, elapsed, served) -> {});
+        return loop(plan, traffic).run((soFar, elapsed, served) -> {});
     }
 
     @Test
-    void closedFollowsEachAnswerWithTheNextRequest() {
+    void closedLoopSendsARequestAfterEachAnswer() {
         FakeTraffic traffic = new FakeTraffic(sent -> sent + 10 * MS);
         LoadResult measured = run(plan(4, null, 0), traffic);
         assertThat(measured.ops()).isEqualTo(4 * 200);
@@ -68,7 +69,7 @@ class LoadLoopTest {
     }
 
     @Test
-    void openSendsAtItsTimesWhateverIsUnderWay() {
+    void openLoopSendsOnSchedule() {
         FakeTraffic traffic = new FakeTraffic(sent -> sent + 30 * MS);
         LoadResult measured = run(plan(100, 100, 0), traffic);
         assertThat(traffic.sent()).hasSize(200);
@@ -80,17 +81,15 @@ class LoadLoopTest {
         assertThat(measured.unsent()).isZero();
     }
 
-    /**
-     * A second without an answer: a closed loop has one slow request, an open one has a hundred.
-     */
+    /** A one-second stall slows one request in a closed loop, but a hundred in an open loop. */
     @Test
     void openLatencyCountsFromWhenARequestWasDue() {
         LoadResult measured = run(
                 plan(1, 100, 0), new FakeTraffic(sent -> stalled(sent) ? 1500 * MS : sent + MS));
         assertThat(measured.ops()).isEqualTo(200);
         assertThat(measured.latencyUs().getMaxValue()).isCloseTo(1_000_000, within(2000L));
-        // The first one due in the stall waited for 1 s; each one after it was due 10 ms later, and
-        // answered 1 ms later. Of 200, the 50th from above is in the middle of them.
+        // The first stalled request waits 1 s. Each later request is due 10 ms later and answered 1
+        // ms later, so it waits 9 ms less. The 75th percentile of 200 is the 50th slowest.
         assertThat(measured.percentile(75)).isCloseTo(550_000, within(10_000L));
         assertThat(measured.percentile(40)).isCloseTo(1000, within(10L));
         assertThat(measured.unsent()).isZero();
@@ -104,7 +103,7 @@ class LoadLoopTest {
     }
 
     @Test
-    void whatIsDueAndNotSentIsReported() {
+    void reportsUnsentRequests() {
         FakeTraffic traffic = new FakeTraffic(sent -> sent + 20 * MS);
         LoadResult measured = run(plan(1, 100, 0), traffic);
         assertThat(measured.ops()).isEqualTo(100);
@@ -114,7 +113,7 @@ class LoadLoopTest {
     }
 
     @Test
-    void errorsAndUnknownsAreCountedApart() {
+    void countsErrorsAndUnknownOutcomesSeparately() {
         FakeTraffic traffic = new FakeTraffic(sent -> sent + 100 * MS)
                 .end(3, ErrorCode.REFUSED)
                 .end(5, ErrorCode.UNKNOWN_OUTCOME)
@@ -127,7 +126,7 @@ class LoadLoopTest {
     }
 
     @Test
-    void aNumberOfRequestsEndsIt() {
+    void stopsAtTheRequestLimit() {
         FakeTraffic traffic = new FakeTraffic(sent -> sent + 10 * MS);
         LoadResult measured = run(plan(2, null, 0).of(100, 1, SIZE, KEYS), traffic);
         assertThat(measured.ops()).isEqualTo(100);
@@ -136,21 +135,21 @@ class LoadLoopTest {
     }
 
     @Test
-    void eachSecondIsToldThoseThatDoNotCountAmongThem() {
-        List<Long> told = new ArrayList<>();
+    void reportsProgressDuringWarmup() {
+        List<Long> rates = new ArrayList<>();
         loop(plan(1, null, 1000), new FakeTraffic(sent -> sent + 10 * MS))
-                .run((sofar, elapsed, ended) -> told.add(ended));
-        assertThat(told).startsWith(100L, 100L);
+                .run((soFar, elapsed, ended) -> rates.add(ended));
+        assertThat(rates).startsWith(100L, 100L);
     }
 
     @Test
-    void eachIntervalIsToldOnceItIsOver() {
+    void reportsAfterEachInterval() {
         List<Long> counted = new ArrayList<>();
         loop(plan(1, null, 1000), new FakeTraffic(sent -> sent + 10 * MS))
                 .every(Duration.ofMillis(250))
-                .run((sofar, elapsed, ended) -> {
+                .run((soFar, elapsed, ended) -> {
                     assertThat(ended).isEqualTo(100);
-                    counted.add(sofar.ops());
+                    counted.add(soFar.ops());
                 });
         assertThat(counted).startsWith(0L, 0L, 0L, 1L, 26L, 51L);
     }

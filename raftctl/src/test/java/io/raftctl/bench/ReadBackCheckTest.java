@@ -3,14 +3,16 @@ package io.raftctl.bench;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.bench.FakeTraffic.Held;
-import io.raftctl.bench.ReadBackCheck.Findings;
+import io.raftctl.bench.FakeTraffic.Stored;
+import io.raftctl.bench.ReadBackCheck.Verification;
 import io.raftd.protocol.ErrorCode;
 import java.time.Duration;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Loads are run, their effect is tampered with, and what is read back tells. */
+/**
+ * Tests benchmark verification by running a load, corrupting the store, and reading the keys back.
+ */
 class ReadBackCheckTest {
     private static final int KEYS = 100;
     private static final int SIZE = 64;
@@ -19,7 +21,7 @@ class ReadBackCheckTest {
     private final WriteLedger ledger = new WriteLedger(KEYS, values);
     private final FakeTraffic traffic = new FakeTraffic(sent -> sent + MILLISECONDS.toNanos(1));
 
-    private Findings verified() {
+    private Verification verified() {
         return new ReadBackCheck(traffic, 2, ledger).run();
     }
 
@@ -39,34 +41,38 @@ class ReadBackCheckTest {
                 Duration.ofMillis(500),
                 0);
         KeyPicker keys = new KeyPicker(plan.distribution(), KEYS, 3);
-        new LoadLoop(plan, traffic, values, ledger, keys).run((sofar, elapsed, served) -> {});
+        new LoadLoop(plan, traffic, values, ledger, keys).run((soFar, elapsed, served) -> {});
     }
 
-    private Held held(int key) {
-        return Objects.requireNonNull(traffic.held().get(KeyPicker.key(key)));
-    }
-
-    @Test
-    void whatWasWrittenIsThere() {
-        load();
-        Findings findings = verified();
-        assertThat(findings).isEqualTo(new Findings(KEYS, false, 0, 0, 0, null, null));
+    private Stored stored(int key) {
+        return Objects.requireNonNull(traffic.stored().get(KeyPicker.key(key)));
     }
 
     @Test
-    void aMissingKeyIsFound() {
+    void acceptsAnIntactStore() {
         load();
-        traffic.held().remove(KeyPicker.key(42));
-        Findings findings = verified();
-        assertThat(findings.wrong()).isEqualTo(1);
-        assertThat(findings.complaint()).startsWith("bench/00000000000042 is not there");
+        Verification verification = verified();
+        assertThat(verification).isEqualTo(new Verification(KEYS, false, 0, 0, 0, null, null));
     }
 
     @Test
-    void anotherKeysValueIsFound() {
+    void detectsAMissingKey() {
         load();
-        traffic.held().put(KeyPicker.key(7), new Held(held(7).revision(), held(8).value()));
-        assertThat(verified().complaint()).startsWith("bench/00000000000007 holds another value");
+        traffic.stored().remove(KeyPicker.key(42));
+        Verification verification = verified();
+        assertThat(verification.wrong()).isEqualTo(1);
+        assertThat(verification.firstProblem()).startsWith("bench/00000000000042 is not there");
+    }
+
+    @Test
+    void detectsTheValueOfAnotherKey() {
+        load();
+        traffic.stored()
+                .put(
+                        KeyPicker.key(7),
+                        new Stored(stored(7).revision(), stored(8).value()));
+        assertThat(verified().firstProblem())
+                .startsWith("bench/00000000000007 holds another value");
     }
 
     @Test
@@ -79,11 +85,11 @@ class ReadBackCheckTest {
     }
 
     @Test
-    void aRefusedWriteMayNot() {
+    void detectsARefusedWriteThatTookEffect() {
         load();
         byte[] value = values.blank();
         values.stamp(value, 1 << 20);
-        traffic.held().put(KeyPicker.key(7), new Held(1 << 20, value));
-        assertThat(verified().complaint()).contains("that no acknowledged write put there");
+        traffic.stored().put(KeyPicker.key(7), new Stored(1 << 20, value));
+        assertThat(verified().firstProblem()).contains("that no acknowledged write put there");
     }
 }

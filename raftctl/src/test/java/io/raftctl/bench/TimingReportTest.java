@@ -8,8 +8,9 @@ import io.raftctl.output.TextStyle;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** Tests the median and the text and JSON output of a benchmark's timing report. */
 class TimingReportTest {
-    private static final TimingReport FIGURE = new TimingReport(
+    private static final TimingReport REPORT = new TimingReport(
             "W7", "failover", "Ms", List.of(9L, 3L, 5L), "5 ms", json -> json.put("fault", "kill"));
 
     @Test
@@ -20,16 +21,16 @@ class TimingReportTest {
     }
 
     @Test
-    void peopleReadOneLine() {
+    void textIsOneLine() {
         TextPage page = new TextPage(new TextStyle(false, true, false));
-        FIGURE.text(page);
+        REPORT.text(page);
         assertThat(page).hasToString("W7, failover: 5 ms\n");
     }
 
-    /** What every object of a bench has is there, and null. */
+    /** The fields that only load benchmarks fill are present and null. */
     @Test
-    void scriptsReadOneObject() {
-        assertThat(Json.object(FIGURE::json))
+    void jsonIsOneObject() {
+        assertThat(Json.object(REPORT::json))
                 .isEqualTo("{\"schema\":1,\"op\":\"failover\",\"workload\":\"W7\","
                         + "\"clients\":null,\"inflight\":null,\"sizeBytes\":null,"
                         + "\"durationMs\":null,\"ops\":null,\"opsPerSecond\":null,"

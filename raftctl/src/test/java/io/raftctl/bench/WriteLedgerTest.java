@@ -6,6 +6,7 @@ import io.raftctl.bench.WriteLedger.Verdict;
 import io.raftd.protocol.wire.Got;
 import org.junit.jupiter.api.Test;
 
+/** Tests how a benchmark checks reads against its recorded writes. */
 class WriteLedgerTest {
     private static final int SIZE = 40;
 
@@ -27,23 +28,23 @@ class WriteLedgerTest {
     }
 
     @Test
-    void theGreatestRevisionIsTheLastWriteInWhateverOrderTheyAreAcknowledged() {
+    void ordersWritesByRevision() {
         ledger.acknowledged(3, 7, 20);
         ledger.acknowledged(3, 6, 19);
         assertThat(ledger.after(3, at(20), value(7))).isEqualTo(Verdict.RIGHT);
         assertThat(ledger.after(3, at(20), value(6))).isEqualTo(Verdict.WRONG);
         assertThat(ledger.wrongReads()).isEqualTo(1);
-        assertThat(ledger.complaint())
+        assertThat(ledger.firstProblem())
                 .isEqualTo("bench/00000000000003 holds another value than was written at"
                         + " revision 20");
     }
 
     @Test
-    void aLostWriteIsNamed() {
+    void reportsALostWrite() {
         ledger.acknowledged(3, 6, 19);
         ledger.acknowledged(3, 7, 20);
         assertThat(ledger.after(3, at(19), value(6))).isEqualTo(Verdict.WRONG);
-        assertThat(ledger.complaint())
+        assertThat(ledger.firstProblem())
                 .isEqualTo("bench/00000000000003 is read at revision 19, but a write was"
                         + " acknowledged at revision 20");
         assertThat(ledger.after(3, null, new byte[0])).isEqualTo(Verdict.WRONG);
@@ -51,7 +52,7 @@ class WriteLedgerTest {
     }
 
     @Test
-    void oneBitIsEnough() {
+    void detectsASingleFlippedBit() {
         ledger.acknowledged(0, 1, 5);
         byte[] value = value(1);
         value[SIZE - 1] ^= 1;
@@ -60,16 +61,16 @@ class WriteLedgerTest {
     }
 
     @Test
-    void ofAnUnknownOutcomeEitherValueIsRight() {
+    void acceptsEitherValueAfterAnUnknownOutcome() {
         ledger.acknowledged(3, 7, 20);
         ledger.doubtful(3, 8);
         ledger.doubtful(3, 9);
         assertThat(ledger.after(3, at(20), value(7))).isEqualTo(Verdict.RIGHT);
         assertThat(ledger.after(3, at(31), value(8))).isEqualTo(Verdict.RIGHT);
         assertThat(ledger.after(3, at(30), value(9))).isEqualTo(Verdict.RIGHT);
-        assertThat(ledger.complaint()).isNull();
+        assertThat(ledger.firstProblem()).isNull();
         assertThat(ledger.after(3, at(30), value(10))).isEqualTo(Verdict.WRONG);
-        assertThat(ledger.complaint()).contains("that no acknowledged write put there");
+        assertThat(ledger.firstProblem()).contains("that no acknowledged write put there");
     }
 
     @Test
@@ -82,7 +83,7 @@ class WriteLedgerTest {
     }
 
     @Test
-    void aReadBetweenWritesMayNotBeOlderThanTheWriteBeforeIt() {
+    void detectsAStaleReadDuringTheLoad() {
         ledger.acknowledged(3, 6, 19);
         long floor = ledger.revision(3);
         ledger.acknowledged(3, 7, 20);
@@ -96,30 +97,31 @@ class WriteLedgerTest {
     }
 
     @Test
-    void ofManyKeysASampleIsWatched() {
-        WriteLedger large = new WriteLedger(2 * WriteLedger.MOST, values);
+    void tracksOnlyASampleOfManyKeys() {
+        WriteLedger large = new WriteLedger(2 * WriteLedger.MAX_TRACKED, values);
         assertThat(large.isSample()).isTrue();
         large.acknowledged(0, 1, 1);
         large.acknowledged(1, 2, 2);
-        large.acknowledged(2 * WriteLedger.MOST - 2, 3, 3);
+        large.acknowledged(2 * WriteLedger.MAX_TRACKED - 2, 3, 3);
         assertThat(large.revision(0)).isEqualTo(1);
         assertThat(large.revision(1)).isZero();
-        assertThat(large.revision(2 * WriteLedger.MOST - 2)).isEqualTo(3);
-        assertThat(new WriteLedger(WriteLedger.MOST, values).isSample()).isFalse();
+        assertThat(large.revision(2 * WriteLedger.MAX_TRACKED - 2)).isEqualTo(3);
+        assertThat(new WriteLedger(WriteLedger.MAX_TRACKED, values).isSample()).isFalse();
     }
 
-    /** Beyond the bound nothing is claimed of a key rather than something false. */
+    /** Past its limit, the ledger accepts any newer value of the key to avoid a false alarm. */
     @Test
     void unknownOutcomesAreKeptWithinBounds() {
         ledger.acknowledged(3, 0, 1);
-        for (int write = 1; write <= WriteLedger.MOST + 1; write++) {
+        for (int write = 1; write <= WriteLedger.MAX_TRACKED + 1; write++) {
             ledger.doubtful(3, write);
         }
-        assertThat(ledger.after(3, at(9), value(WriteLedger.MOST + 1))).isEqualTo(Verdict.RIGHT);
+        assertThat(ledger.after(3, at(9), value(WriteLedger.MAX_TRACKED + 1)))
+                .isEqualTo(Verdict.RIGHT);
     }
 
     @Test
-    void aSmallValueTellsWhatItCan() {
+    void checksValuesShorterThanTheHeader() {
         ValueGenerator small = new ValueGenerator(1, 3);
         WriteLedger short3 = new WriteLedger(10, small);
         short3.acknowledged(3, 7, 20);

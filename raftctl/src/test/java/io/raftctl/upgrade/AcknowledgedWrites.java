@@ -14,15 +14,15 @@ import java.util.Set;
 import java.util.stream.LongStream;
 
 /**
- * What {@link ClientLoad}s were told of their writes, and whether a cluster has done each of them
- * once.
+ * Collects the acknowledged writes of {@link ClientLoad} programs, and checks that the cluster
+ * applied each write exactly once.
  */
 final class AcknowledgedWrites {
     private final Map<String, String> last = new HashMap<>();
     private final Map<String, String> shared = new HashMap<>();
     private final List<Long> sums = new ArrayList<>();
 
-    /** Takes all that one of the programs has printed. */
+    /** Adds the output of one program. */
     void add(List<String> lines) {
         for (String line : lines) {
             String[] words = line.split(" ", -1);
@@ -39,7 +39,10 @@ final class AcknowledgedWrites {
         }
     }
 
-    /** Each key has its last value; each comparison and each sum followed from the one before. */
+    /**
+     * Checks that each key has its last value, and that the compare-and-sets and increments form
+     * unbroken sequences.
+     */
     void check(ProcessCluster cluster) {
         Map<String, String> stored = new HashMap<>();
         cluster.succeed("kv", "scan", "-o", "jsonl").out().lines().forEach(line -> {
@@ -54,7 +57,7 @@ final class AcknowledgedWrites {
         assertThat(stored).containsEntry(ClientLoad.COUNT, Integer.toString(sums.size()));
     }
 
-    /** The value to which all successful comparisons lead, one after the other. */
+    /** Follows the successful compare-and-sets in order and returns the final value. */
     private String endOfTheChain() {
         String value = ClientLoad.ABSENT;
         Set<String> passed = new HashSet<>();

@@ -23,11 +23,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A program that calls all that the client's library offers, and prints a line for each call: what
- * it asked for, and the code of the answer.
+ * A test program that calls each operation of the client library and prints one line with the
+ * result. Upgrade tests compare its output between releases.
  */
 public final class ClientCalls {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final ByteString KEY = ByteString.copyFromUtf8("calls/key");
     private static final ByteString OTHER = ByteString.copyFromUtf8("calls/other");
     private static final ByteString ONE = ByteString.copyFromUtf8("1");
@@ -36,14 +36,14 @@ public final class ClientCalls {
 
     private ClientCalls() {}
 
-    /** Arguments: endpoints. */
+    /** Takes the comma-separated endpoints as its only argument. */
     public static void main(String[] args) {
-        ClientOptions options = new ClientOptions(Endpoint.parseList(args[0]), PATIENCE, PATIENCE);
+        ClientOptions options = new ClientOptions(Endpoint.parseList(args[0]), TIMEOUT, TIMEOUT);
         try (ClusterClient client = new ClusterClient(options)) {
             writeAndRead(client);
             compare(client);
             manage(client);
-            look(client);
+            queryStatus(client);
         }
         measure(options);
     }
@@ -102,7 +102,7 @@ public final class ClientCalls {
                 planned);
     }
 
-    private static void look(ClusterClient client) {
+    private static void queryStatus(ClusterClient client) {
         print("status of one node", client.ask("n1", STATUS));
         print("status of nobody", client.ask("nobody", STATUS));
         List<Sighting> all = new ArrayList<>();
@@ -122,7 +122,7 @@ public final class ClientCalls {
             client.put(0, KEY, ONE.toByteArray(), (code, answer, body) -> codes.add(code));
             client.get(1, KEY, false, (code, answer, body) -> codes.add(code));
             while (client.inFlight() > 0) {
-                client.turn(System.nanoTime() + PATIENCE.toNanos());
+                client.turn(System.nanoTime() + TIMEOUT.toNanos());
             }
         }
         System.out.println("put and get at once " + codes);

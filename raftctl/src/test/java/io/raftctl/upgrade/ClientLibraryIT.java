@@ -11,8 +11,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A program that was made for the client of the release before is told the same by the nodes of
- * either release, and also where it finds today's client instead.
+ * Tests that a program compiled against the previous client library gets the same results with
+ * every combination of old and new library and nodes.
  */
 @Tag("upgrade")
 class ClientLibraryIT {
@@ -20,22 +20,22 @@ class ClientLibraryIT {
     private Path directory;
 
     @RegisterExtension
-    final LaunchedDaemons before = new LaunchedDaemons(Release.BEFORE.checkout());
+    final LaunchedDaemons before = new LaunchedDaemons(Release.PREVIOUS.checkout());
 
     @RegisterExtension
-    final LaunchedDaemons today = new LaunchedDaemons(Release.TODAY.checkout());
+    final LaunchedDaemons today = new LaunchedDaemons(Release.CURRENT.checkout());
 
     @Test
-    void aProgramIsToldTheSame() throws Exception {
+    void programGetsTheSameResultsWithBothReleases() throws Exception {
         for (LaunchedDaemons nodes : List.of(before, today)) {
             nodes.bootstrap(3);
             nodes.awaitHealthy();
         }
-        List<String> expected = run(Release.BEFORE, before);
+        List<String> expected = run(Release.PREVIOUS, before);
         assertThat(expected).hasSizeGreaterThan(20).doesNotHaveDuplicates();
-        assertThat(run(Release.BEFORE, today)).isEqualTo(expected);
-        assertThat(run(Release.TODAY, before)).isEqualTo(expected);
-        assertThat(run(Release.TODAY, today)).isEqualTo(expected);
+        assertThat(run(Release.PREVIOUS, today)).isEqualTo(expected);
+        assertThat(run(Release.CURRENT, before)).isEqualTo(expected);
+        assertThat(run(Release.CURRENT, today)).isEqualTo(expected);
     }
 
     private List<String> run(Release library, LaunchedDaemons nodes) throws Exception {

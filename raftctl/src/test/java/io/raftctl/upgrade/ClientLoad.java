@@ -1,35 +1,33 @@
 package io.raftctl.upgrade;
 
 import com.google.protobuf.ByteString;
-
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.CompareAndSet;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A program that writes, reads, compares and counts until it is sent a line, and prints a line for
- * each write that was acknowledged: {@code put KEY VALUE}, {@code cas KEY OLD NEW} or {@code sum
- * KEY SUM}. Each value is written once. It ends with exit code 1, and says why, when an operation
- * fails for all the client's retries, or when it reads anything but what it wrote last.
+ * A test program that keeps a cluster busy during an upgrade, until it receives a line on stdin. It
+ * prints {@code put KEY VALUE}, {@code cas KEY OLD NEW} or {@code sum KEY SUM} for each
+ * acknowledged write. Every value is unique. The program exits with code 1 and a message if an
+ * operation fails despite retries, or if a read does not return its last write.
  */
 public final class ClientLoad {
-    /** A value that stands for no key. */
+    /** The placeholder value for a missing key. */
     static final String ABSENT = "-";
 
-    /** Keys that all of these programs write. */
+    /** All instances of this program write the keys SHARED and COUNT. */
     static final String SHARED = "shared";
 
     static final String COUNT = "count";
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int KEYS = 200;
 
     private final ClusterClient client;
@@ -42,9 +40,9 @@ public final class ClientLoad {
         this.name = name;
     }
 
-    /** Arguments: a name that no other of these programs has, and endpoints. */
+    /** Takes a unique name for this instance and the comma-separated endpoints. */
     public static void main(String[] args) throws IOException {
-        ClientOptions options = new ClientOptions(Endpoint.parseList(args[1]), PATIENCE, PATIENCE);
+        ClientOptions options = new ClientOptions(Endpoint.parseList(args[1]), TIMEOUT, TIMEOUT);
         try (ClusterClient client = new ClusterClient(options)) {
             ClientLoad load = new ClientLoad(client, args[0]);
             while (System.in.available() == 0) {
@@ -56,7 +54,7 @@ public final class ClientLoad {
             }
         } catch (IllegalStateException e) {
             System.err.println(e.getMessage());
-            // This program is a process of its own, whose exit code says that its load failed.
+            // This program runs in its own process and reports failure through its exit code.
             System.exit(1);
         }
     }
@@ -102,7 +100,7 @@ public final class ClientLoad {
         return outcome.body().toStringUtf8();
     }
 
-    /** Nobody else writes it: it is as this program left it. */
+    /** Updates a key that only this instance writes, so the comparison must succeed. */
     private void compareAndSetOwn() {
         String key = name + "/own";
         String old = written.getOrDefault(key, ABSENT);
@@ -111,7 +109,7 @@ public final class ClientLoad {
         wrote(key, value, "cas " + key + " " + old + " " + value);
     }
 
-    /** Others may have been quicker. */
+    /** Updates the shared key. The comparison may fail if another instance writes first. */
     private void compareAndSetShared() {
         String old = read(SHARED);
         String value = next();

@@ -15,8 +15,8 @@ import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
 /**
- * A program of this package, compiled against the client's library of the release before, that runs
- * with the library of any release.
+ * Compiles a test program against the previous release's client library, and runs it as a process
+ * with the library of a chosen release.
  */
 final class ClientProgram implements AutoCloseable {
     private static final Path SOURCES =
@@ -59,7 +59,7 @@ final class ClientProgram implements AutoCloseable {
                 null,
                 "-proc:none",
                 "-cp",
-                Release.BEFORE.classPath(),
+                Release.PREVIOUS.classPath(),
                 "-d",
                 classes.toString(),
                 SOURCES.resolve(main.getSimpleName() + ".java").toString());
@@ -67,26 +67,26 @@ final class ClientProgram implements AutoCloseable {
         return classes;
     }
 
-    /** Whole lines that it has printed so far. */
+    /** Returns the complete lines printed so far. */
     List<String> lines() throws IOException {
         String text = Files.readString(out);
         return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
     }
 
-    /** Until it has printed so much more; fails when it ends instead. */
+    /** Waits until the program has printed this many more bytes. Fails if the program exits. */
     void awaitMore(int bytes) throws IOException {
         long wanted = Files.size(out) + bytes;
         await().atMost(ProcessCluster.BOUND).until(() -> {
-            assertThat(process.isAlive()).as("%s runs: %s", name, said()).isTrue();
+            assertThat(process.isAlive()).as("%s runs: %s", name, stderr()).isTrue();
             return Files.size(out) >= wanted;
         });
     }
 
-    private String said() throws IOException {
+    private String stderr() throws IOException {
         return Files.readString(err);
     }
 
-    /** Tells it to end, and returns all that it has printed. */
+    /** Asks the program to exit, and returns its output. */
     List<String> end() throws IOException, InterruptedException {
         try (var in = process.getOutputStream()) {
             in.write('\n');
@@ -94,7 +94,7 @@ final class ClientProgram implements AutoCloseable {
         assertThat(process.waitFor(ProcessCluster.BOUND.toSeconds(), TimeUnit.SECONDS))
                 .as("%s ends", name)
                 .isTrue();
-        assertThat(process.exitValue()).as("%s: %s", name, said()).isZero();
+        assertThat(process.exitValue()).as("%s: %s", name, stderr()).isZero();
         return lines();
     }
 

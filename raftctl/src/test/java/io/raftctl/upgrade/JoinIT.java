@@ -13,32 +13,33 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * A node of either release joins a cluster of the other one, whose log no longer holds the first
- * entries. So it gets a snapshot. Then it leads, sends a snapshot itself, and is removed.
+ * Tests that a node can join a cluster that runs the other release. The log is compacted, so the
+ * node must install a snapshot. The node then becomes leader, sends a snapshot itself, and is
+ * removed.
  */
 @Tag("upgrade")
 class JoinIT {
     private static final int REMOVED = 68;
 
-    /** A few more entries than the log keeps before a snapshot. */
+    /** Slightly more entries than the log retains after compaction. */
     private static final int MORE_THAN_KEPT = 11_000;
 
     private static final String[] OPTIONS = {"--snapshot-entries=500", "--segment-size=64KiB"};
 
     @RegisterExtension
-    final LaunchedDaemons before = new LaunchedDaemons(Release.BEFORE.checkout(), OPTIONS);
+    final LaunchedDaemons before = new LaunchedDaemons(Release.PREVIOUS.checkout(), OPTIONS);
 
     @RegisterExtension
-    final LaunchedDaemons today = new LaunchedDaemons(Release.TODAY.checkout(), OPTIONS);
+    final LaunchedDaemons today = new LaunchedDaemons(Release.CURRENT.checkout(), OPTIONS);
 
     @Test
-    void todaysNodeJoinsTheReleaseBefore() {
-        join(before, Release.BEFORE, Release.TODAY);
+    void newNodeJoinsOldCluster() {
+        join(before, Release.PREVIOUS, Release.CURRENT);
     }
 
     @Test
-    void aNodeOfTheReleaseBeforeJoinsToday() {
-        join(today, Release.TODAY, Release.BEFORE);
+    void oldNodeJoinsNewCluster() {
+        join(today, Release.CURRENT, Release.PREVIOUS);
     }
 
     private static void join(LaunchedDaemons cluster, Release members, Release joining) {
@@ -62,7 +63,7 @@ class JoinIT {
 
     private static void add(LaunchedDaemons cluster, String id, Release release) {
         LaunchedDaemon joined = cluster.join(id, release.checkout());
-        for (Release ctl : List.of(release, Release.BEFORE)) {
+        for (Release ctl : List.of(release, Release.PREVIOUS)) {
             assertThat(ctl.ctl(cluster, "member", "add", id, joined.address()).exit())
                     .as("exit code of member add %s by raftctl of %s", id, ctl)
                     .isZero();
@@ -71,7 +72,9 @@ class JoinIT {
         awaitShortLog(cluster, id);
     }
 
-    /** Until the node's log begins after the first entry, which only a snapshot allows. */
+    /**
+     * Waits until the node's log starts after index 1, which proves that the node has a snapshot.
+     */
     private static void awaitShortLog(ProcessCluster cluster, String id) {
         await("short log of " + id)
                 .atMost(ProcessCluster.BOUND)

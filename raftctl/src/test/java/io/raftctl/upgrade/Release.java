@@ -12,18 +12,21 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The programs and the client's library of one version, built in a checkout of their own. */
+/**
+ * A built checkout of one version, which provides the programs and the client library for upgrade
+ * tests.
+ */
 record Release(String name, Path checkout) {
-    static final Release TODAY = new Release("today", Launchers.ROOT);
+    static final Release CURRENT = new Release("today", Launchers.ROOT);
 
-    /** The one to upgrade from, which the profile has built. */
-    static final Release BEFORE = new Release(
+    /** The previous release, which the Maven profile {@code upgrade} builds. */
+    static final Release PREVIOUS = new Release(
             "before", Path.of(System.getProperty("upgrade.from", "")).toAbsolutePath());
 
     static {
-        if (!Files.exists(BEFORE.library())) {
+        if (!Files.exists(PREVIOUS.library())) {
             throw new IllegalStateException(
-                    "-Dupgrade.from names no build: there is no " + BEFORE.library());
+                    "-Dupgrade.from names no build: there is no " + PREVIOUS.library());
         }
     }
 
@@ -31,7 +34,7 @@ record Release(String name, Path checkout) {
         return checkout.resolve("raftctl/target/stage/lib");
     }
 
-    /** What a program that uses the client needs, beside its own classes. */
+    /** Returns the class path of the client library and its dependencies. */
     String classPath() {
         try (Stream<Path> jars = Files.list(library())) {
             return jars.filter(jar -> jar.getFileName()
@@ -44,7 +47,7 @@ record Release(String name, Path checkout) {
         }
     }
 
-    /** Runs raftctl to its end. */
+    /** Runs this release's raftctl and waits for it to exit. */
     Ended ctl(ProcessCluster cluster, String... words) {
         return Launchers.raftctl(
                 checkout, Map.of("RAFTCTL_ENDPOINTS", cluster.endpoints()), List.of(words));

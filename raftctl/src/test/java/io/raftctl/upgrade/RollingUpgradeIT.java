@@ -17,28 +17,30 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A cluster goes from one release to the next and back, one node after the other, as its operator
- * restarts them, while clients of both releases use it. They notice nothing of it.
+ * Tests rolling upgrades and downgrades. The nodes restart one at a time with the other release,
+ * while clients of both releases use the cluster. No request may fail and no write may be lost.
  */
 @Tag("upgrade")
 class RollingUpgradeIT {
-    /** How often it goes there and back. */
+    /** The number of upgrade and downgrade cycles. */
     private static final int ROUNDS = Integer.getInteger("upgrade.rounds", 3);
 
-    /** What both loads print between two steps: a hundred writes. */
+    /** The output that each client must print between two steps, about a hundred writes. */
     private static final int SOME_BYTES = 3_000;
 
     @TempDir
     private Path directory;
 
-    /** Small numbers, so that segments and snapshots of both releases are in each directory. */
+    /**
+     * Small limits ensure that each data directory holds segments and snapshots of both releases.
+     */
     @RegisterExtension
     final LaunchedDaemons daemons = new LaunchedDaemons(
-            Release.BEFORE.checkout(), "--snapshot-entries=500", "--segment-size=64KiB");
+            Release.PREVIOUS.checkout(), "--snapshot-entries=500", "--segment-size=64KiB");
 
     private final List<ClientProgram> loads = new ArrayList<>();
 
-    /** Whether the leader answers reads on a lease; this changes after each restart. */
+    /** Whether the read lease is on. The test toggles it after each restart. */
     private boolean leased;
 
     @Test
@@ -47,11 +49,11 @@ class RollingUpgradeIT {
         daemons.bootstrap(3);
         daemons.awaitHealthy();
         List<String> order = new ArrayList<>(List.of("n1", "n2", "n3"));
-        try (ClientProgram before = load(Release.BEFORE);
-                ClientProgram today = load(Release.TODAY)) {
+        try (ClientProgram before = load(Release.PREVIOUS);
+                ClientProgram today = load(Release.CURRENT)) {
             loads.addAll(List.of(before, today));
             for (int round = 1; round <= ROUNDS; round++) {
-                for (Release next : List.of(Release.TODAY, Release.BEFORE)) {
+                for (Release next : List.of(Release.CURRENT, Release.PREVIOUS)) {
                     for (String id : order) {
                         restart(daemons.get(id), next);
                     }
@@ -72,7 +74,10 @@ class RollingUpgradeIT {
                 library, ClientLoad.class, directory, library.name(), daemons.endpoints());
     }
 
-    /** Then the node takes part as every other one does: it follows, leads, and sends its state. */
+    /**
+     * Restarts a node with the given release, and checks that it can catch up, lead, and take a
+     * snapshot.
+     */
     private void restart(LaunchedDaemon node, Release next) throws Exception {
         System.out.println(node.id() + " goes on with the release of " + next);
         node.stop();
@@ -81,7 +86,7 @@ class RollingUpgradeIT {
         daemons.awaitAll("healthy", "caught-up=" + node.id());
         awaitMore();
         leased = !leased;
-        for (Release release : List.of(Release.BEFORE, Release.TODAY)) {
+        for (Release release : List.of(Release.PREVIOUS, Release.CURRENT)) {
             Path script = Files.writeString(directory.resolve("script"), """
                     leader transfer %s
                     lease %s

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How a verb of raftctl ended that was asked for JSON.
+ * The result of a raftctl command run with JSON output, for comparison between releases.
  *
- * @param error its name, empty when there was none
- * @param document the last line on stdout, null when there was none
+ * @param error the name of the error, or empty
+ * @param document the last line of stdout, or JSON null if that line is not an object
  */
 record VerbResult(int exit, String error, JsonElement document) {
     static VerbResult of(Ended ended) {
@@ -32,7 +32,10 @@ record VerbResult(int exit, String error, JsonElement document) {
         return last.startsWith("{") ? JsonParser.parseString(last) : JsonNull.INSTANCE;
     }
 
-    /** What a script that relies on this answer would miss in another one; its values if exact. */
+    /**
+     * Lists the differences in {@code other} that would break a script written for this result.
+     * JSON values are compared only if {@code exact} is set.
+     */
     List<String> missingIn(VerbResult other, boolean exact) {
         List<String> missing = new ArrayList<>();
         if (exit != other.exit || !error.equals(other.error)) {

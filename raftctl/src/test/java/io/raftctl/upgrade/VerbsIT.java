@@ -18,12 +18,15 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Either release's raftctl does with the other's nodes what the release before does with its own:
- * equal exit codes and errors, and all that was in its JSON.
+ * Tests the raftctl of each release against the nodes of the other release. Exit codes, errors and
+ * JSON keys must match those of the previous release running against its own nodes.
  */
 @Tag("upgrade")
 class VerbsIT {
-    /** One verb a line. What kv answers must be equal; of the others, times and sizes differ. */
+    /**
+     * One command per line. Values are compared only for kv commands, because the others print
+     * times and sizes.
+     */
     private static final String VERBS = """
             kv put a 1
             kv put a 2
@@ -89,7 +92,7 @@ class VerbsIT {
             doctor
             """;
 
-    /** While one node of three is left. */
+    /** The commands to run after two of the three nodes have been killed. */
     private static final String VERBS_WITHOUT_QUORUM = """
             kv put a 9 --timeout 2s
             kv get a --timeout 2s
@@ -113,15 +116,15 @@ class VerbsIT {
     private Path directory;
 
     @RegisterExtension
-    final LaunchedDaemons before = new LaunchedDaemons(Release.BEFORE.checkout());
+    final LaunchedDaemons before = new LaunchedDaemons(Release.PREVIOUS.checkout());
 
     @RegisterExtension
-    final LaunchedDaemons beforeForToday = new LaunchedDaemons(Release.BEFORE.checkout());
+    final LaunchedDaemons beforeForToday = new LaunchedDaemons(Release.PREVIOUS.checkout());
 
     @RegisterExtension
-    final LaunchedDaemons today = new LaunchedDaemons(Release.TODAY.checkout());
+    final LaunchedDaemons today = new LaunchedDaemons(Release.CURRENT.checkout());
 
-    /** The raftctl of a release, and the nodes that it is for. */
+    /** One release's raftctl and the cluster that it runs against. */
     private record Pair(Release ctl, LaunchedDaemons nodes) {
         VerbResult run(Path file, String line) {
             String all = (line + " -o json")
@@ -133,11 +136,11 @@ class VerbsIT {
 
     @Test
     @Timeout(1800)
-    void theyEndAlike() {
+    void commandsGiveTheSameResultsAcrossReleases() {
         List<Pair> pairs = List.of(
-                new Pair(Release.BEFORE, before),
-                new Pair(Release.BEFORE, today),
-                new Pair(Release.TODAY, beforeForToday));
+                new Pair(Release.PREVIOUS, before),
+                new Pair(Release.PREVIOUS, today),
+                new Pair(Release.CURRENT, beforeForToday));
         for (Pair pair : pairs) {
             pair.nodes.bootstrap(3);
             pair.nodes.awaitHealthy();
