@@ -32,7 +32,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The top-level command, which lists the verbs. A new verb needs one line in {@link #find}. */
 public final class Raftctl implements Verb, VerbGroup {
-    /** An unlisted alias of {@code read-lease}. In other systems, "lease" means an expiring key. */
+    /**
+     * An alias of {@code read-lease}. The help omits the alias, because "lease" means an expiring
+     * key in other systems.
+     */
     private static final String READ_LEASE_ALIAS = "lease";
 
     private final Globals globals;
@@ -42,8 +45,10 @@ public final class Raftctl implements Verb, VerbGroup {
     }
 
     /**
-     * Creates the verb that matches, or returns null. The help lists the verbs in this order. A map
-     * of constructor references would load the classes of all verbs at every start.
+     * Creates the verb that matches, or returns null. The help lists the verbs in this order.
+     *
+     * <p>This is a chain of ifs because a map of constructor references would load the classes of
+     * all verbs at every start.
      */
     private @Nullable Verb find(NameMatcher name) {
         if (name.is("status")) return new StatusCommand(globals);

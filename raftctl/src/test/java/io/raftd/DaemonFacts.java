@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** What raftd keeps to itself, for the pages about it. */
+/** Exposes raftd's package-private flags, settings and exit codes for generating documentation. */
 public final class DaemonFacts {
     /**
-     * One setting.
+     * One setting of raftd.
      *
-     * @param parameter what its value is called; null: it is on or off
+     * @param parameter the placeholder for the value, such as SIZE, or null for an on/off switch
      */
     public record Key(
             String name,
@@ -25,7 +25,7 @@ public final class DaemonFacts {
             @Nullable String bounds,
             String description) {}
 
-    /** How the process may end. */
+    /** An exit code and its meaning. */
     public record Exit(int number, String meaning) {}
 
     private DaemonFacts() {}
@@ -76,12 +76,12 @@ public final class DaemonFacts {
                 .toList();
     }
 
-    /** Shortest first. */
+    /** Returns the units of durations, shortest first. */
     public static List<String> timeUnits() {
         return ascending(Quantities.TIMES);
     }
 
-    /** Smallest first; bytes need none. */
+    /** Returns the units of sizes, smallest first. A number without a unit means bytes. */
     public static List<String> sizeUnits() {
         return ascending(Quantities.SIZES);
     }
@@ -95,12 +95,12 @@ public final class DaemonFacts {
                 .toList();
     }
 
-    /** The environment's variables that are settings. */
+    /** Returns the names of the environment variables from which raftd reads settings. */
     public static Stream<String> variables() {
         return Stream.of(SettingValues.LOG_LEVEL_VARIABLE);
     }
 
-    /** Fails unless raftd would take the file as its configuration. */
+    /** Throws an exception if the file is not a valid raftd configuration. */
     public static void checkConfiguration(Path file) {
         DaemonConfig.of(SettingValues.of(Map.of(), Map.of(), file));
     }

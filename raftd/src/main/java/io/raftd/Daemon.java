@@ -49,7 +49,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Assembles a running node from its parts, and shuts it down in order.
+ * Assembles a running node from its parts, and shuts the parts down in order.
  *
  * <p>The event loop runs the sockets, the Raft core and the state machine. The log, snapshots, the
  * event journal and background tasks each have their own thread. This class is created and used on
@@ -59,7 +59,8 @@ final class Daemon {
     private static final Logger log = LoggerFactory.getLogger(Daemon.class);
 
     /**
-     * The limit for pending commands. It is lower on a small heap, to leave space for the state.
+     * The size limit for pending commands. It is lower on a small heap, to leave space for the
+     * replicated state.
      */
     private static final long INBOX_BYTES =
             Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 12);
@@ -119,7 +120,9 @@ final class Daemon {
     record Instruments(
             Histogram fsyncs, Counters counters, @Nullable InjectedFaults faults) {}
 
-    /** Creates the node. {@code fatal} receives any error that stops it, on any thread. */
+    /**
+     * Creates the node. Any error that stops the node is passed to {@code fatal}, on any thread.
+     */
     Daemon(
             DaemonConfig config,
             Start start,
@@ -197,7 +200,7 @@ final class Daemon {
     }
 
     /**
-     * Writes the recovered state to the event journal, so that a timeline can distinguish restarts.
+     * Records a "started" event with the recovered state, so that the journal shows each restart.
      */
     private void recordStart() {
         NodeStatus now = status();
@@ -218,8 +221,8 @@ final class Daemon {
     }
 
     /**
-     * Passes a fatal error to {@code then} after a short wait for the event journal. A storage
-     * failure is written to the journal first.
+     * Waits briefly for the event journal to be written, and passes the fatal error to
+     * {@code then}. If the error is a storage failure, it is first added to the journal.
      */
     private void fail(Throwable cause, Consumer<Throwable> then) {
         if (cause instanceof StorageFailure failure) {

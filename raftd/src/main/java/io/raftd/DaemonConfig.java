@@ -48,7 +48,8 @@ record DaemonConfig(
     record Addresses(Endpoint listen, Endpoint advertise, boolean advertised) {}
 
     /**
-     * The nodes through which an empty node gets a cluster. At least one list is empty.
+     * The nodes that a node without data contacts to form or join a cluster. At least one of the
+     * two lists is empty.
      *
      * @param bootstrap all nodes of a new cluster
      * @param join nodes of the existing cluster that will admit this node
@@ -115,9 +116,11 @@ record DaemonConfig(
     /**
      * Returns the address at which other nodes reach this node.
      *
-     * <p>The {@code --bootstrap} entry of an existing member may be out of date. If the member
-     * listens on another port of the same host, this method assumes that it has moved there. An
-     * explicit {@code --advertise} always wins, because the port may be forwarded.
+     * <p>Once this node belongs to a cluster, its {@code --bootstrap} entry may be out of date. If
+     * {@code --listen} names the same host with a different port, the node is assumed to have moved
+     * to that port. An explicit {@code --advertise} always wins, because the port may be forwarded.
+     *
+     * @param member whether this node already belongs to a cluster
      */
     Endpoint address(boolean member) {
         Endpoint advertise = addresses.advertise;
@@ -138,8 +141,8 @@ record DaemonConfig(
     }
 
     /**
-     * Returns the error for an empty node that has neither {@code --bootstrap} nor {@code --join},
-     * or null if one of them is set.
+     * Returns an error message if neither {@code --bootstrap} nor {@code --join} is set, otherwise
+     * null. Only a node without a cluster needs one of them.
      */
     @Nullable
     String missingSeeds() {

@@ -43,7 +43,7 @@ final class DataPathProblem {
                 : why + "create " + data + " and chown it to " + user;
     }
 
-    /** Warns of a file that other users can read and whose permissions raftd cannot change. */
+    /** Returns a warning that other users can read the file and raftd cannot change that. */
     static String readable(Path data, Path file) {
         String user = System.getProperty("user.name");
         String owner = owner(file);
@@ -63,7 +63,7 @@ final class DataPathProblem {
     }
 
     /**
-     * Returns an error if the directory is not a data directory and holds unrelated files.
+     * Returns an error message if {@code --data} holds unrelated files instead of a node's data.
      * Otherwise returns null. The node's own pid file and ready file are allowed.
      */
     static @Nullable String foreign(DaemonConfig config) throws IOException {

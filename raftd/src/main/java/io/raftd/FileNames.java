@@ -47,8 +47,8 @@ final class FileNames {
 
     /**
      * Parses the path of the data directory. Without a UTF-8 locale, raftd 0.1.0 stored the data
-     * for {@code /größe/d} in {@code /gr????e/d}. The path is rejected if the data is still there,
-     * so that the node does not start empty.
+     * for {@code /größe/d} in {@code /gr????e/d}. If only the garbled path holds data, this method
+     * throws, so that the node does not start empty.
      */
     static Path data(String text) {
         Path data = parse(text).toAbsolutePath();

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Drives a {@link Node} on a Netty event loop. The node processes its inputs in batches, called
  * turns. A turn runs after the loop has read all available input, or when the node's timer expires.
- * Each turn reads the clock after its last input was offered.
+ * The clock is read only after all inputs of the turn have been queued.
  */
 final class NodeLoop implements Inbox {
     private final EventLoop loop;
@@ -74,8 +74,8 @@ final class NodeLoop implements Inbox {
     }
 
     /**
-     * Schedules a turn for the time {@code next}. An earlier timer is kept, because an extra turn
-     * is harmless.
+     * Schedules a turn for the time {@code next}. If the existing timer fires sooner, it is kept
+     * instead, because an extra turn is harmless.
      */
     private void scheduleTurn(long next) {
         long wait = next - System.nanoTime();

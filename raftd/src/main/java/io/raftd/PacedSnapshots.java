@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Throttles snapshot I/O so that it does not slow down the log.
  *
- * <p>The store pauses after each MiB that it writes. The pause is {@value #WRITE_FACTOR} times as
- * long as the log's disk thread was busy during that write. Reads pause between chunks in the same
- * way. Their factor is only {@value #READ_FACTOR}, because a peer or client is waiting. An idle
- * node therefore writes and sends snapshots at full speed.
+ * <p>For each MiB of a snapshot that it writes, this class measures how long the log's disk thread
+ * was busy. It then pauses {@value #WRITE_FACTOR} times as long. Reads pause between chunks in the
+ * same way. Their factor is only {@value #READ_FACTOR}, because a peer or client is waiting. If the
+ * log is idle, snapshots are written and sent at full speed.
  */
 final class PacedSnapshots implements SnapshotStore {
     private static final int STEP = 1 << 20;
@@ -87,7 +87,8 @@ final class PacedSnapshots implements SnapshotStore {
     }
 
     /**
-     * Reads a chunk. The first chunk has no pause, because earlier log activity is unrelated to it.
+     * Pauses, then reads a chunk. There is no pause before the first chunk, because earlier log
+     * writes did not compete with this transfer.
      */
     @Override
     public byte[] read(Snapshot snapshot, long offset, int maxBytes) throws IOException {

@@ -216,7 +216,8 @@ final class Service {
     }
 
     /**
-     * Exits during start-up. The lock prevents the pid file from being written after its removal.
+     * Exits during start-up. It is synchronized so that {@link #writePid} cannot recreate the pid
+     * file.
      */
     private synchronized void haltEarly() {
         removePid();

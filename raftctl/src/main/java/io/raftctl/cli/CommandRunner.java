@@ -100,9 +100,9 @@ public final class CommandRunner {
     }
 
     /**
-     * Registers the subcommand that {@code args} names, or all subcommands if it names none.
+     * Registers the subcommand named in {@code args}. If none is named, registers all subcommands.
      *
-     * @param inherited the names of those options of the parent commands that take a value
+     * @param inherited the names of the parent commands' options that take a value
      */
     private static void register(CommandLine line, Set<String> inherited, Deque<String> args) {
         if (line.getCommand() instanceof VerbGroup group) {

@@ -133,8 +133,8 @@ public final class Globals {
     }
 
     /**
-     * Returns the options for a nested command line, such as a line in the shell. The values of
-     * this object are its defaults.
+     * Returns the options for a nested command line, such as a line in the shell. The new options
+     * default to the values in this object.
      *
      * @param lineOrigin the location of the line, for error messages; may be empty
      */

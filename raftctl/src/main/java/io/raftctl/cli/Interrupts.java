@@ -8,11 +8,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * While open, turns the first SIGINT or SIGTERM into an interrupt of the thread that opened it. A
- * verb can then report how far it got. A second signal terminates the process as usual.
+ * Turns the first SIGINT or SIGTERM into a thread interrupt, so that a verb can report how far it
+ * got. The interrupt goes to the thread that created this object. A second signal, or a signal
+ * after {@link #close}, terminates the process as usual.
  *
  * <p>No handlers are installed on a {@link VerbThread}. There, the shell or dashboard handles
- * signals and interrupts the verb itself.
+ * signals and interrupts the verb.
  */
 public final class Interrupts implements Closeable {
     private final Map<String, Object> previousHandlers = new LinkedHashMap<>();

@@ -97,7 +97,10 @@ public final class Syntax {
         return new Parameter(this, label, parameters++ + "..*", minimum + "..*");
     }
 
-    /** Requires exactly one of the options that {@code members} declares. */
+    /**
+     * Declares a group of options, of which the user must give exactly one. The callback
+     * {@code members} declares the options.
+     */
     public void oneOf(String heading, Consumer<Syntax> members) {
         ArgGroupSpec.Builder builder =
                 ArgGroupSpec.builder().exclusive(true).multiplicity("1").heading(heading);

@@ -8,8 +8,8 @@ import picocli.CommandLine.RunLast;
 import picocli.CommandLine.ScopeType;
 
 /**
- * Runs the parsed verb. It first rejects any option that only a parent command takes, because the
- * verb would silently ignore that option.
+ * Runs the verb of a parsed command line. An option that belongs only to a parent command is
+ * rejected first, because the verb would silently ignore the option.
  */
 final class VerbExecution implements IExecutionStrategy {
     @Override

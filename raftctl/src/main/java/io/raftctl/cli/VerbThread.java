@@ -6,8 +6,8 @@ import java.util.function.IntSupplier;
 /**
  * The thread on which the shell or the dashboard runs one verb.
  *
- * <p>An interrupt cancels the verb. Its waits return, and its pending requests fail as interrupted
- * or with an unknown outcome. The verb can defer interrupts between {@link #hold} and
+ * <p>An interrupt cancels the verb. The verb stops waiting, and its pending requests fail as
+ * interrupted or with an unknown outcome. The verb can defer interrupts between {@link #hold} and
  * {@link #release}.
  */
 public final class VerbThread extends Thread {

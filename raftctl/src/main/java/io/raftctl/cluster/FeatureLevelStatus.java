@@ -11,15 +11,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints the feature-level part of {@code raftctl status}: the current level, the highest possible
- * level, and the members that prevent a higher one.
+ * Prints the feature-level part of {@code raftctl status}. The feature level is a number that
+ * determines which features the cluster may use. The output shows the current level, the highest
+ * possible level, and the members that prevent a higher level.
  *
  * @param node the status to report from, or null if no reachable node supports feature levels
  */
 record FeatureLevelStatus(@Nullable Status node) {
     /**
-     * Uses the leader's status if possible. During an upgrade, the leader may be too old to report
-     * a feature level, so another member's status is the fallback.
+     * Uses the leader's status if possible, and otherwise another member's. During an upgrade, the
+     * leader may still run a release that reports no feature level.
      */
     static FeatureLevelStatus of(ClusterView view) {
         return new FeatureLevelStatus(

@@ -54,8 +54,8 @@ public record WaitCondition(String text, Predicate<ClusterView> predicate) {
     }
 
     /**
-     * Checks health, but ignores a state that is near its size limit because waiting cannot fix
-     * that.
+     * Returns whether the cluster is healthy. Warnings about the size of the state machine are
+     * ignored, because waiting cannot fix them.
      */
     private static boolean isHealthy(ClusterView view) {
         return view.reasons().stream().allMatch(r -> r.code() == Reason.Code.STATE_SIZE);
@@ -104,8 +104,9 @@ public record WaitCondition(String text, Predicate<ClusterView> predicate) {
     }
 
     /**
-     * Holds once a node has applied a target index and is not rebuilding its log. The target is the
-     * leader's commit index at the first poll that both nodes answer.
+     * The condition that a node has applied a target index and is not rebuilding its log. The
+     * target is the leader's commit index, taken from the first poll that both the leader and the
+     * node answer.
      */
     private static final class CaughtUp implements Predicate<ClusterView> {
         private final String name;

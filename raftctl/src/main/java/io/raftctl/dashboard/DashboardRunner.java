@@ -72,7 +72,7 @@ final class DashboardRunner {
         return dashboard;
     }
 
-    /** The runner for a read-only dashboard, where requesting an action is a bug. */
+    /** The {@link ActionRunner} of a read-only dashboard, where requesting an action is a bug. */
     private record NoActions() implements ActionRunner {
         @Override
         public void plan(Action action) {

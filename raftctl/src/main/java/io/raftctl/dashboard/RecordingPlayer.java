@@ -7,7 +7,10 @@ import java.util.concurrent.TimeUnit;
 
 /** Feeds the polls of a recording to the dashboard at their original pace. */
 final class RecordingPlayer extends PollSource {
-    /** Longer gaps in a recording are shortened to this, because they have nothing to show. */
+    /**
+     * The longest pause between two replayed polls. Longer gaps have nothing to show and are
+     * shortened.
+     */
     private static final long MAX_PAUSE_MS = 60_000;
 
     private final RecordingReader recording;

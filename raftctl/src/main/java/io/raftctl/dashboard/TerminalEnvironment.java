@@ -11,7 +11,7 @@ record TerminalEnvironment(Map<String, String> environment) {
 
     /**
      * Returns true if the user's locale is UTF-8. The launcher script changes the locale of this
-     * process, so it passes the user's locale in {@code RAFTCTL_LOCALE}.
+     * process, and saves the user's original locale in {@code RAFTCTL_LOCALE}.
      */
     boolean isUtf8() {
         String own = first("LC_ALL", "LC_CTYPE", "LANG");

@@ -95,7 +95,10 @@ record ClusterFacts(
                 : new Answer(leader, leader.status());
     }
 
-    /** Returns the same replica in the first poll, or null if it was absent. */
+    /**
+     * Returns the first poll's view of the node with the same node id and disk id, or null if there
+     * was none.
+     */
     @Nullable
     NodeView before(NodeView replica) {
         return first().nodes().stream()
@@ -113,8 +116,8 @@ record ClusterFacts(
     }
 
     /**
-     * Returns the node that runs with an empty directory under the id of an unreachable member, or
-     * null if there is none.
+     * Returns a node that has the id of this unreachable member but runs on an empty data
+     * directory. Returns null if there is no such node.
      */
     @Nullable
     Answer onAnotherDisk(NodeView member) {

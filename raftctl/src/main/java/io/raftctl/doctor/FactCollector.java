@@ -25,7 +25,10 @@ final class FactCollector implements Closeable {
     /** The time between the first two polls. No progress in this time counts as a stall. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    /** The pause before an extra poll, which fills in missing answers or comparable digests. */
+    /**
+     * The pause before an extra poll. Extra polls are needed if answers are missing, or if the
+     * nodes reported state digests for different indexes.
+     */
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(300);
 
     private static final int MAX_POLLS = 5;
@@ -36,7 +39,10 @@ final class FactCollector implements Closeable {
     private final Globals globals;
     private final ClusterProbe probe;
     private final Duration timeout;
-    /** The timeout after the first poll. It limits further waits for unreachable nodes. */
+    /**
+     * The timeout for requests after the first poll. It is shorter, so that unreachable nodes cause
+     * less delay.
+     */
     private final Duration shortTimeout;
 
     private final long maxLag;

@@ -34,7 +34,7 @@ enum FindingCode {
     OLD_LEADER(WARNING),
     /** A member's term differs from the leader's. */
     OTHER_TERM(WARNING),
-    /** A leader exists, but a member does not know it. */
+    /** A leader exists, but a member knows of no leader. */
     KNOWS_NO_LEADER(WARNING),
     /** The term rose between polls, so elections are in progress. */
     TERM_RISES(WARNING),
@@ -57,7 +57,10 @@ enum FindingCode {
     NO_MEMBER(WARNING),
     CLOCK_OFFSET(WARNING),
     LOW_DISK(WARNING),
-    /** The state is near its size limit, or the heap cannot hold a second copy. */
+    /**
+     * The state machine's data is near its size limit, or the heap cannot hold a second copy of the
+     * data.
+     */
     STATE_SIZE(WARNING),
     SLOW_DISK(WARNING),
     STORAGE_FAULT(WARNING),

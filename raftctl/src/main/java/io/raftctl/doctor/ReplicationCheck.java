@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
  * their progress in the first and the last poll.
  */
 final class ReplicationCheck implements DoctorCheck {
-    /** This equals five heartbeats, or half an election timeout, with default settings. */
+    /**
+     * An answer older than this is late. With default settings, the value equals five heartbeats or
+     * half an election timeout.
+     */
     private static final long LATE_MS = 500;
 
     @Override
@@ -71,8 +74,8 @@ final class ReplicationCheck implements DoctorCheck {
     }
 
     /**
-     * Returns the time since the member last answered the leader. Returns null if the leader cannot
-     * reach it, which {@link HealthCheck} reports.
+     * Returns the time since the member last answered the leader, or null if the leader cannot
+     * reach the member. {@link HealthCheck} reports unreachable members.
      */
     private static @Nullable Long contactMs(NodeView member) {
         Progress progress = member.progress();
@@ -80,8 +83,8 @@ final class ReplicationCheck implements DoctorCheck {
     }
 
     /**
-     * Reports a stalled member or a lagging learner. A stall counts only entries that the leader
-     * had at the first poll, because newer ones may still be in flight.
+     * Reports a stalled member or a lagging learner. A member counts as stalled only if it lacks
+     * entries that the leader had at the first poll. Newer entries may still be in flight.
      */
     private static @Nullable Finding checkProgress(
             ClusterFacts facts, Status leaderBefore, NodeView before, NodeView member) {

@@ -54,7 +54,10 @@ record Drill(
                         QuorumLossDrill::new));
     }
 
-    /** Runs the drill, and throws {@link FailedClaim} at the first false claim. */
+    /**
+     * Runs the drill. Throws {@link FailedClaim} as soon as the cluster does not behave as
+     * expected.
+     */
     void run(DrillCluster cluster, DrillRunner runner) {
         scenario.apply(cluster, runner).run();
     }

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * {@code raftctl drill} groups {@code list} and one command for each drill. A drill disrupts a
- * temporary local cluster and checks how the cluster responds.
+ * The {@code raftctl drill} command. It has one subcommand for each drill, plus {@code list}. A
+ * drill disrupts a temporary local cluster and checks how the cluster responds.
  */
 public final class DrillCommand implements Verb, VerbGroup {
     private static final String LIST = "list";

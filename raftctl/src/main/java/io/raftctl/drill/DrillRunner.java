@@ -18,7 +18,7 @@ final class DrillRunner {
     }
 
     /**
-     * Runs the next step.
+     * Runs the next step. A step performs an action and checks a claim about the result.
      *
      * @param claim the claim's stable name, for scripts
      * @param action describes what the step does

@@ -12,8 +12,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The base class of all drill scripts. It provides the shared steps and checks, and remembers every
- * acknowledged write so that the last step can read it back. An instance runs once.
+ * The base class of all drill scripts. A drill disrupts a cluster in steps, and each step checks a
+ * claim about how the cluster responds.
+ *
+ * <p>This class provides the shared steps and checks. It remembers all acknowledged writes, so that
+ * the last step can read them back. An instance runs once.
  *
  * <p>A check does not throw when it fails. It records its result in the step's {@link Evidence}.
  */
@@ -229,8 +232,9 @@ abstract class DrillScenario {
     }
 
     /**
-     * Waits until the nodes have identical, fully committed logs, and records the last entry. The
-     * logs are polled too, because a node may apply an entry before writing it to its own disk.
+     * Waits until the nodes have identical, fully committed logs, and records the last entry. Each
+     * poll reads the logs as well as the statuses, because a node may apply an entry before the
+     * entry is on its disk.
      */
     void compareLogs(Evidence evidence, List<String> nodes) {
         LogLine equal = find(() -> lastOfAll(nodes));

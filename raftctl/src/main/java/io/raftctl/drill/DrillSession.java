@@ -4,9 +4,12 @@ import io.raftctl.cli.Failure;
 import io.raftctl.output.Output;
 import io.raftd.protocol.ErrorCode;
 
-/** One run of a drill that prints its steps to the command's output. */
+/** Runs a failure drill once and prints the drill's steps to the command's output. */
 record DrillSession(Drill drill, Output output) {
-    /** Prints each step as it finishes. Fails with the name of the first false claim. */
+    /**
+     * Prints each step as it finishes. Each step checks a claim about the cluster. At the first
+     * false claim, this method throws a failure that names the claim.
+     */
     void run(DrillCluster cluster) {
         StepPrinter printer = new StepPrinter(drill.name(), output);
         try {

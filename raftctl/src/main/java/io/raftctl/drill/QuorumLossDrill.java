@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A drill that kills two of three nodes. It checks that no write is acknowledged until one of them
- * restarts.
+ * A drill that kills two of three nodes. It checks that no write is acknowledged until one of the
+ * killed nodes restarts.
  */
 final class QuorumLossDrill extends DrillScenario {
     private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(1);

@@ -3,7 +3,8 @@ package io.raftctl.drill;
 import java.util.List;
 
 /**
- * The result of one drill step.
+ * The result of one drill step. A step performs an action and checks a claim about how the cluster
+ * responds.
  *
  * @param number the step's position, starting at 1
  * @param claim the claim's stable name, for scripts

@@ -37,8 +37,8 @@ final class JournalCursors {
     }
 
     /**
-     * Returns a page's events and advances the cursor. If the node has started a new journal,
-     * resets the cursor to its beginning.
+     * Returns a page's events and advances the cursor. If the node has started a new journal, the
+     * cursor moves back to the start of that journal.
      */
     List<NodeEvent> take(EventsPage page) {
         List<NodeEvent> found = new ArrayList<>();

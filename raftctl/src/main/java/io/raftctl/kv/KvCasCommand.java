@@ -11,8 +11,8 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements {@code raftctl kv cas} (compare-and-set). It writes a key only if the key has the
- * expected value, has the expected revision, or is absent as expected.
+ * Implements {@code raftctl kv cas} (compare-and-set). It writes a key only if the user's condition
+ * holds. The condition is that the key has a given value, has a given revision, or does not exist.
  */
 final class KvCasCommand implements Verb, Callable<Integer> {
     /** The options that state the condition for the write. */

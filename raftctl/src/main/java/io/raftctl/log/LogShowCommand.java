@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl log show}: lists the log entries of a running or stopped node. */
 final class LogShowCommand implements Verb, Callable<Integer> {
-    /** An entry and whether it is known to be committed, which is null for a stopped node. */
+    /**
+     * An entry and whether it is known to be committed. For a stopped node, {@code committed} is
+     * null.
+     */
     private record Row(LogEntry entry, @Nullable Boolean committed) {
         static void json(Json json, Row row) {
             json.put("index", row.entry.index())

@@ -30,7 +30,7 @@ final class RemoteLog implements Closeable {
         this(probe, node, null);
     }
 
-    /** Uses {@code timeout} for each request, or the client's timeout if it is null. */
+    /** Uses {@code timeout} for each request. A null value selects the client's timeout. */
     RemoteLog(ClusterProbe probe, String node, @Nullable Duration timeout) {
         this.probe = probe;
         this.node = node;

@@ -104,8 +104,8 @@ final class ChangeRequester implements Closeable {
      * Asks the leader for a dry run of a change that seems to conflict with the current members.
      * Returns only if the leader would accept the change.
      *
-     * @throws Failure with the leader's reason. The code is also {@code REFUSED} if no leader
-     *     answers.
+     * @throws Failure with the code {@code REFUSED}, if the leader rejects the change or no leader
+     *     can check it
      */
     void checkConflict(ChangeMembers.Builder change) {
         try {
@@ -122,7 +122,10 @@ final class ChangeRequester implements Closeable {
         }
     }
 
-    /** Lets the leader check {@code address} if the member is listed at a different one. */
+    /**
+     * Asks the leader to check for a conflict if {@code address} differs from the member's
+     * configured address.
+     */
     void checkAddress(NodeView member, @Nullable Endpoint address) {
         if (address != null && !member.address().equals(address.toString())) {
             checkConflict(addLearner(MemberArguments.exactly(member), address));

@@ -35,7 +35,12 @@ final class LeaderlessAddressUpdate implements Closeable {
     private final List<Place> places = new ArrayList<>();
     private final ClusterClient client;
 
-    /** Covers all reachable members, plus the member that was {@code found} at {@code address}. */
+    /**
+     * Collects the actual addresses of all reachable members and of the member being updated.
+     *
+     * @param found the member being updated
+     * @param address the new address of that member
+     */
     LeaderlessAddressUpdate(Globals globals, ClusterView view, NodeView found, Endpoint address) {
         this.globals = globals;
         for (NodeView member : view.members()) {

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * {@code raftctl member add} adds a node as a learner, waits until it has caught up, and promotes
  * it to voter. Running the command again continues an unfinished join.
  *
- * <p>The leader enforces the membership rules. If the arguments do not match an existing member,
- * this command asks the leader for a dry run and reports its refusal.
+ * <p>The leader enforces the membership rules. If the arguments conflict with an existing member,
+ * this command requests a dry run and reports why the leader rejects the change.
  */
 final class MemberAddCommand implements Verb, Callable<Integer> {
     private final Globals globals;
@@ -95,8 +95,8 @@ final class MemberAddCommand implements Verb, Callable<Integer> {
 
     private MembersChanged addNew(ChangeRequester changes, String id, Endpoint address) {
         if (changes.view().member(address.toString()) != null) {
-            // The member at this address may be down, so ask the leader before connecting.
-            // The dry run needs a disk id, and any unused one will do.
+            // Another member has this address and may be down. Let the leader report the conflict
+            // before we try to connect. The dry run needs a disk id, so use a random id.
             Name placeholder = MemberArguments.exactly(id, Uuids.bytes(UUID.randomUUID()));
             changes.checkConflict(ChangeRequester.addLearner(placeholder, address));
         }
@@ -136,7 +136,10 @@ final class MemberAddCommand implements Verb, Callable<Integer> {
         }
     }
 
-    /** Returns null if no node answers. An existing learner may come back while we wait for it. */
+    /**
+     * Returns null if no node answers. This is not an error, because the learner may come back
+     * while we wait for it to catch up.
+     */
     private @Nullable JoiningNode tryConnect(Endpoint address) {
         try {
             return JoiningNode.at(address, globals);

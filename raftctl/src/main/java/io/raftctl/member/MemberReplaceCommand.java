@@ -34,7 +34,8 @@ final class MemberReplaceCommand implements Verb, Callable<Integer> {
      * The node that takes the old voter's place.
      *
      * @param isLearner whether the node is already a learner
-     * @param joining the node's answer, or null if the node was found among the other members
+     * @param joining the node's address and status, or null if the node is already a separate
+     *     member and was not contacted
      */
     private record Successor(
             Name name, boolean isLearner, @Nullable JoiningNode joining) {}
@@ -83,7 +84,7 @@ final class MemberReplaceCommand implements Verb, Callable<Integer> {
                 return withoutOld(changes, id);
             }
             if (old.isLearner()) {
-                // The leader could refuse this only after the successor had been added.
+                // Fail early. The leader would reject the swap only after adding the successor.
                 throw new Failure(
                         ErrorCode.REFUSED,
                         old.name() + " is a learner; instead: raftctl member remove " + old.name()
@@ -109,7 +110,10 @@ final class MemberReplaceCommand implements Verb, Callable<Integer> {
         return member == null ? MemberArguments.id(newName) : member.name();
     }
 
-    /** Handles an old node that is not a member. The leader knows if it was already replaced. */
+    /**
+     * Handles an old node that is not a member. The request still goes to the leader, which knows
+     * whether the node was already replaced.
+     */
     private int withoutOld(ChangeRequester changes, String id) {
         ChangeMembers.Replace.Builder request = ChangeMembers.Replace.newBuilder()
                 .setOld(MemberArguments.of(changes.view(), oldName))

@@ -86,8 +86,8 @@ final class MemberUpdateCommand implements Verb, Callable<Integer> {
     }
 
     /**
-     * Returns whether the member answers at the new address, and fails if another replica does.
-     * Returns false without connecting if the address is unchanged.
+     * Returns whether the member answers at the new address. Fails if the answering node has a
+     * different node id or disk id. Returns false without connecting if the address is unchanged.
      */
     private boolean answers(NodeView node, Endpoint address) {
         if (node.address().equals(address.toString())) {

@@ -39,7 +39,10 @@ public final class DurableMoves {
         return path.resolveSibling(path.getFileName() + suffix);
     }
 
-    /** Returns whether the path is in use. An empty directory is not, as a move can replace it. */
+    /**
+     * Returns whether the path is in use. An empty directory counts as unused, because a move can
+     * replace it.
+     */
     public static boolean isOccupied(Path path) throws IOException {
         if (!Files.isDirectory(path)) {
             return Files.exists(path);

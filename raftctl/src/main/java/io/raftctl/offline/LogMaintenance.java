@@ -17,8 +17,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Repairs or drops the log of a stopped node. The data directory stays locked until this object is
- * closed.
+ * Repairs or rebuilds the log of a stopped node. A repair cuts off an incomplete last write. A
+ * rebuild deletes the log, so that the node fetches it again from the leader. The data directory
+ * stays locked until this object is closed.
  */
 public final class LogMaintenance implements Closeable {
     private final Path directory;
@@ -136,7 +137,7 @@ public final class LogMaintenance implements Closeable {
     /**
      * Plans a rebuild without changing anything.
      *
-     * @throws DamageException if more than the log and the snapshots is damaged
+     * @throws DamageException if the damage extends beyond the log and the snapshots
      * @throws DirectoryException if a rebuild is unnecessary or unsafe
      */
     public Rebuild planRebuild() {

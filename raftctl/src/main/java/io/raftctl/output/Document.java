@@ -6,7 +6,10 @@ import java.util.function.Consumer;
 public interface Document {
     void text(TextPage page);
 
-    /** Writes the members of the JSON object. The caller has already written {@code schema}. */
+    /**
+     * Writes the fields of the JSON object. The caller has already written the {@code schema}
+     * field.
+     */
     void json(Json json);
 
     /** Returns a document whose text form is one line. */

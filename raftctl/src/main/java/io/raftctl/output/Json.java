@@ -70,7 +70,7 @@ public final class Json {
                 () -> writer.name(name).value(value == null ? null : Math.rint(value * 10) / 10));
     }
 
-    /** Writes a time in RFC 3339 format, given in milliseconds since the epoch. */
+    /** Converts milliseconds since the epoch to an RFC 3339 time and writes it. */
     public Json time(String name, @Nullable Long epochMs) {
         return put(name, epochMs == null ? null : Text.time(epochMs));
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * Prints rows as they arrive, as a table, as JSON lines, or as an array in one JSON document.
+ * Prints rows as they arrive. The output is a table, JSON lines, or an array in one JSON document.
  *
  * <p>If fetching the rows fails, the caller skips {@link #end}. The JSON document then stays
  * unterminated, so a script cannot mistake it for a complete result.

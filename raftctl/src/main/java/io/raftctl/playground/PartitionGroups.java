@@ -11,7 +11,8 @@ import java.util.Set;
 public record PartitionGroups(List<Set<String>> all) {
     /**
      * Parses arguments such as {@code n1,n2 n3}, one group per argument. The unlisted nodes form
-     * one more group. A duplicate node, an empty name or a single group is a usage error.
+     * one more group. Throws a usage error if a node is named twice, a name is empty, or all nodes
+     * are in one group.
      */
     static PartitionGroups parse(List<String> words, Playground playground) {
         Set<String> rest = new LinkedHashSet<>();
@@ -68,7 +69,10 @@ public record PartitionGroups(List<Set<String>> all) {
                 .orElse(0);
     }
 
-    /** Sorts the links by node id, as nodes report them, so that faults can be compared. */
+    /**
+     * Sorts the links by node id. Nodes report their links in this order, so the result can be
+     * compared with a node's reported faults.
+     */
     static Faults sorted(Faults.Builder faults) {
         List<Faults.Link> links = new ArrayList<>(faults.getLinksList());
         links.sort((a, b) -> a.getNode().compareTo(b.getNode()));

@@ -84,8 +84,9 @@ public final class Playground {
     /**
      * Creates the playground if necessary, starts its stopped nodes, and waits for a leader.
      *
-     * <p>Fails if a port is in use, or if the directory holds a different layout or unrelated
-     * files. Any failure stops the nodes that this call started.
+     * <p>Fails if a port is in use, if the directory holds unrelated files, or if an existing
+     * playground has a different node count or different ports. Any failure stops the nodes that
+     * this call started.
      *
      * @return the launcher of the started nodes, or empty if all nodes were already running
      */
@@ -148,7 +149,10 @@ public final class Playground {
         return nodes.stream().map(LocalNode::address).collect(Collectors.joining(","));
     }
 
-    /** Returns the path of the file that exists between {@code up} and {@code down}. */
+    /**
+     * Returns the path of a marker file. {@link #up} creates the file, and {@link #down} deletes it
+     * once all nodes are stopped.
+     */
     Path running() {
         return dir.resolve("running");
     }

@@ -77,7 +77,10 @@ public final class PlaygroundCommand implements Verb, VerbGroup, Callable<Intege
         };
     }
 
-    /** Returns the path of raftd's launcher. Fails if raftctl's launcher did not provide it. */
+    /**
+     * Returns the path of the script that starts raftd. raftctl's own start script passes this path
+     * as a system property. Fails if the property is not set.
+     */
     public static Path daemon() {
         String daemon = System.getProperty("raftctl.daemon");
         if (daemon == null) {
@@ -86,7 +89,9 @@ public final class PlaygroundCommand implements Verb, VerbGroup, Callable<Intege
         return Path.of(daemon);
     }
 
-    /** Validates a node count and a base port, which is either a number or "auto". */
+    /**
+     * Validates the arguments and returns them as a layout. {@code basePort} is a number or "auto".
+     */
     public static RequestedLayout plan(int nodes, String basePort) {
         return UpOptions.plan(nodes, basePort);
     }

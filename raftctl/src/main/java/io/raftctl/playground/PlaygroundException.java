@@ -13,7 +13,7 @@ public final class PlaygroundException extends CodedException {
         super(code, message);
     }
 
-    /** Returns a one-line error that gives the operating system's reason after {@code what}. */
+    /** Returns a one-line error of the form "WHAT: the operating system's reason". */
     static PlaygroundException failed(String what, IOException e) {
         return new PlaygroundException(ErrorCode.FAILED, what + ": " + FileProblem.reason(e));
     }

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The ports of a local cluster's nodes, starting with n1. They are stored in a properties file,
- * which also marks its directory as a playground.
+ * The ports of the nodes n1, n2 and so on of a playground (a cluster on this machine). The ports
+ * are stored in a properties file. A directory that contains this file is a playground.
  */
 record PortLayout(List<Integer> ports) {
     static final String FILE = "playground.properties";

@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses the options for starting a local cluster, and starts it. {@code raftctl playground} and
- * {@code playground up} share this class.
+ * Parses the options of {@code raftctl playground} and {@code playground up}, and starts the local
+ * cluster that the options describe.
  */
 final class UpOptions {
     private static final int MAX_PORT = 65535;

@@ -5,15 +5,15 @@
  * <pre>
  *   DIR/playground.properties   the nodes' ports; marks the directory as a playground
  *   DIR/lock                    locked while a command starts or stops nodes
- *   DIR/running                 exists between up and down
+ *   DIR/running                 created by "up", deleted by "down"
  *   DIR/n1/data                 the node's data directory
  *   DIR/n1/raftd.log            the node's output, rotated to raftd.log.1
  *   DIR/n1/ready                created by the node when it is ready
  * </pre>
  *
  * <p>There are no pid files that could go stale. A node's process is found by the data directory on
- * its command line. Each node runs in its own session. If a foreground raftctl is killed,
- * {@link io.raftctl.playground.NodeReaper} stops its nodes.
+ * its command line. Each node runs in its own Unix session. If a foreground raftctl is killed,
+ * {@link io.raftctl.playground.NodeReaper} stops the playground's nodes.
  */
 @NullMarked
 package io.raftctl.playground;

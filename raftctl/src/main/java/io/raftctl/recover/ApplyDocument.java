@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The output of {@code raftctl recover apply}: the action on one data directory, and the operator's
- * next steps.
+ * The output of {@code raftctl recover apply}, which rebuilds a cluster after a loss of quorum. The
+ * output shows what happens to one data directory and what the operator must do next.
  */
 record ApplyDocument(PlanFile plan, RecoverApply recovery, boolean dryRun) implements Document {
     private Position last() {

@@ -41,8 +41,8 @@ final class ChecksummedJson {
     }
 
     /**
-     * Reads and decodes a file. Fails if the file is missing, has a wrong checksum, is of another
-     * kind, or has fields that the decoder rejects.
+     * Reads and decodes a file. Fails if the file is missing, its checksum is wrong, its "kind"
+     * field differs from {@code kind}, or the decoder rejects its fields.
      */
     static <T> T decode(String kind, Path file, Function<JsonFields, T> decoder) {
         Matcher matcher = DOCUMENT.matcher(read(file));

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The output of {@code raftctl recover plan}. It explains to the operator which survivor was
- * chosen, which writes may be lost, and what to run next.
+ * The output of {@code raftctl recover plan} after a loss of quorum. It tells the operator from
+ * which surviving node the new cluster starts, which writes may be lost, and what to run next.
  */
 record PlanDocument(RecoveryPlan plan, String cluster, String file) implements Document {
     @Override
@@ -47,7 +47,10 @@ record PlanDocument(RecoveryPlan plan, String cluster, String file) implements D
         return survivor.last().index() == 0 ? null : Text.time(survivor.last().timeMs());
     }
 
-    /** Lists the missing voters. A voter that was surveyed is shown with its state. */
+    /**
+     * Lists the voters that can no longer vote. If a voter's data directory survived, its state is
+     * added, as in "n2 (damaged)".
+     */
     private String missing() {
         List<MemberInfo> absent = plan.absent();
         return plan.missing().isEmpty()

@@ -12,9 +12,10 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The file that {@code raftctl recover plan} writes and {@code raftctl recover apply} reads.
+ * The file that {@code raftctl recover plan} writes and {@code raftctl recover apply} reads. It
+ * names the surviving node from which a new cluster starts after a loss of quorum.
  *
- * @param others all members except the chosen survivor
+ * @param others all members of the old cluster except that node
  * @param mayHaveLost whether acknowledged writes may be lost
  */
 record PlanFile(Instructions instructions, List<MemberInfo> others, boolean mayHaveLost) {

@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Applies a recovery plan to one surviving data directory of a cluster that has lost its quorum.
  *
+ * <p>The plan chooses the surviving node from which a new cluster starts.
+ *
  * <p>For the chosen survivor, this class creates the new cluster's directory next to the old one,
  * renames the old one as a backup, and moves the new one into place. For any other survivor, it
  * only renames the directory. No old data is deleted. A second run resumes after a crash:
@@ -42,7 +44,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecoverApply implements AutoCloseable {
     /**
-     * A survivor as the plan records it.
+     * A surviving node as its survey described it. A survey is the summary of a data directory that
+     * {@code raftctl recover survey} prints.
      *
      * @param last the last usable entry at the time of the survey
      * @param damaged whether the survey already found damage
@@ -76,9 +79,9 @@ final class RecoverApply implements AutoCloseable {
 
     /** The action that a directory needs. The names appear in JSON output. */
     enum Step {
-        /** Create the new cluster from this directory, which belongs to the chosen survivor. */
+        /** Create ("found") the new cluster from the chosen survivor's directory. */
         FOUND,
-        /** Move the new cluster's directory into place, after an interrupted run has created it. */
+        /** Move the new cluster's directory into place. An interrupted run already created it. */
         FINISH,
         /** Rename this directory as a backup, because another survivor was chosen. */
         LEAVE,
@@ -157,7 +160,11 @@ final class RecoverApply implements AutoCloseable {
         }
     }
 
-    /** Handles a missing directory: an earlier run finished, or crashed between its two moves. */
+    /**
+     * Handles a missing data directory, which an earlier run may have renamed as the backup. For
+     * the chosen survivor, the last move is then still to do. For any other survivor, nothing is
+     * left to do.
+     */
     private void inspectSiblings() {
         Identity old = identity(backup);
         SurveyedNode survivor = old == null ? null : instructions.survivor(old);
@@ -256,7 +263,10 @@ final class RecoverApply implements AutoCloseable {
         });
     }
 
-    /** Creates the new directory and moves it into place. Its lock excludes a concurrent run. */
+    /**
+     * Creates the new directory and moves it into place. The new directory stays locked meanwhile,
+     * to keep out a concurrent run.
+     */
     private void create() throws IOException {
         try (DiskFiles into = DiskFiles.open(staging, nanos -> {})) {
             try {

@@ -8,7 +8,10 @@ import io.raftctl.recover.RecoverApply.Step;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl recover apply}: applies a recovery plan to one survivor's data directory. */
+/**
+ * {@code raftctl recover apply}: applies a recovery plan to the data directory of a node that
+ * survived a loss of quorum.
+ */
 final class RecoverApplyCommand implements Verb, Callable<Integer> {
     private final Globals globals;
 

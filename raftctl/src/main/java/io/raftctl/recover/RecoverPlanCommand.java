@@ -17,8 +17,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * {@code raftctl recover plan}: reads the surveys of the nodes that survived a loss of quorum,
- * chooses the most up-to-date node, and writes a plan file.
+ * {@code raftctl recover plan}: chooses the most up-to-date node that survived a loss of quorum,
+ * and writes a plan file. The input is one survey per node: the summary of its data directory that
+ * {@code raftctl recover survey} prints.
  */
 final class RecoverPlanCommand implements Verb, Callable<Integer>, ParserSettings {
     private final Globals globals;
@@ -56,8 +57,9 @@ final class RecoverPlanCommand implements Verb, Callable<Integer>, ParserSetting
     }
 
     /**
-     * Makes {@code -o} name the plan file, so that only {@code --output} selects the format. In
-     * other verbs {@code -o json} selects a format, so {@link #checkFile} rejects format names.
+     * Makes {@code -o} short for {@code --plan}. In other verbs, {@code -o} is short for
+     * {@code --output}. A user might type {@code -o json} out of habit, so {@link #checkFile}
+     * rejects a file name that is the name of an output format.
      */
     @Override
     public void adapt(CommandSpec spec) {

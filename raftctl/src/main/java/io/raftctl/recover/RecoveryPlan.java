@@ -11,16 +11,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Chooses the survivor from which a new cluster starts after a loss of quorum, and determines
+ * Chooses the surviving node from which a new cluster starts after a loss of quorum, and determines
  * whether acknowledged writes may be lost.
  *
- * <p>Logs are ranked by last term, then by last index. The best log contains every committed entry
- * that any survivor has, for two reasons. The leader of its last term had all entries committed in
- * earlier terms (Raft paper, 5.4.3). And if two logs end in the same term, one is a prefix of the
- * other (5.3). A damaged log is ranked by its intact prefix.
+ * <p>Logs are ranked by last term, then by last index. A damaged log is ranked by its intact
+ * prefix. The best log contains every committed entry that any survivor has, for two reasons.
+ * First, the leader that wrote the best log's last entry had all entries committed in earlier terms
+ * (Raft paper, 5.4.3). Second, if two logs end in the same term, one is a prefix of the other
+ * (5.3).
  *
  * @param ranked all survivors, the most up to date first
- * @param chosen the first eligible survivor
+ * @param chosen the first survivor in {@code ranked} that passes {@link #isEligible}
  * @param halves the voter sets of the chosen survivor's newest configuration: the current set,
  *     followed by the old set if the configuration is joint
  * @param missing the voters that have no directory from which they could start and vote
@@ -52,7 +53,7 @@ record RecoveryPlan(
     }
 
     /**
-     * Makes a plan. Fails if the surveys are from different clusters, if no survivor is eligible,
+     * Makes a plan. Fails if the survivors are from different clusters, if no survivor is eligible,
      * or if a quorum has survived.
      */
     static RecoveryPlan of(List<Survivor> surveyed) {
@@ -166,14 +167,14 @@ record RecoveryPlan(
     }
 
     /**
-     * Returns whether an acknowledged write may be missing from all survivors. This is impossible
+     * Returns whether there may be an acknowledged write that no survivor has. No such write exists
      * if every quorum includes an intact survivor.
      */
     boolean mayHaveLost() {
         return halves.stream().allMatch(Half::missingAreQuorum);
     }
 
-    /** Returns the voters for which no directory was surveyed. */
+    /** Returns the missing voters that are not among the survivors, not even as damaged nodes. */
     List<MemberInfo> absent() {
         return missing.stream()
                 .filter(member -> ranked.stream().noneMatch(s -> s.is(member)))
@@ -187,7 +188,10 @@ record RecoveryPlan(
                 .toList();
     }
 
-    /** Returns the other members, which can join the new cluster with empty directories. */
+    /**
+     * Returns all members except the chosen survivor. They can join the new cluster with empty
+     * directories.
+     */
     List<MemberInfo> others() {
         List<MemberInfo> all = new ArrayList<>(chosen.membership().voters());
         all.addAll(chosen.membership().learners());

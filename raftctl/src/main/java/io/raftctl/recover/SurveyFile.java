@@ -54,7 +54,10 @@ final class SurveyFile {
                 .time("lastTime", last.index() == 0 ? null : last.timeMs());
     }
 
-    /** Reads the keys {@code Index}, {@code Term} and {@code Time} that have the given prefix. */
+    /**
+     * Reads a position from three keys that start with {@code prefix}, such as {@code lastIndex},
+     * {@code lastTerm} and {@code lastTime}.
+     */
     static Position position(JsonFields fields, String prefix) {
         return new Position(
                 fields.number(prefix + "Index"),
@@ -86,7 +89,7 @@ final class SurveyFile {
         }
     }
 
-    /** Writes a member in the form that surveys and plans share. */
+    /** Writes a cluster member. {@link PlanFile} uses the same JSON form. */
     static void member(Json json, MemberInfo member) {
         json.put("id", member.id()).put("address", member.address()).put("diskId", member.disk());
     }

@@ -73,7 +73,10 @@ record Survivor(
         }
     }
 
-    /** The cluster from which a new cluster was created, and the last entry taken from it. */
+    /**
+     * The old cluster from which a new cluster was created, and the index and term of the last
+     * entry that was carried over.
+     */
     record Parent(String cluster, long index, long term) {}
 
     /**
@@ -105,7 +108,10 @@ record Survivor(
             List<MemberInfo> voters,
             List<MemberInfo> learners,
             @Nullable List<MemberInfo> oldVoters) {
-        /** Returns the voter sets that each need a majority: one, or two if joint. */
+        /**
+         * Returns the voter sets that each need a majority. A joint configuration has two sets, and
+         * any other configuration has one.
+         */
         List<List<MemberInfo>> halves() {
             return oldVoters == null ? List.of(voters) : List.of(voters, oldVoters);
         }
@@ -128,7 +134,7 @@ record Survivor(
         return damage.isEmpty();
     }
 
-    /** Returns this node's entry in its own configuration, or null if it is not listed. */
+    /** Returns this node as its newest configuration lists it, or null if it is not listed. */
     @Nullable
     MemberInfo member() {
         return Stream.concat(membership.allVoters(), membership.learners.stream())
@@ -195,7 +201,7 @@ record Survivor(
                 identity.rebuilding());
     }
 
-    /** Converts a point to a position, which has index 0 if the point is null. */
+    /** Returns the index, term and time of {@code point}, or all zeros if {@code point} is null. */
     static Position position(@Nullable SnapshotPoint point) {
         return point == null
                 ? new Position(0, 0, 0)

@@ -95,9 +95,9 @@ public final class CompleteCommand implements Verb, Callable<Integer> {
     }
 
     /**
-     * Returns a line for each matching member. The probe gets only part of the time limit, so that
-     * one unresponsive node does not cost us the other answers. Invalid ids are dropped, because a
-     * hostile node could put shell code in a name.
+     * Returns a line for each matching member. The probe gets only part of the time limit, which
+     * leaves time to print the result even if a node does not answer. Invalid ids are dropped,
+     * because a hostile node could put shell code in an id.
      */
     private List<String> members(Predicate<NodeView> wanted) {
         Duration timeout = Quantities.fraction(budget, 4, 5);

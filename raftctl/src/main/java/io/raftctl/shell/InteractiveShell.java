@@ -127,8 +127,8 @@ final class InteractiveShell {
             } catch (IOError e) {
                 return session.failed("the terminal is gone: " + e.getMessage());
             } finally {
-                // Clear a late Ctrl-C that was meant for the line editor, so that it cannot cancel
-                // the next verb.
+                // Clear the interrupt flag. A late Ctrl-C that was meant for the line editor must
+                // not cancel the next verb.
                 Thread.interrupted();
             }
             remember(text);
@@ -195,8 +195,8 @@ final class InteractiveShell {
     }
 
     /**
-     * Waits for the verb to finish. Interrupts of this thread are ignored, because they were meant
-     * for an earlier line.
+     * Waits for the verb to finish. Ignores interrupts of the waiting thread, because they come
+     * from a Ctrl-C that was meant for an earlier line.
      */
     private static void await(VerbThread verb) {
         boolean ended = false;

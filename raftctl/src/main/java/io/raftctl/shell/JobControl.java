@@ -58,7 +58,7 @@ final class JobControl {
         }
     }
 
-    /** Suspends the process if Ctrl-Z aborted the last read, and returns whether it did. */
+    /** If Ctrl-Z aborted the last read, suspends the process and returns true after resuming. */
     boolean stopIfAsked() {
         boolean asked = stopping;
         stopping = false;
@@ -83,8 +83,8 @@ final class JobControl {
     }
 
     /**
-     * Returns the escape sequences that reset the terminal's modes. The editor writes them after
-     * each line, but a signal can terminate the process before that.
+     * Returns the escape sequences that reset the terminal's modes at exit. The editor normally
+     * resets the modes after each line, but a signal can terminate the process in mid-line.
      */
     private static byte[] resetSequence(Terminal terminal) {
         StringWriter reset = new StringWriter();

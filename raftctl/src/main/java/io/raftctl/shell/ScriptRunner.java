@@ -23,8 +23,8 @@ final class ScriptRunner {
      * Creates a runner for one script.
      *
      * @param name the script's name in error messages
-     * @param text the script. The runner never reads ahead, so a verb can read the rest as its
-     *     input.
+     * @param text the script. The runner never reads past the current command. If the script comes
+     *     from standard input, a verb can therefore read the lines that follow.
      * @param console the streams and environment for the verbs
      */
     ScriptRunner(ShellSession session, String name, InputStream text, Console console) {

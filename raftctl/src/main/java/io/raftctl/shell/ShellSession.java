@@ -21,9 +21,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one {@code raftctl shell}. It runs each line with fresh command objects, and
- * supplies cluster information for the prompt and for tab completion. Those lookups have short
- * timeouts and never fail.
+ * The state of one {@code raftctl shell}. The session runs each line with fresh command objects. It
+ * also queries the cluster for the prompt and for tab completion. These queries have short timeouts
+ * and never throw.
  */
 final class ShellSession implements Closeable, LiveSuggestions {
     /** Completion refreshes the list of members if it is older than this. */
@@ -103,8 +103,8 @@ final class ShellSession implements Closeable, LiveSuggestions {
     }
 
     /**
-     * Sets the action to run when {@link #clusterSummary} may have changed. It can run on any
-     * thread.
+     * Sets the action to run when {@link #clusterSummary} may have changed. The action may be
+     * called on any thread.
      */
     void onChange(Runnable action) {
         changed = action;

@@ -81,8 +81,8 @@ final class ValueSuggestions {
     }
 
     /**
-     * Suggests paths. Hidden files appear only if the typed name starts with a dot. A directory
-     * counts as an unfinished word.
+     * Suggests paths. Hidden files appear only if the typed name starts with a dot. A directory is
+     * marked as unfinished, so that the user can continue the path.
      */
     private static List<Suggestion> files(String word, boolean directoriesOnly) {
         int slash = word.lastIndexOf('/');

@@ -49,7 +49,10 @@ final class Deadline {
         globals.pause(RETRY_INTERVAL);
     }
 
-    /** Fails if the thread is interrupted or the time is up. A timeout reports {@code last}. */
+    /**
+     * Fails if the thread is interrupted or the time is up. A timeout error carries the code and
+     * message of {@code last}, the most recent failure.
+     */
     void check(Failure last) {
         if (Thread.currentThread().isInterrupted()) {
             throw new Failure(ErrorCode.INTERRUPTED, "interrupted");

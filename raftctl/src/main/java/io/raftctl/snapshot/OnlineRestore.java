@@ -70,7 +70,10 @@ final class OnlineRestore {
                 null);
     }
 
-    /** Returns the revision of the restored keys. A failure or interrupt aborts the restore. */
+    /**
+     * Uploads the keys, commits the restore, and returns the revision of the restored keys. A
+     * failure or interrupt before the commit aborts the restore.
+     */
     private long restore(ClusterProbe probe, RestoreSource source, long revisionBefore) {
         RestoreSteps steps = new RestoreSteps(probe, timeouts.begin(globals), revisionBefore);
         Interrupts interrupts = Interrupts.ofThisThread();

@@ -17,8 +17,8 @@ import java.util.List;
 /**
  * Lists, takes and reads the snapshots of a running node, retrying after transient errors.
  *
- * <p>A BUSY answer counts as progress. Writing a large snapshot takes a long time, and the node
- * serves no snapshot reads until it is done.
+ * <p>A node answers BUSY while it writes a snapshot, which can take a long time. A BUSY answer
+ * therefore counts as progress for the {@link Deadline}.
  */
 final class RemoteSnapshots {
     private static final int PART_BYTES = 1 << 20;

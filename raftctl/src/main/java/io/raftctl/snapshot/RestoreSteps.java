@@ -15,11 +15,12 @@ import java.time.Duration;
 import java.util.UUID;
 
 /**
- * Sends the requests that restore a running cluster: a begin, batches of keys, and a commit.
+ * Sends the requests that restore a running cluster from a snapshot: a begin request, batches of
+ * keys, and a commit request.
  *
  * <p>Every request can be retried, because the cluster detects duplicates by the restore's random
- * id and the batch number. Staged keys take effect only at the commit, so an earlier failure
- * changes no key.
+ * id and the batch number. The cluster only stages the batches, and applies them at the commit. A
+ * failure before the commit therefore changes no key.
  */
 final class RestoreSteps {
 
@@ -94,7 +95,8 @@ final class RestoreSteps {
         switch (outcome.code()) {
             case UNKNOWN_OUTCOME, UNREACHABLE, NO_LEADER, NO_QUORUM, BUSY, NO_SPACE ->
                 deadline.awaitRetry(Failure.of(outcome));
-            // The cluster dropped the restore. NOT_FOUND would suggest that the file is missing.
+            // The cluster dropped the restore. Report FAILED, because a user would take NOT_FOUND
+            // to mean that the snapshot file is missing.
             case NOT_FOUND -> throw new Failure(ErrorCode.FAILED, outcome.message());
             default -> throw Failure.of(outcome);
         }
@@ -148,7 +150,7 @@ final class RestoreSteps {
         if (!(cause instanceof Failure failure)) {
             return interrupted ? new Failure(ErrorCode.INTERRUPTED, "interrupted") : cause;
         }
-        // An unknown outcome is harmless here, because staging changes no key.
+        // Do not report UNKNOWN_OUTCOME: without a commit, no key can have changed.
         ErrorCode code =
                 failure.code() == ErrorCode.UNKNOWN_OUTCOME ? ErrorCode.NO_QUORUM : failure.code();
         return new Failure(

@@ -87,8 +87,8 @@ final class SnapshotInstallCommand implements Verb, Callable<Integer> {
     }
 
     /**
-     * Waits until the member reaches the snapshot's index. The request is repeated to each new
-     * leader, which may send a different snapshot.
+     * Waits until the member reaches the snapshot's index. If the leader changes, the new leader is
+     * asked to send its own newest snapshot.
      */
     private void await(ClusterProbe probe, NodeView member, SnapshotInfo snapshot) {
         Deadline deadline = timeouts.begin(globals);

@@ -21,7 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl snapshot save}: downloads and verifies a current snapshot as a backup file. */
 final class SnapshotSaveCommand implements Verb, Callable<Integer> {
-    /** The maximum number of downloads. A download fails if the node deletes the snapshot. */
+    /**
+     * The most download attempts. A download is retried if the node deletes the snapshot midway.
+     */
     private static final int ATTEMPTS = 5;
 
     private final Globals globals;
@@ -76,8 +78,8 @@ final class SnapshotSaveCommand implements Verb, Callable<Integer> {
     }
 
     /**
-     * Takes and downloads a snapshot. Starts over if the node replaces the snapshot, which it may
-     * do when the download pauses for a while.
+     * Takes and downloads a snapshot. If the download pauses for a while, the node may replace the
+     * snapshot with a newer one. This method then starts over.
      */
     private Contents save(RemoteSnapshots snapshots, long commit, Path target) {
         try (ProgressReporter progress = globals.progress()) {

@@ -10,8 +10,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Tests that the parser registers only the verb that a command line names, even if options precede
- * the verb.
+ * Tests that the parser registers only the verb given on the command line, even if options precede
+ * that verb.
  */
 class CommandRunnerTest {
     @Test

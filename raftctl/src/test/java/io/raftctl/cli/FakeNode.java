@@ -52,7 +52,7 @@ public final class FakeNode implements Closeable {
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
 
-    /** Starts to listen on {@code port}, or on a free port if it is 0. */
+    /** Starts to listen on {@code port}. Port 0 picks any free port. */
     FakeNode(String id, ByteString disk, int port, FakeCluster cluster) throws IOException {
         this.id = id;
         this.disk = disk;

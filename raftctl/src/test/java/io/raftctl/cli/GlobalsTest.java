@@ -207,8 +207,8 @@ class GlobalsTest {
     }
 
     /**
-     * Runs a command whose standard output fails with the given message. Returns its exit code and
-     * standard error.
+     * Runs a command while every write to standard output fails with the message {@code failure}.
+     * Returns the command's exit code and standard error.
      */
     private static String runWithFailingOutput(String failure) {
         OutputStream out = new OutputStream() {

@@ -23,7 +23,10 @@ class AddressCheckTest {
         status.addElsewhere(FactsFixture.member(node).toBuilder().setAddress(address));
     }
 
-    /** The client knows only the old address, so advice to wait for the member would not help. */
+    /**
+     * raftctl knows only the old address of n3, so waiting for n3 would not help. Both findings
+     * must suggest updating the address instead.
+     */
     @Test
     void detectsMoveFromPeerReports() {
         FactsFixture fixture = new FactsFixture()

@@ -26,7 +26,10 @@ class DigestCheckTest {
         assertThat(DiagnosisVerdict.of(fixture.findings()).exit()).isEqualTo(9);
     }
 
-    /** A single poll misses this divergence, because the nodes report different indexes in it. */
+    /**
+     * Neither poll alone shows the divergence, because n1 and n2 report their digests for index 256
+     * in different polls.
+     */
     @Test
     void comparesDigestsAcrossPolls() {
         FactsFixture fixture = new FactsFixture(2)

@@ -174,7 +174,7 @@ class DoctorCommandTest {
                 .containsExactly("JOURNAL_UNREAD", "JOURNAL_UNREAD", "JOURNAL_UNREAD");
     }
 
-    /** Only the third poll shows n3 at the same index as the others, with a different digest. */
+    /** The digest of n3 is for an older index until the third poll, which reveals the mismatch. */
     @Test
     void pollsUntilDigestsAreComparable() {
         AtomicInteger asked = new AtomicInteger();

@@ -24,10 +24,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the input for tests of {@code raftctl doctor} and runs the checks on it.
+ * Builds the input for the checks of {@code raftctl doctor}, and runs those checks for a test.
  *
- * <p>The fixture starts as a healthy cluster that n1 leads in term 7, polled twice, one second
- * apart. Tests then modify it to introduce problems.
+ * <p>The fixture starts with two polls of a healthy cluster, taken one second apart. n1 leads term
+ * 7. Tests then modify the fixture to introduce problems.
  */
 final class FactsFixture {
     static final long NOW_MS = 1_700_000_000_000L;
@@ -250,7 +250,7 @@ final class FactsFixture {
         return findings().stream().map(Finding::code).toList();
     }
 
-    /** Asserts that exactly one finding has the code, and returns it. */
+    /** Asserts that exactly one finding has the code, and returns that finding. */
     Finding finding(FindingCode code) {
         List<Finding> all =
                 findings().stream().filter(found -> found.code() == code).toList();

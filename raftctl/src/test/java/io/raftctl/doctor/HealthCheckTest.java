@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests how {@code raftctl doctor} turns the problems of {@code raftctl health} into findings. */
+/**
+ * Tests how {@code raftctl doctor} turns the problems reported by {@code raftctl health} into
+ * findings.
+ */
 class HealthCheckTest {
     @Test
     void healthyClusterHasNoFindings() {
@@ -18,7 +21,10 @@ class HealthCheckTest {
         assertThat(new FactsFixture().findings()).isEmpty();
     }
 
-    /** The finding has the reason's name, and both commands reach the same verdict. */
+    /**
+     * Each health reason becomes a finding with the same code name. {@code doctor} and
+     * {@code health} reach the same verdict.
+     */
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,

@@ -16,8 +16,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs the drills on in-memory clusters. A correct cluster must pass every step, and a faulty
- * cluster must fail the step that checks for its fault.
+ * Runs the drills (the scripted failure scenarios of {@code raftctl drill}) on in-memory clusters.
+ * Each step of a drill checks one claim about the cluster. A correct cluster must pass every step.
+ * A faulty cluster must fail the step that is meant to detect the fault.
  */
 class DrillTest {
     private final List<StepResult> results = new ArrayList<>();

@@ -13,7 +13,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-memory model of a correct Raft cluster, for testing drills.
+ * An in-memory model of a correct Raft cluster, for testing drills (the scripted failure scenarios
+ * of {@code raftctl drill}).
  *
  * <p>The model has no clock. Elections and timeouts happen when a drill sends a request or waits
  * for a condition. Replication copies the whole log, and a leader with a majority commits at once.

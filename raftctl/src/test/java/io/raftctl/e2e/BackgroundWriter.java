@@ -17,8 +17,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * Writes keys one by one in the background, so that a test can check that no acknowledged write is
  * lost.
  *
- * <p>The client starts with the cluster's current endpoints and discovers later members by itself.
- * If a write fails despite retries, the writer stops and its next method call throws.
+ * <p>The writer starts with the cluster's current endpoints and discovers members that join later.
+ * If a write fails despite retries, the writer stops. The next call to any of its methods then
+ * throws.
  */
 final class BackgroundWriter implements AutoCloseable {
     private final ProcessCluster cluster;

@@ -38,7 +38,8 @@ class DashboardIT {
     }
 
     /**
-     * Starts the dashboard. The shell saves the exit code, and the terminal modes before and after.
+     * Starts the dashboard. The shell saves the exit code in the file "code", and the terminal
+     * modes in the files "before" and "after".
      */
     private static void dashboard(Tmux tmux, String options) {
         tmux.line("modes() { stty -a | sed 's/rows .* columns [0-9]*;//'; }");

@@ -43,7 +43,10 @@ class ElectionsIT {
         return seen.get(seen.size() - 1);
     }
 
-    /** Returns the current leader, or null if there is none or it is still {@code before}. */
+    /**
+     * Returns the current leader's election, or null if there is no leader or the leader is still
+     * the node {@code before}.
+     */
     private @Nullable Election election(String before, String cause) {
         Ended ended = daemons.inside("status", "-o", "json", "--timeout", "300ms");
         if (ended.exit() != 0) {
@@ -84,8 +87,8 @@ class ElectionsIT {
         change("leader_silent", leader -> signal("STOP", leader));
         signal("CONT", seen.get(2).leader);
         daemons.awaitHealthy();
-        // Only the stopped node's journal records this cause. The test reads it from disk at the
-        // end.
+        // The cause "leader_stopped" appears only in the stopped node's event journal. It is
+        // checked at the end of the test, which reads the journals from disk.
         change("", leader -> daemons.get(leader).stop());
 
         List<JsonObject> history = history();
@@ -112,7 +115,7 @@ class ElectionsIT {
         List<Election> reported = history.stream().map(ElectionsIT::reported).toList();
         for (int i = 0; i < seen.size(); i++) {
             Election election = seen.get(i);
-            // The cause is certain only if the test missed no term in between.
+            // The cause is certain only if this term directly follows the previously observed term.
             long before = i == 0 ? 0 : seen.get(i - 1).term;
             boolean known = election.term == before + 1 && !election.cause.isEmpty();
             assertThat(reported).as("of %s", history).anySatisfy(t -> {
@@ -126,7 +129,7 @@ class ElectionsIT {
         assertThat(reported).extracting(Election::term).doesNotHaveDuplicates().isSorted();
     }
 
-    /** Checks the history that the last running node reports on its own. */
+    /** Checks the election history when {@code survivor} is the only node still running. */
     private void checkHistoryOf(String survivor) {
         Ended ended = daemons.ctl("elections", "history", "-o", "json");
         assertThat(ended.exit()).isZero();

@@ -75,7 +75,7 @@ public final class LaunchedDaemon {
         }
     }
 
-    /** Uses the raftd of another checkout from the next start on. */
+    /** Makes all later starts use the raftd of another source checkout. */
     public void use(Path other) {
         checkout = other;
     }

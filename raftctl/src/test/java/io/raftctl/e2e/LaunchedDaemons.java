@@ -88,7 +88,8 @@ public final class LaunchedDaemons
     }
 
     /**
-     * Gives a stopped daemon a new address. {@code port} selects a reserved port, counting from 1.
+     * Gives a stopped daemon a new address. {@code port} is not a port number but a position in
+     * {@link #ports}, counted from 1.
      */
     LaunchedDaemon move(String id, int port) {
         LaunchedDaemon moved = get(id).at("127.0.0.1:" + ports.get(port - 1));

@@ -82,7 +82,8 @@ class MembershipIT {
     }
 
     /**
-     * Removes a node that is down. On restart, it must learn this from its former peers and exit.
+     * Removes a node that is down. On restart, the node must learn of its removal from its former
+     * peers and exit.
      */
     private void removeDeadNode(BackgroundWriter writer, String id) {
         LaunchedDaemon down = daemons.get(id);

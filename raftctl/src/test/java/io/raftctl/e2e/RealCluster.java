@@ -27,7 +27,8 @@ final class RealCluster implements ProcessCluster, AutoCloseable {
     }
 
     /**
-     * Runs a playground command inside this JVM, which becomes the parent of any process it starts.
+     * Runs a playground command inside this JVM. Any nodes that the command starts become child
+     * processes of this JVM.
      */
     private void playground(String... words) {
         List<String> all = new ArrayList<>(List.of("playground"));

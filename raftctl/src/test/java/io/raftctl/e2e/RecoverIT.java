@@ -113,7 +113,8 @@ class RecoverIT {
     }
 
     /**
-     * Starts an old member from a disk that was presumed lost. It must not affect the new cluster.
+     * Starts a member of the old cluster from a disk that was presumed lost. That node must not
+     * affect the new cluster.
      */
     private void checkOldMemberIsRejected(LaunchedDaemon n1, LaunchedDaemon n3, Path stale)
             throws IOException {

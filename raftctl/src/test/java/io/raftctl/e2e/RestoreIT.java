@@ -62,7 +62,10 @@ class RestoreIT {
         return values;
     }
 
-    /** Waits until all nodes report the same digest at the same index, later than {@code index}. */
+    /**
+     * Waits until all nodes report the same digest for the same log index. That log index must be
+     * greater than {@code index}.
+     */
     private static void awaitEqual(RealCluster cluster, long index) {
         await().atMost(RealCluster.BOUND).until(() -> {
             Set<List<String>> digests = new HashSet<>();

@@ -76,8 +76,8 @@ class SnapshotIT {
     }
 
     /**
-     * Kills a node, then writes until the other nodes have compacted the entries it needs. Returns
-     * the killed node's last index.
+     * Kills a node, then writes until the other nodes have compacted the entries that the killed
+     * node needs next. Returns the killed node's last index.
      */
     private long goOnWithout(LaunchedDaemon node) {
         node.kill();
@@ -102,7 +102,10 @@ class SnapshotIT {
         return part;
     }
 
-    /** Restarts the node. The partial file must only grow until it becomes the newest snapshot. */
+    /**
+     * Restarts the node and checks that the transfer resumes. The partly received file must never
+     * shrink, and must end up as the newest snapshot.
+     */
     private static void resumeTheTransfer(LaunchedDaemon node, long part) {
         Path newest = newestSnapshot(node);
         List<Long> sizes = new ArrayList<>(List.of(part));

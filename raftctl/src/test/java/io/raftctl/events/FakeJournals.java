@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/** Gives the nodes of a fake cluster event journals, served in pages of two events. */
+/** Adds an event journal to each node of a fake cluster. The nodes send two events per page. */
 final class FakeJournals {
     static final long START = 1_700_000_000_000L;
     private static final int PAGE = 2;

@@ -143,7 +143,10 @@ class LogCommandTest {
         assertThat(followed("--follow", "--from", "5")).containsExactly("5");
     }
 
-    /** Returns the indexes printed while the commit index goes from 3 to 5. The node then fails. */
+    /**
+     * Runs {@code log show} while the commit index rises from 3 to 5, and returns the printed
+     * indexes. After index 5, the fake node answers with an error to end the command.
+     */
     private List<String> followed(String... range) {
         AtomicLong committed = new AtomicLong(3);
         cluster.on(OpCase.LOG_STATS, (node, request, body) -> {

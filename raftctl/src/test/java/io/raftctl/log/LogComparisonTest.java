@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests that {@link LogComparison} finds where logs differ, and reads few entries to do so. */
 class LogComparisonTest {
     /**
-     * An in-memory log that records which indexes are read. Records before {@code firstIndex} count
-     * as compacted.
+     * An in-memory log that remembers which indexes are read. Records before {@code firstIndex}
+     * count as compacted.
      */
     private record Sample(
             String name,

@@ -52,7 +52,7 @@ class RepairAndRebuildTest {
         write(FIRST_RECORD + 60, (byte) 1, (byte) 2, (byte) 3, (byte) 4);
     }
 
-    /** Simulates a torn write by adding a stray byte after the last fsync mark. */
+    /** Simulates a torn write by adding a stray byte after the end of the fsynced data. */
     private long tear() throws IOException {
         byte[] bytes = Files.readAllBytes(data.resolve(FILE));
         int end = bytes.length;

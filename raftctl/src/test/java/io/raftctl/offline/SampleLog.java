@@ -47,7 +47,10 @@ public final class SampleLog {
         command(new Command.Increment(bytes("c"), -3));
     }
 
-    /** Appends puts with values of {@code valueBytes} bytes until the log reaches {@code index}. */
+    /**
+     * Appends put commands until the log reaches {@code index}. Each value has the size
+     * {@code valueBytes}.
+     */
     public SampleLog fill(long index, int valueBytes) {
         while (entries.size() < index) {
             command(new Command.Put(bytes("key-" + entries.size()), new byte[valueBytes]));
@@ -104,7 +107,7 @@ public final class SampleLog {
         return records.toByteArray();
     }
 
-    /** Creates the data directory of a stopped single voter with the five entries. */
+    /** Creates the data directory of n1, the only voter. Its log holds the five initial entries. */
     public static Path stoppedNode(Path directory) throws IOException {
         return stopped(directory, new SampleLog(new UUID(3, 3)).entries);
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Tests reading the members of a JSON object with {@link JsonFields}. */
+/** Tests reading the fields of a JSON object with {@link JsonFields}. */
 class JsonFieldsTest {
     @Test
     void readsEveryTypeThatJsonWrites() {

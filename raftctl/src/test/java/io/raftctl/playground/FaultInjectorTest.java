@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests {@code playground partition}, {@code slow} and {@code heal}. Fake nodes answer the
- * requests, and an idle shell process for each node makes it appear to be running.
+ * requests. Each node has an idle shell process, so that the playground sees the node as running.
  */
 class FaultInjectorTest {
     @TempDir

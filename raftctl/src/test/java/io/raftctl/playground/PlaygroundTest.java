@@ -58,7 +58,10 @@ class PlaygroundTest {
         assertThat(playground.running()).exists();
     }
 
-    /** A directory blocks the lock file here, because permissions would not stop root. */
+    /**
+     * Causes the error by putting a directory at the lock file's path. Removing write permission
+     * would have no effect when the test runs as root.
+     */
     @Test
     void reportsUnwritableDirectoryInOneLine() throws IOException {
         Path home = playground.dir();

@@ -61,7 +61,7 @@ class RecoverCommandTest {
         return result;
     }
 
-    /** Surveys a directory into a file, ignoring the exit code. */
+    /** Runs {@code recover survey} and saves its output to a file. Ignores the exit code. */
     private Path survey(Path directory) throws IOException {
         Path file = dir.resolve(directory.getFileName() + ".survey");
         Files.writeString(
@@ -436,7 +436,10 @@ class RecoverCommandTest {
         assertThat(content(dir)).isEqualTo(before);
     }
 
-    /** Simulates a crash between the two moves, and a crash while the new directory is written. */
+    /**
+     * {@code recover apply} writes a new directory, moves the old one aside, and moves the new one
+     * into place. This test simulates a crash between the moves, then a crash during the write.
+     */
     @Test
     void secondRunResumesAfterCrash() throws IOException {
         Path plan = plan();

@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Tests which survivor {@link RecoveryPlan} chooses, and when it warns of lost writes. */
+/**
+ * Tests which surviving node {@link RecoveryPlan} chooses after a loss of quorum, and when the plan
+ * warns of lost writes.
+ */
 class RecoveryPlanTest {
     private static final String NOBODY = "nobody";
 
@@ -105,7 +108,7 @@ class RecoveryPlanTest {
         assertThat(plan(survivor("n1", 2, 50, voters(2))).mayHaveLost()).isFalse();
     }
 
-    /** The intact prefix of a damaged log is usable, but its node cannot start and vote. */
+    /** The intact prefix of a damaged log is usable, but the node can neither start nor vote. */
     @Test
     void damagedNodeIsEligibleButNotCountedForQuorum() {
         String damage = "log/1.log: offset 9: flipped";
@@ -199,7 +202,9 @@ class RecoveryPlanTest {
         assertThat(plan.missing()).extracting(MemberInfo::id).containsExactly("n2", "n3");
     }
 
-    /** A rebuilding node's entries are valid, but the node may lack some and does not vote. */
+    /**
+     * A node that is rebuilding a lost log has valid entries, but may lack some and cannot vote.
+     */
     @Test
     void rebuildingNodeIsNotCountedForQuorum() {
         Survivor rebuilding = rebuilding("n2", 50);
@@ -210,7 +215,7 @@ class RecoveryPlanTest {
         assertThat(plan.mayHaveLost()).isTrue();
     }
 
-    /** All nodes survive, but too many are rebuilding to elect a leader. */
+    /** All nodes survive, but no leader can be elected, because two of them are rebuilding. */
     @Test
     void quorumIsLostWhenMajorityIsRebuilding() {
         RecoveryPlan plan =

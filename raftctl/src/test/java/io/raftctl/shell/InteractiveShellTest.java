@@ -97,7 +97,7 @@ class InteractiveShellTest {
     }
 
     /**
-     * Waits until the prompt shows the cluster's state. Before that, the prompt may be redrawn at
+     * Waits until the prompt shows the cluster's state. Until then, the prompt may be redrawn at
      * any time.
      */
     private void awaitClusterInPrompt() {

@@ -45,7 +45,7 @@ class LineCompleterTest {
     private static Map<String, List<String>> offered(Cli cli, String... lines) {
         Map<String, List<String>> all = new LinkedHashMap<>();
         try (ShellSession session = new ShellSession(cli.globals())) {
-            // The first probe can take longer than the completion timeout, so wait for it here.
+            // Fetch the cluster's state now. The first fetch can outlast the completion timeout.
             session.refresh(Duration.ofSeconds(20));
             try (DumbTerminal terminal = new DumbTerminal(
                     InputStream.nullInputStream(), OutputStream.nullOutputStream())) {

@@ -14,8 +14,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Measures encoding a log record, which the leader does once, and verifying it, which every
- * follower does.
+ * Measures encoding and verifying a log record. The leader encodes each record once, and every
+ * follower verifies it.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -41,7 +41,7 @@ public class EntryBench {
         return Entry.encode(EntryType.COMMAND, new Entry.Place(2, 1, 7, 0, 0), command);
     }
 
-    /** Measures verifying that record, as a node does after receiving or reading it. */
+    /** Measures verifying an encoded record, as a node does after receiving or reading it. */
     @Benchmark
     public @Nullable String verify() {
         return Entry.defect(entry.buffer(), entry.offset(), entry.length());

@@ -23,11 +23,13 @@ import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.Blackhole;
 
 /**
- * Measures a follower's consensus core under load, without I/O. Each turn completes the previous
- * write, handles one AppendEntries, and produces the reply and the committed entries.
+ * Measures a follower's consensus core under load, without I/O. Each turn (event loop iteration)
+ * completes the previous write, handles one AppendEntries, and produces the reply and the committed
+ * entries.
  *
  * <p>The benchmark reuses {@value #LOG} entries, so they stay in the CPU cache like freshly decoded
- * ones. After the last entry it creates a new replica, which counts towards the measured time.
+ * ones. After the last entry, the benchmark starts over with a new replica. Creating that replica
+ * is part of the measured time.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -78,7 +80,7 @@ public class FollowerBench {
         next = 0;
     }
 
-    /** Measures the time per decoded entry with a 256-byte payload. */
+    /** Measures the time per entry. Entries have 256-byte payloads and are already decoded. */
     @Benchmark
     @OperationsPerInvocation(Batches.ENTRIES)
     public void append(Blackhole hole) {

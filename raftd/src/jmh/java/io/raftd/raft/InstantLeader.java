@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Drives a leader's consensus core for benchmarks. Its simulated disk and followers always respond
- * by the next turn. The clock advances 10 microseconds per turn, so heartbeats are as rare as under
- * real load.
+ * Drives a leader's consensus core for benchmarks, one turn (event loop iteration) at a time. The
+ * simulated disk and followers always respond by the next turn. The clock advances 10 microseconds
+ * per turn, so heartbeats are as rare as under real load.
  */
 final class InstantLeader {
     static final long TURN = 10_000;

@@ -20,8 +20,8 @@ import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.Blackhole;
 
 /**
- * Measures the consensus core of a leader of three nodes under load, without I/O. Each turn commits
- * the previous batch and proposes the next one.
+ * Measures the leader's consensus core in a three-node cluster under load, without I/O. Each turn
+ * (event loop iteration) commits the previous batch and proposes the next one.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

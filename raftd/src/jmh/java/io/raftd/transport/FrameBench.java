@@ -35,7 +35,8 @@ import org.openjdk.jmh.infra.Blackhole;
 
 /**
  * Measures encoding and decoding the client frame of a put with a 16-byte key and a 256-byte value.
- * It covers both {@link Frame}, which the CLI uses, and the Netty handlers, which a node uses.
+ * Both implementations are measured: the CLI uses {@link Frame}, and a node uses the Netty
+ * handlers.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

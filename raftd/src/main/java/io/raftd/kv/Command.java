@@ -80,7 +80,9 @@ public sealed interface Command
         /** The key has exactly this value. */
         record Value(byte[] value) implements Expect {}
 
-        /** The key was last modified at this revision. Revision 0 means that it does not exist. */
+        /**
+         * The key was last modified at this revision. Revision 0 means that the key does not exist.
+         */
         record Revision(long revision) implements Expect {
             public Revision {
                 if (revision < 0) {

@@ -11,8 +11,9 @@ public sealed interface CommandResult extends StateMachine.Result {
      * The command succeeded.
      *
      * @param revision the store's revision after the command
-     * @param existed whether the key existed before. For an abort, whether the restore existed. For
-     *     other restore steps, whether the step had already been applied.
+     * @param existed whether the key existed before. When a restore is aborted, it says whether
+     *     that restore was in progress. For other restore steps, it says whether the step had
+     *     already been applied.
      * @param value the new value after an increment, otherwise 0
      */
     record Written(long revision, boolean existed, long value) implements CommandResult {}

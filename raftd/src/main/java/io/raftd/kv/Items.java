@@ -47,14 +47,14 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
 
     private @Nullable Restored restored;
     private @Nullable StagedRestore staging;
-    /** The cluster time of the entry being applied. */
+    /** The cluster time (the leader's timestamp) of the log entry being applied. */
     private long nowMs;
 
     Items() {
         this(new OrderedMap<>(), 0, new Sums(0, 0), null, null);
     }
 
-    /** The sum of the hashes and the sum of the estimated heap sizes of all items. */
+    /** Two totals over all items: their hashes, and their estimated heap sizes. */
     record Sums(long digest, long bytes) {}
 
     /** Wraps existing cells. {@code sums} must be the totals of those cells. */

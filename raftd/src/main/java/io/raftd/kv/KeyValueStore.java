@@ -54,7 +54,7 @@ public final class KeyValueStore implements StateMachine {
         return appliedIndex;
     }
 
-    /** Returns the cluster time of the last applied entry. */
+    /** Returns the cluster time (the leader's timestamp) of the last applied entry. */
     long clusterTimeMs() {
         return clusterTimeMs;
     }

@@ -82,7 +82,9 @@ final class OrderedMap<V> {
         return value;
     }
 
-    /** Returns the leaf for the key, after ensuring that it is owned and has a free slot. */
+    /**
+     * Returns the leaf for the key. Ensures that this map owns the leaf and that a slot is free.
+     */
     private Node<V> leafToChange(byte[] key) {
         root = root.ownedBy(owner);
         if (root.isFull()) {
@@ -176,7 +178,7 @@ final class OrderedMap<V> {
 
     /**
      * Builds a map from sorted input without searching or splitting. Nodes are filled to three
-     * quarters, so that the first later insertion does not split them.
+     * quarters, so that later insertions do not split them right away.
      */
     static final class Builder<V> {
         private static final int FILL = Node.CAPACITY / 4 * 3;
@@ -328,7 +330,8 @@ final class OrderedMap<V> {
 
         /**
          * Compares the key with the node's common prefix. Returns 0 if the key has the prefix.
-         * Otherwise the sign says whether it sorts before or after all keys in the node.
+         * Otherwise the result is negative if the key sorts before all keys in the node, and
+         * positive if it sorts after them.
          */
         private int sideOf(byte[] key) {
             int first = first();
@@ -371,8 +374,8 @@ final class OrderedMap<V> {
         }
 
         /**
-         * Returns the child for the key, after ensuring that it is owned and has a free slot. A
-         * full child is split now, while this node still has space for the new half.
+         * Returns the child for the key. Ensures that the child has this node's owner and a free
+         * slot. A full child is split now, while this node still has space for the new half.
          */
         Node<V> childWithRoom(byte[] key) {
             int i = indexOfChild(key);

@@ -13,12 +13,12 @@ import java.util.UUID;
  */
 public sealed interface RestoreStep extends Command {
     /**
-     * The maximum size of a restore, as a sum of {@link Pair#bytes}. It is part of the format,
-     * because all replicas must agree on it. A node's heap may hold less.
+     * The maximum size of a restore, as a sum of {@link Pair#bytes}. The limit is not configurable,
+     * because all replicas must agree on it. A node's heap may be too small for this much.
      */
     long MAX_BYTES = 16L << 30;
 
-    /** The maximum size of a batch with more than one pair. It keeps each apply short. */
+    /** The maximum size of a batch with more than one pair, so that a batch is quick to apply. */
     int BATCH_BYTES = 256 << 10;
 
     /** Returns the id of the restore, which the client chooses at random. */

@@ -16,8 +16,8 @@ import java.util.UUID;
  */
 public record SessionStamp(UUID session, long sequence, long firstIncomplete, long clusterTimeMs) {
     /**
-     * How many sequence numbers a session may use, starting at its first incomplete one. This
-     * limits the results that the store caches per session.
+     * How many sequence numbers a session may use, starting at {@code firstIncomplete}. This limits
+     * the number of results that the store caches per session.
      */
     public static final int WINDOW = 1024;
 

@@ -14,15 +14,15 @@ import java.util.function.Supplier;
  */
 final class Sessions {
     /**
-     * How long a session lives after its last use, in cluster time. It is part of the format,
-     * because all replicas must agree on it.
+     * How long a session lives after its last use, measured by the timestamps of log entries. The
+     * value is not configurable, because all replicas must agree on it.
      */
     static final long LIFETIME_MS = 600_000;
 
     /**
-     * The maximum number of expired sessions removed per log entry, also part of the format. An
-     * entry opens at most one session, so expired sessions cannot pile up. The limit keeps each
-     * apply short.
+     * The maximum number of expired sessions removed per log entry, so that an entry is quick to
+     * apply. All replicas must agree on this value. An entry opens at most one session, so expired
+     * sessions cannot pile up.
      */
     static final int SWEPT_PER_ENTRY = 64;
 
@@ -92,8 +92,9 @@ final class Sessions {
     }
 
     /**
-     * Executes the command and returns its result, or returns the cached result if it was executed
-     * before. Rejects the command if its session has expired or its sequence is stale.
+     * Executes the command and returns its result. A repeated command gets the cached result. The
+     * command is rejected if its session has expired, or if the client has already confirmed
+     * receiving the result.
      */
     CommandResult once(SessionStamp stamp, long nowMs, Supplier<CommandResult> command) {
         byte[] id = idOf(stamp);

@@ -9,13 +9,13 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the items of a restore in progress, batch by batch. They stay invisible to clients until
- * the restore is committed and they replace the store's items.
+ * Collects the items of a restore in progress, batch by batch. Clients cannot see these staged
+ * items. When the restore is committed, they replace the store's items.
  */
 final class StagedRestore {
     /**
-     * How long a restore may wait for its next batch, in cluster time. It is part of the format,
-     * because all replicas must agree on it.
+     * How long a restore may wait for its next batch, in cluster time (the timestamps of log
+     * entries). The value is not configurable, because all replicas must agree on it.
      */
     static final long LIFETIME_MS = 600_000;
 

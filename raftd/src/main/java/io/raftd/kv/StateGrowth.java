@@ -8,8 +8,8 @@ import io.raftd.kv.Items.Cell;
 import io.raftd.kv.RestoreStep.Pair;
 
 /**
- * Estimates how many bytes a command would add to the heap size of the store's items, assuming that
- * it succeeds. The result is negative if the command frees memory.
+ * Estimates how many bytes a successful command would add to the heap size of the store's items.
+ * The result is negative if the command frees memory.
  */
 record StateGrowth(Items items) implements Command.Handler<Long> {
     @Override

@@ -1,8 +1,9 @@
 package io.raftd.kv;
 
 /**
- * Computes the 64-bit hashes from which the store's digest is summed. The result is the same on
- * every machine. The hash detects accidental differences and is not cryptographic.
+ * Computes a 64-bit hash of one part of the key-value store. The store's digest is the sum of these
+ * hashes. A hash is the same on every machine. It detects accidental differences and is not
+ * cryptographic.
  */
 final class StateHash {
     /** 2^64 divided by the golden ratio. */
@@ -10,7 +11,10 @@ final class StateHash {
 
     private long state;
 
-    /** Starts a hash. Each kind of object uses its own tag, so equal fields hash differently. */
+    /**
+     * Starts a hash. Each kind of object has its own tag, so objects of different kinds hash
+     * differently even if their fields are equal.
+     */
     StateHash(long tag) {
         state = tag;
     }

@@ -61,9 +61,7 @@ final class StateReader {
 
     private long digest;
 
-    /**
-     * The previous key or session id, for checking the order. Each section starts with it empty.
-     */
+    /** The previous key or session id, for checking the order. It is reset before each list. */
     private byte[] last = LEAST;
 
     StateReader(InputStream in, Sink sink) {

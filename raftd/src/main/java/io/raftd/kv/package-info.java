@@ -35,8 +35,8 @@
  * <p>Each write also carries the lowest sequence whose result the client has not yet received. The
  * store drops the results below that sequence, and answers STALE if such a write appears again. A
  * session may have up to {@link io.raftd.kv.SessionStamp#WINDOW} writes in flight, which may be
- * applied in any order. A stamp outside the window cannot be constructed, so that failure is
- * definite and independent of the state.
+ * applied in any order. A write outside this window is rejected before it is proposed. It therefore
+ * never takes effect, whatever the state of the store.
  *
  * <p>The first write opens the session, so a single write costs only one entry. Expiry must not let
  * a late copy reopen the session. Let T be the cluster time of the entry being applied, and L the

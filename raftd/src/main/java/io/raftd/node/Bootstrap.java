@@ -25,14 +25,15 @@ import org.jspecify.annotations.Nullable;
  * <p>All nodes of the bootstrap list send greetings to each other. Only the first node of the list
  * may form the cluster. It waits until every listed node is empty, has the same list and has heard
  * from all the others. It then picks a random cluster id and writes the first log entry (the
- * genesis entry) to its own disk. That entry holds each member's node id, disk id and address. Any
- * node that has the entry passes it on, but only to empty nodes that the entry lists.
+ * genesis entry) to its own disk. That entry holds each member's node id, address and disk id (the
+ * random id of its data directory). Any node that has the entry passes it on, but only to empty
+ * nodes that the entry lists.
  *
- * <p>A node that is added later starts with an empty log. The leader notifies it once the new
- * configuration is committed.
+ * <p>A node that is added later starts with an empty log. The leader notifies that node once the
+ * new configuration is committed.
  *
- * <p>The same disks can never form two live clusters. A disk joins at most one cluster, because it
- * records the cluster id before its node answers as a member. Two clusters would therefore need two
+ * <p>The same disks can never form two live clusters. A disk joins at most one cluster, because the
+ * node stores the cluster id before it answers as a member. Two clusters would therefore need two
  * disjoint majorities of those disks.
  */
 final class Bootstrap {

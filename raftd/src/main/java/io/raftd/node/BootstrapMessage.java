@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A message that helps an empty node to form or join a cluster. */
+/** A message that helps an empty node (one without any data) to form or join a cluster. */
 public sealed interface BootstrapMessage {
     ReplicaId from();
 

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * Batches the node's log reads and writes into jobs for the disk thread.
  *
  * <p>Only one job runs at a time. Each job takes everything that is queued, so many writes share
- * one fsync. A job does its reads first, because a write queued later may truncate the requested
- * entries. It compacts the log last.
+ * one fsync. A job reads, then writes, then compacts the log. Reads come first, because a write
+ * queued later may truncate the requested entries.
  */
 final class DiskQueue {
     private final Ports ports;
@@ -28,9 +28,7 @@ final class DiskQueue {
 
     private record Read(long from, int maxBytes, Consumer<List<Entry>> then) {}
 
-    /**
-     * Creates a queue that calls {@code persisted} with the id of each finished job's last write.
-     */
+    /** Creates a queue. When a job finishes, {@code persisted} gets the id of its last write. */
     DiskQueue(Ports ports, LongConsumer persisted) {
         this.ports = ports;
         this.persisted = persisted;

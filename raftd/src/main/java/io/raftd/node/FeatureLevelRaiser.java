@@ -11,11 +11,11 @@ import java.util.function.Supplier;
 
 /**
  * Raises the cluster's feature level when a command needs a higher one. The feature level
- * determines which kinds of entry the cluster may write. It is raised only on demand, because a
- * software upgrade can be rolled back until then.
+ * determines which kinds of entry the cluster may write. The level is raised only on demand,
+ * because raising it prevents a rollback to an older release.
  *
  * <p>Commands wait here until the new level is committed. They are refused unless every member has
- * reported support for the level. This includes learners and members that are down.
+ * reported support for the level. Even learners and members that are down must have reported it.
  */
 final class FeatureLevelRaiser {
     private final Raft raft;

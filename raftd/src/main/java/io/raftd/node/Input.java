@@ -73,9 +73,9 @@ public sealed interface Input {
             implements Request {}
 
     /**
-     * Takes a snapshot of the applied state, and replies with the newest snapshot. No snapshot is
-     * taken if the newest one has an index of at least {@code enough}, so a retry does not take a
-     * second one.
+     * Takes a snapshot of the applied state, and replies with the newest snapshot. An existing
+     * snapshot is reused if its index is at least {@code enough}. A retry therefore does not take a
+     * second snapshot.
      */
     record TakeSnapshot(long enough, Reply<Snapshot> reply) implements Request {
         /** Requests a snapshot that includes everything applied so far. */
@@ -108,7 +108,10 @@ public sealed interface Input {
     /** A replica of this cluster has reported its capabilities in a handshake. */
     record Met(ReplicaId replica, PeerCapabilities capabilities) implements Input {}
 
-    /** The connection to a replica was reset, and a new connection was refused. */
+    /**
+     * A replica's process seems to have exited: its connection was reset, and its port refused a
+     * new one.
+     */
     record Gone(ReplicaId replica) implements Input {}
 
     /** Reads stored log entries, starting at index {@code from}. See {@link Storage#read}. */

@@ -15,7 +15,10 @@ import java.util.TreeMap;
 final class MemberCapabilities {
     private final ReplicaId self;
 
-    /** Includes removed replicas, because they still receive the entry that removes them. */
+    /**
+     * The last report of each replica. Removed replicas are kept, because they still receive the
+     * entry that removes them.
+     */
     private final Map<ReplicaId, PeerCapabilities> reported = new TreeMap<>();
 
     private Configuration configuration;
@@ -54,8 +57,8 @@ final class MemberCapabilities {
     }
 
     /**
-     * Records a handshake. Non-members are ignored. If such a replica becomes a member, this node
-     * connects to it and gets a new handshake.
+     * Records a handshake. A replica that is not yet a member is ignored. If it joins later, this
+     * node connects to it and gets a new handshake.
      */
     void met(ReplicaId replica, PeerCapabilities capabilities) {
         boolean member = configuration.member(replica) != null || reported.containsKey(replica);

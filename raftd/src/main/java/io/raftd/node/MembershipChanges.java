@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Plans, proposes and answers membership changes on the leader.
  *
- * <p>A request arrives here only after a quorum has confirmed that this node was the leader when it
- * received the request. Any change that an earlier leader began is settled by then. Every answer,
- * including "unchanged", therefore reflects the newest configuration.
+ * <p>After this node receives a request, a quorum must confirm that the node is still the leader.
+ * Only then does the request arrive here. Any change that an earlier leader began is settled by
+ * then. Every answer, including "unchanged", therefore reflects the newest configuration.
  *
  * <p>A proposed change is answered when its configuration is committed, or when this node loses
  * leadership.

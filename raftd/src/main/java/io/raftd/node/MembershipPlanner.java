@@ -49,8 +49,8 @@ import org.jspecify.annotations.Nullable;
 final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan> {
     /**
      * The maximum number of entries that a learner may lack when it is promoted. If the quorum
-     * needs the new voter, writes wait until it has caught up. This limit keeps the wait to a small
-     * part of an election timeout.
+     * needs the new voter, writes wait until that voter has caught up. This limit keeps the wait to
+     * a small part of an election timeout.
      */
     static final long MAX_LAG = 1_000;
 

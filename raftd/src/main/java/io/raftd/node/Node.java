@@ -40,7 +40,10 @@ import org.jspecify.annotations.Nullable;
  * fatal, and the node must not be used afterwards.
  */
 public final class Node {
-    /** The state's digest is recorded at multiples of this index, so that nodes can be compared. */
+    /**
+     * The state's digest is recorded whenever the applied index is a multiple of this number, so
+     * that nodes can be compared.
+     */
     public static final int DIGEST_EVERY = 256;
 
     /** How long the disk must be idle before its last batch is marked as fsynced, in ns. */
@@ -49,7 +52,7 @@ public final class Node {
     /** The time between turns while the node has no timers to serve, in ns. */
     private static final long IDLE_TURN_INTERVAL = 1_000_000_000;
 
-    /** How often a leader invites members that have never answered it, in ns. */
+    /** The interval between a leader's invitations (see {@link #admit}), in ns. */
     private static final long ADMIT_INTERVAL = 100_000_000;
 
     private final ReplicaId self;
@@ -76,7 +79,7 @@ public final class Node {
         final PendingRequests requests;
         final SnapshotCoordinator snapshots;
         final MemberCapabilities capabilities;
-        /** When the leader next invites members that have never answered, in ns. */
+        /** When the leader sends its next invitations, in ns. */
         long admitAt;
 
         /** Whether the current configuration lists this replica as removed. */
@@ -153,8 +156,8 @@ public final class Node {
     }
 
     /**
-     * Queues an input for the next turn. Returns false and drops the input if it is a command that
-     * would exceed the byte limit for pending commands.
+     * Queues an input for the next turn. A command is dropped instead if it would exceed the byte
+     * limit for pending commands. Returns whether the input was queued.
      */
     public boolean offer(Input input) {
         if (input instanceof Input.Propose p) {
@@ -218,7 +221,10 @@ public final class Node {
         }
     }
 
-    /** If this node leads, sends the cluster id to the members that have never answered it. */
+    /**
+     * On the leader, invites each member that has never answered. Such a member may still be
+     * waiting to learn the cluster id, which the invitation carries.
+     */
     private void admit(Cluster c) {
         if (c.raft.roleName() != RoleName.LEADER
                 || c.raft.configurationIndex() > c.raft.commit()
@@ -235,7 +241,8 @@ public final class Node {
     }
 
     /**
-     * Builds an invitation. An initial member also gets the first entry, which allows it to vote.
+     * Builds an invitation. For a member of the cluster's first configuration, it includes the
+     * first log entry, which allows that member to vote.
      */
     private BootstrapMessage invitation(Cluster c, ReplicaId member) {
         Entry genesis = c.genesis;

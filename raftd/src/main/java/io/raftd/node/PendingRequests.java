@@ -48,8 +48,8 @@ final class PendingRequests {
     private record Proposed(long index, long term, Input.Propose request) {}
 
     /**
-     * A linearizable read. {@code serve} runs once the read is safe, or {@code reply} gets a
-     * refusal.
+     * A read or membership change that waits for a read index. {@code serve} runs once that index
+     * is applied. If no index is granted, {@code reply} gets a refusal.
      */
     private record Waiting(Runnable serve, Reply<?> reply) {}
 

@@ -126,7 +126,7 @@ final class SnapshotCoordinator {
     }
 
     /**
-     * Reads a chunk for a peer. A peer that restarts at offset 0 may have found the snapshot
+     * Reads a chunk for a peer. A peer that asks for offset 0 again may have found the snapshot
      * corrupt. In that case the local copy is verified first, so that a corrupt file is not resent
      * forever.
      */

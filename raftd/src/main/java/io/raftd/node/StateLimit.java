@@ -91,8 +91,8 @@ final class StateLimit {
     }
 
     /**
-     * Returns whether this leader has yet to apply an entry of its own term. Until then it does not
-     * know the size of the state.
+     * Returns true until this leader has applied an entry of its own term. Before that, the leader
+     * does not know the size of the state.
      */
     private boolean isNewLeader() {
         Entry last = machine.last();

@@ -25,14 +25,14 @@ public interface Storage extends AutoCloseable {
     void form(UUID cluster, @Nullable Entry genesis);
 
     /**
-     * Stores the writes in the order of their ids, with one fsync of the log. If a write marks the
-     * replica as rebuilt, that mark is stored last. All writes are durable on return.
+     * Stores the writes in the order of their ids, with one fsync of the log. A write may record
+     * that a lost log has been rebuilt. That fact is stored last. All writes are durable on return.
      */
     void persist(List<Write> writes);
 
     /**
-     * Records that the log is committed up to this entry, so that a restarted node can apply it at
-     * once. This is only a hint and need not be durable.
+     * Records that the log is committed up to this entry, so that a restarted node can apply the
+     * committed entries at once. This is only a hint and need not be durable.
      */
     void committed(Entry entry);
 

@@ -12,9 +12,9 @@ public enum ChangeOutcome {
     /** A leadership transfer is in progress. */
     HANDING_OVER,
     /**
-     * The leader has not yet committed an entry of its own term. Until it does, a configuration
-     * from an earlier term that it has never seen could still be committed (Ongaro's July 2015
-     * correction to dissertation 4.1).
+     * The leader has not yet committed an entry of its own term. Another node may hold a
+     * configuration from an earlier term, unknown to this leader. That configuration could still be
+     * committed (Ongaro's July 2015 correction to dissertation 4.1).
      */
     NO_OWN_COMMIT,
     /** Another change is uncommitted or still in its joint phase. */

@@ -68,9 +68,9 @@ public record Configuration(
     }
 
     /**
-     * Returns the first configuration of a change to the members {@code next}. The result is joint
-     * if the set of voters changes. Otherwise it completes the change, and departing members are
-     * recorded as removed.
+     * Returns the configuration that starts a membership change, with {@code next} as the new
+     * members. The result is joint if the set of voters changes. Otherwise it completes the change,
+     * and departing members are recorded as removed.
      */
     Configuration towards(Half next, @Nullable ReadLease nextLease) {
         return replicas(next.voters).equals(replicas(current.voters))

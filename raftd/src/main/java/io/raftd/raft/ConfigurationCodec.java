@@ -96,8 +96,8 @@ public final class ConfigurationCodec {
     }
 
     /**
-     * Reads the feature level of version 4. Level 1 is invalid here, because it uses older
-     * versions.
+     * Reads the feature level field of version 4. Level 1 is invalid here, because configurations
+     * at that level are written in an older version.
      */
     private static int level(Binary.Reader r) {
         int level = r.unsignedByte();

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * disk to the leader.
  *
  * <p>A leader with a full disk transfers leadership to a voter that has space. A follower with a
- * full disk gets no entries while the others form a quorum, so it can wait for space instead of
- * failing on a write.
+ * full disk gets no entries, as long as the other voters form a quorum. The follower can then wait
+ * for space instead of failing on a write.
  */
 public final class DiskSpace {
     private final Raft raft;
@@ -57,8 +57,8 @@ public final class DiskSpace {
     }
 
     /**
-     * Returns the replicas with full disks if they prevent new writes, otherwise an empty list.
-     * They prevent writes if the leader is among them, or if the other responsive voters do not
+     * Returns the replicas with full disks if writes are blocked, otherwise an empty list. Writes
+     * are blocked if the leader's disk is full, or if the responsive voters with free space do not
      * form a quorum.
      */
     public List<ReplicaId> blocking() {
@@ -67,7 +67,8 @@ public final class DiskSpace {
     }
 
     /**
-     * Returns whether this replica leads a quorum of responsive voters whose disks are not full.
+     * Returns whether this replica is the leader and the responsive voters with free space form a
+     * quorum.
      */
     boolean isQuorumWithRoom() {
         return raft.role() instanceof Leader l

@@ -57,9 +57,9 @@ final class DivergenceDetector {
     }
 
     /**
-     * Returns whether to ignore a follower's reply because the logs have diverged. A follower can
-     * acknowledge an index beyond the leader's log if the leader already led this term once and was
-     * then restored from an older copy.
+     * Returns whether to ignore a follower's reply because the logs have diverged. The symptom is
+     * an acknowledged index beyond the end of the leader's log. This can happen if the leader was
+     * restored from an older copy and then won the same term again.
      */
     boolean excludes(AppendReply m) {
         return isKnown(m) || m.match() > raft.log().lastIndex() && report(m, m.match());
@@ -113,7 +113,7 @@ final class DivergenceDetector {
         return own != null && crc != null && !own.equals(crc);
     }
 
-    /** Records a divergence at {@code index} and returns true, unless the index is null. */
+    /** Records a divergence at {@code index} and returns true. A null index just returns false. */
     private boolean report(Message m, @Nullable Long index) {
         if (index == null) {
             return false;

@@ -54,8 +54,8 @@ final class Election {
     }
 
     /**
-     * Schedules an early campaign, because the leader's process is known to have exited. In this
-     * case followers neither wait for the election timeout nor refuse votes to protect the leader
+     * Schedules an early campaign, because the leader's process is known to have exited. This
+     * follower then skips the election timeout, and stops refusing votes on that leader's behalf
      * (4.2.3). A short random delay lets the other followers notice the exit too, and makes a split
      * vote unlikely.
      */
@@ -73,8 +73,8 @@ final class Election {
     }
 
     /**
-     * Postpones any campaign until {@code end}, in ns. A new configuration requires this if it
-     * brings a longer read lease.
+     * Postpones any campaign until {@code end}, in ns. This is needed when a new configuration
+     * lengthens the leader's read lease.
      */
     void postponeUntil(long end) {
         if (raft.role() instanceof PreCandidate && raft.now() - end < 0) {
@@ -113,11 +113,11 @@ final class Election {
 
     /**
      * Returns whether this replica is a voter in the current or the last committed configuration. A
-     * voter whose removal is uncommitted may be the only one with that entry, and must then lead to
-     * commit it (4.2.2).
+     * voter may be the only replica that has the uncommitted entry removing it. That voter must
+     * then become leader to commit the entry (4.2.2).
      *
-     * <p>The previous configuration is always committed, because a leader waits for that before it
-     * appends a new one.
+     * <p>The configuration before the current one is always committed, because a leader appends a
+     * configuration only after the previous one is committed.
      */
     private boolean mayLead() {
         long committed = Math.max(raft.commit(), raft.configurationIndex() - 1);
@@ -290,7 +290,7 @@ final class Election {
      *   <li>A replica that has recently heard from a leader refuses (4.2.3), except in a leadership
      *       transfer.
      *   <li>A replica that has lost its log refuses, even to repeat an earlier vote.
-     *   <li>A higher term is adopted only from a member or a candidate with an up-to-date log.
+     *   <li>A higher term is adopted only if the candidate is a member or has an up-to-date log.
      * </ul>
      */
     private VoteReason vote(RequestVote m) {

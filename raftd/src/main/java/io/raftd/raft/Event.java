@@ -110,7 +110,7 @@ public sealed interface Event {
     /** This leader lost its quorum. {@code silent} lists the voters that did not respond. */
     record QuorumLost(long term, List<ReplicaId> silent) implements Event {}
 
-    /** A leader is known again, {@code lostMs} after this node lost its quorum as leader. */
+    /** This node knows a leader again, {@code lostMs} ms after its {@link QuorumLost} event. */
     record QuorumRegained(long term, long lostMs) implements Event {}
 
     /**

@@ -16,7 +16,7 @@ final class EventRecorder {
     private boolean gone;
     private @Nullable Long quorumLostAt;
 
-    /** The time of the last contact with a leader, or else of the start or step-down, in ns. */
+    /** When this replica last heard from a leader, started, or stepped down, in ns. */
     private long since;
 
     EventRecorder(Raft raft, long now) {
@@ -35,7 +35,7 @@ final class EventRecorder {
         gone = true;
     }
 
-    /** Returns the last contact with a leader. A leader reports itself, with no silence. */
+    /** Returns the last contact with a leader. A leader reports contact with itself, 0 ms ago. */
     LeaderContact hearing() {
         if (raft.self().equals(raft.leader())) {
             return new LeaderContact(raft.self(), 0, false);

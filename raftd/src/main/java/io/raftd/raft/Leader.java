@@ -181,7 +181,7 @@ final class Leader implements Role {
         }
     }
 
-    /** Returns a successor if the local disk is stalled or full and one exists, else null. */
+    /** Returns a successor if the local disk is stalled or full. Null means keep leading. */
     private @Nullable ReplicaId betterLeader() {
         if (isDiskStalled()) {
             return bestSuccessor();
@@ -205,7 +205,7 @@ final class Leader implements Role {
     }
 
     /**
-     * Does the work that is batched until the end of a turn. It starts a round for waiting reads,
+     * Does the work batched during one event loop iteration. It starts a round for waiting reads,
      * sends entries, and advances any membership change or leadership transfer.
      */
     void flush() {
@@ -373,8 +373,8 @@ final class Leader implements Role {
     }
 
     /**
-     * Answers a peer that has lost its log with the last index of this log. That index covers every
-     * entry that the peer can have acknowledged in this term.
+     * Sends this leader's last index to a peer that has lost its log. That index covers every entry
+     * that the peer can have acknowledged in this term.
      */
     boolean logLost(Message.LogLost m) {
         Progress p = peers.get(m.from());

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * echo.
  *
  * <p>Normally a read waits until a quorum has answered a round that began after the read arrived
- * (Raft dissertation 6.4). With a {@link ReadLease}, a recent round is enough, because its voters
- * elect no other leader until the lease expires (6.4.1).
+ * (Raft dissertation 6.4). With a {@link ReadLease}, a recent round is enough. The voters that
+ * answered it elect no other leader until the lease expires (6.4.1).
  */
 final class LeaderReads {
     private final Raft raft;
@@ -104,10 +104,10 @@ final class LeaderReads {
     }
 
     /**
-     * Returns whether the round renews the lease. The configuration with the lease must be
-     * committed, and durable on a quorum that answered the round. A follower without it on disk
-     * could restart and vote too early. The leader need not have it on disk, because it stops using
-     * the lease if it restarts.
+     * Returns whether the round renews the lease. The configuration that enables the lease must be
+     * committed. It must also be durable on a quorum that answered the round. Otherwise a follower
+     * could restart, forget the lease and vote too early. The leader's own copy need not be
+     * durable, because a restarted leader no longer uses the lease.
      */
     private boolean isRenewal(long number) {
         return raft.configuration().lease() != null
@@ -150,8 +150,8 @@ final class LeaderReads {
         private final ArrayDeque<Round> rounds = new ArrayDeque<>();
 
         /**
-         * Adds a read. A follower's request replaces its waiting one, because one reply covers
-         * both.
+         * Adds a read. It replaces any waiting request from the same follower, because one reply
+         * covers both.
          */
         void add(Reader reader) {
             ReplicaId peer = reader.peer();

@@ -35,7 +35,10 @@ final class Outbox {
     /** The hard state for the next write, or null if it is unchanged. */
     private @Nullable HardState changed;
 
-    /** The rebuilding flag for the next write, or null if it is unchanged. */
+    /**
+     * The rebuilding flag for the next write, or null if it is unchanged. The flag says that this
+     * replica has lost entries that it acknowledged.
+     */
     private @Nullable Boolean rebuilding;
 
     private long nextWrite = 1;
@@ -49,7 +52,7 @@ final class Outbox {
     /** The id of the write that clears the rebuilding flag, or MAX_VALUE if there is none. */
     private long rebuiltWrite = Long.MAX_VALUE;
 
-    /** When the disk last completed a write, or was given one while idle, in ns. */
+    /** When the disk last completed a write, or last went from idle to busy, in ns. */
     private long oldestUndoneSince;
 
     /** A message and the id of the write that it waits for. */

@@ -23,7 +23,10 @@ final class Progress {
     /** The ratio of rest time to fetch time. Under load, fetches get a tenth of the time. */
     private static final int REST_FACTOR = 9;
 
-    /** Despite the rests, a lagging peer may get this many entries for each new entry. */
+    /**
+     * A lagging peer may get this many entries per newly appended entry, even if that cuts a rest
+     * short.
+     */
     private static final int CATCH_UP_FACTOR = 4;
 
     /** The unacknowledged batches of entries, oldest first. */
@@ -61,7 +64,7 @@ final class Progress {
     private long restTo;
 
     private boolean answered;
-    /** The match index at which a peer that lost its log has rebuilt it. */
+    /** A peer that lost its log counts as rebuilding until {@link #match} reaches this index. */
     private long rebuiltAt;
 
     private @Nullable Installation installation;
@@ -88,8 +91,9 @@ final class Progress {
 
     /**
      * Returns the highest index that the peer has acknowledged. This includes committed entries
-     * that it acknowledged when this replica last led. Unlike {@link #match}, it never decreases,
-     * so the peer can use it to detect that it has lost entries.
+     * that the peer acknowledged during this replica's previous term as leader. Unlike
+     * {@link #match}, the value never decreases. The leader sends it to the peer, which can then
+     * detect lost entries.
      */
     long acknowledged() {
         return acknowledged;
@@ -103,7 +107,7 @@ final class Progress {
         return probing;
     }
 
-    /** Returns when the peer last responded, or when tracking began if it has not yet. */
+    /** Returns when the peer last responded. Before any response, returns when tracking began. */
     long contact() {
         return contact;
     }

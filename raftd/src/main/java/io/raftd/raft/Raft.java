@@ -46,14 +46,17 @@ public final class Raft {
     private @Nullable ReplicaId vote;
     private Role role;
     private @Nullable Snapshot snapshot;
-    /** The committed index that each peer had acknowledged when this replica last led. */
+    /** Each peer's highest acknowledged, committed index, saved when this replica last led. */
     private Map<ReplicaId, Long> acknowledged = Map.of();
 
     /** The time of the last contact with a leader. A restart counts as contact (4.2.3). */
     private long leaderHeardAt;
 
     private ClusterTime clusterTime;
-    /** The first id for forwarded reads. It is random, so pre-restart replies do not match. */
+    /**
+     * The first id for forwarded reads. It is random, so that a reply to a read from before a
+     * restart matches no new read.
+     */
     private final long firstContext;
 
     private long nextContext;
@@ -266,7 +269,7 @@ public final class Raft {
     /**
      * Installs a received snapshot that is complete, durable and loaded.
      *
-     * @return true if the caller must switch to the snapshot's state, false if it is obsolete
+     * @return true if the caller must switch to its state, false if the snapshot is obsolete
      */
     public boolean install(Snapshot incoming) {
         return replication.install(incoming);
@@ -274,8 +277,8 @@ public final class Raft {
 
     /**
      * Reports that the connection to {@code peer} was reset and a reconnect was refused. If the
-     * peer is the leader, an election starts early. A read lease disables this shortcut, because
-     * the refusal may come from the network while the leader still serves reads.
+     * peer is the leader, an election starts early, unless read leases are enabled. The refusal may
+     * come from the network, so the leader may still be serving reads under its lease.
      */
     public void gone(ReplicaId peer) {
         boolean isLeader = role instanceof Follower f && peer.equals(f.leader());
@@ -397,7 +400,7 @@ public final class Raft {
         return log.durable();
     }
 
-    /** Returns the size of the entries not yet durable. The proposer must keep it bounded. */
+    /** Returns the bytes not yet durable in the log. Callers of propose must limit this size. */
     public long undurableBytes() {
         return log.undurableBytes();
     }
@@ -477,7 +480,7 @@ public final class Raft {
         return randomness;
     }
 
-    /** Sets the term and vote. The outbox holds messages back until they are durable. */
+    /** Sets the term and vote. Until both are durable, the outbox holds messages back. */
     void setTerm(long newTerm, @Nullable ReplicaId newVote) {
         if (newTerm < term || newTerm == term && vote != null && !vote.equals(newVote)) {
             throw new IllegalStateException("term " + newTerm + " vote " + newVote + " after term "
@@ -561,7 +564,7 @@ public final class Raft {
         outbox.event(new Event.ConfigurationChanged(term, configurationIndex(), configuration()));
     }
 
-    /** Returns whether this id of a forwarded read was issued since the last restart. */
+    /** Returns whether this replica has forwarded a read with this id since its last restart. */
     boolean hasAsked(long context) {
         return context >= firstContext && context < nextContext;
     }

@@ -33,7 +33,8 @@ final class RaftLog {
     private long previousTerm;
 
     /**
-     * Samples of {@link #appendedBytes} for {@link #bytesFrom}, a quarter of the tail cap apart.
+     * Samples of {@link #appendedBytes}, used by {@link #bytesFrom}. A sample is taken about every
+     * {@code tailCap / 4} bytes.
      */
     private final List<SizeSample> samples = new ArrayList<>();
 
@@ -147,8 +148,9 @@ final class RaftLog {
     }
 
     /**
-     * Returns the last index, up to {@code index}, whose term is at most {@code term}. A log with
-     * that term at {@code index} cannot match this log beyond the result.
+     * Returns the highest index that is at most {@code index} and has a term of at most
+     * {@code term}. If another log has {@code term} at {@code index}, the two logs cannot match
+     * beyond the returned index.
      */
     long newestOfTermAtMost(long index, long term) {
         long i = Math.min(index, lastIndex);

@@ -38,7 +38,7 @@ final class Rebuilding {
     private long nonce;
     private boolean inProgress;
 
-    /** Whether the log has caught up and only the write that clears the flag is pending. */
+    /** Whether the log has caught up, but the rebuilding flag on disk is not yet cleared. */
     private boolean complete;
 
     Rebuilding(Raft raft, boolean inProgress, LongUnaryOperator randomness) {
@@ -64,7 +64,7 @@ final class Rebuilding {
                         raft.term(), acknowledged, raft.log().lastIndex()));
     }
 
-    /** Returns true until the log has caught up and that fact is durable. */
+    /** Returns true until the log has caught up and the rebuilding flag is durably cleared. */
     boolean isInProgress() {
         return inProgress;
     }

@@ -32,8 +32,9 @@ final class Replication {
     /**
      * Handles an AppendEntries and returns whether it was accepted.
      *
-     * <p>A sender with an old term gets the current term but no round number. Heartbeat rounds are
-     * counted per term, and the sender may lead the new term by the time the reply arrives.
+     * <p>A reply normally echoes the number of the leader's heartbeat round. The rejection of a
+     * message from an old term carries the current term, but no round. Rounds are counted per term.
+     * If the sender has since won the current term, it would mistake the old round for a new one.
      */
     boolean receive(AppendEntries m) {
         if (m.term() < raft.term()) {
@@ -79,9 +80,9 @@ final class Replication {
     }
 
     /**
-     * Returns whether less than one replication window of entries is waiting for the disk. A single
-     * leader respects the window, but successive leaders together can exceed it. Their entries are
-     * then dropped and resent later.
+     * Returns whether the entries waiting for the disk take less than the replication window, which
+     * is a leader's limit on unacknowledged bytes. Successive leaders together can exceed this
+     * limit. New entries are then dropped, and the leader resends them later.
      */
     private boolean hasRoom() {
         return raft.log().undurableBytes() < raft.settings().windowBytes();

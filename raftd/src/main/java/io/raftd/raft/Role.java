@@ -42,14 +42,14 @@ sealed interface Role permits Role.Follower, Role.PreCandidate, Role.Candidate, 
         boolean owesReply;
         /** When the last reply was sent to the leader, in ns. */
         long repliedAt;
-        /** The index up to which a lost log must be rebuilt, or null until the leader has said. */
+        /** The index up to which a lost log must be rebuilt. Null until the leader sends it. */
         @Nullable
         Long rebuiltAt;
         /** When to report a lost log to the leader again, in ns. Null before the first report. */
         @Nullable
         Long reportAgainAt;
 
-        /** The context of the last read index request sent to the leader. */
+        /** The id, or context, of the last read index request sent to the leader. */
         private long asked = -1;
         /** When to retry the read index request, in ns. */
         private long askAgainAt;

@@ -11,10 +11,13 @@ import org.jspecify.annotations.Nullable;
  * in chunks, and decides which log entries must be kept for peers that are catching up.
  */
 final class SnapshotTransfers {
-    /** The log is kept for a peer that lags by up to this many replication windows. */
+    /**
+     * Compaction keeps entries for a peer that lags by up to this multiple of
+     * {@link Settings#windowBytes}.
+     */
     private static final int MAX_LAG_WINDOWS = 8;
 
-    /** The same limit as a multiple of the snapshot size. The larger limit applies. */
+    /** A second limit on the lag, as a multiple of the snapshot size. The larger one applies. */
     private static final int MAX_LAG_SNAPSHOTS = 2;
 
     private final Raft raft;
@@ -108,7 +111,10 @@ final class SnapshotTransfers {
                         raft.self(), peer, raft.term(), snapshot, offset, bytes));
     }
 
-    /** Handles a peer's progress report by reading the next chunk. Returns false if it is stale. */
+    /**
+     * Handles a peer's progress report by reading the next chunk. Returns false if the report is
+     * stale.
+     */
     boolean installing(Message.InstallReply m) {
         Progress p = peers.get(m.from());
         if (p == null) {

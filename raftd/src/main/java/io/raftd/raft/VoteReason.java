@@ -14,7 +14,7 @@ public enum VoteReason {
     LEADER_ALIVE(4),
     /** The candidate's term is out of date. */
     STALE_TERM(5),
-    /** No configuration known to the voter lists the voter as a member. */
+    /** The replica that was asked is not a member of any configuration that it knows. */
     NOT_A_MEMBER(6),
     /** The voter's disk has not completed a pending write for an election timeout. */
     DISK_STALLED(7),

@@ -92,7 +92,8 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
     }
 
     /**
-     * Registers a request for {@link #settle} to answer. Returns false if the node has too many.
+     * Registers a request that {@link #settle} will answer later. Returns false if the node has too
+     * many pending requests.
      */
     boolean await(ClientRequest<?> pending) {
         if (!service.begin(pending.bytes())) {

@@ -44,8 +44,8 @@ record ClientResponse(Response.Builder header, byte[] body) {
     }
 
     /**
-     * Returns an error response. A newer code is sent in a separate field, and old clients see
-     * FAILED.
+     * Returns an error response. A code above {@link #KNOWN_TO_ALL} is sent in a separate field,
+     * and clients that do not know that field see FAILED.
      */
     static ClientResponse failed(ErrorCode code, String message) {
         Response.Builder header = Response.newBuilder().setMessage(message);

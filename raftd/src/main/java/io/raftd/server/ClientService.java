@@ -27,7 +27,9 @@ public final class ClientService implements AutoCloseable {
     private static final long SWEEP_MS = 50;
     private static final int SMALL_RESPONSE_BYTES = 4 << 10;
 
-    /** The byte limit for all pending requests, and separately for all unsent responses. */
+    /**
+     * The size of two separate byte budgets: one for pending requests, one for unsent responses.
+     */
     private static final long SHARE = Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 7);
 
     private static final long MAX_UNSENT_PER_CLIENT = SHARE / 4;

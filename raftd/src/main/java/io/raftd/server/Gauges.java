@@ -28,8 +28,8 @@ public interface Gauges {
     List<String> problems();
 
     /**
-     * Returns the members that report an address other than the one this node connects to. Each has
-     * its reported address.
+     * Returns the peers that announce an address other than their configured address. Each result
+     * carries the announced address.
      */
     List<Member> elsewhere();
 

@@ -50,8 +50,9 @@ final class MembershipRequests {
     }
 
     /**
-     * Makes this node connect to a member at a new address. The request is refused while there is a
-     * leader, because the address should then be changed in the configuration.
+     * Makes this node connect to a member at a new address, without changing the configuration. The
+     * request is refused while there is a leader, because the operator can then update the address
+     * with a normal membership change.
      */
     static ClientResponse moved(MemberInfo wire, NodeStatus now, PeerAddresses addresses) {
         ReplicaId replica = new ReplicaId(NodeId.parse(wire.getNode()), Uuids.uuid(wire.getDisk()));

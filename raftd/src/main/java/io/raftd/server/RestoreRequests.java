@@ -38,8 +38,8 @@ final class RestoreRequests {
 
     /**
      * Returns an error message if the restore would not fit into the heap, otherwise null. During a
-     * restore, every node holds both the old and the new items. The check must come first, because
-     * a node has to apply every committed entry.
+     * restore, every node holds both the old and the new items. The check must run before the
+     * restore is proposed, because a node cannot refuse a committed entry.
      */
     static @Nullable String excess(io.raftd.protocol.wire.Restore wire, StateSize now) {
         long bytes = wire.getBegin().getBytes();

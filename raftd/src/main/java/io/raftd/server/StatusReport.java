@@ -168,7 +168,10 @@ public final class StatusReport {
         }
     }
 
-    /** Adds the feature levels. A node without a cluster reports only its own highest level. */
+    /**
+     * Adds the cluster's current feature level and the highest level that its members support. A
+     * node without a cluster reports only the highest level that it supports itself.
+     */
     private static void addLevel(Status.Builder status, NodeStatus now) {
         Configuration c = now.membership().configuration();
         if (c == null) {

@@ -111,8 +111,9 @@ final class CommitHint {
     }
 
     /**
-     * Writes the last recorded entry to the file. Does nothing if the file is up to date or the
-     * disk is full. Comparing indexes is enough, because they only grow.
+     * Writes the id of the newest entry passed to {@link #note} to the file. Does nothing if the
+     * file is up to date or the disk is full. The noted index only grows, so an equal index means
+     * the same entry.
      */
     void write() {
         if (noted.index == written.index) {

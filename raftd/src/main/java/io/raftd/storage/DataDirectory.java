@@ -279,8 +279,8 @@ public final class DataDirectory implements Storage {
      * Records durably that the log has lost acknowledged entries, so that this replica does not
      * vote until it has caught up.
      *
-     * @throws StorageFailure if the other voters cannot elect a leader without this replica, which
-     *     therefore could never catch up
+     * @throws StorageFailure if the other voters cannot elect a leader on their own. Without a
+     *     leader, this replica could never catch up.
      */
     private void rebuildAfter(String loss, LogRecovery recovery, List<String> notes) {
         ReplicaId self = new ReplicaId(identity.get().node(), identity.get().disk());
@@ -486,7 +486,7 @@ public final class DataDirectory implements Storage {
         }
     }
 
-    /** Adds {@code later} to the batch and drops the entries it replaces, saving their write. */
+    /** Adds {@code later} to the batch. The entries that it replaces are never written. */
     private static void overwrite(List<Entry> entries, List<Entry> later) {
         if (!later.isEmpty()) {
             long from = later.get(0).index();
@@ -558,7 +558,7 @@ public final class DataDirectory implements Storage {
         return last != null && last.full();
     }
 
-    /** May be called from any thread. Leaves some reserved space for upcoming fsync marks. */
+    /** May be called from any thread. The result excludes space kept for {@link FsyncMark}s. */
     @Override
     public long room() {
         LogUsage last = stats;

@@ -13,7 +13,10 @@ import io.raftd.node.StorageFailure;
  *     acknowledged since.
  */
 public record Defect(Kind kind, String file, long offset, String reason, boolean sealed) {
-    /** Covers two cases: the other voters form a quorum, or this node may hold the only copy. */
+    /**
+     * The recovery advice. It says what to do if the other voters form a quorum, and what to do if
+     * they do not.
+     */
     private static final String ADVICE = "while the other voters are a quorum, %s; if they are"
             + " none, this may be the only copy: keep it, and run `raftctl recover survey"
             + " --data-dir` to take over what is sound";

@@ -207,8 +207,8 @@ public final class DiskFiles implements Files {
 
     /**
      * Runs an action that may allocate {@code bytes} on disk, and reports a full disk as a
-     * NoSpaceException. Writes are not the only such actions. Some file systems allocate only at
-     * fsync, and a new directory entry can need space too.
+     * NoSpaceException. Besides a write, a new directory entry can need space. So can an fsync,
+     * because some file systems delay allocation until then.
      */
     private void taking(int bytes, String file, Action action) throws IOException {
         try {

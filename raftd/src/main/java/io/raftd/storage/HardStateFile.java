@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * The file {@code hardstate}, which stores the node's term and vote in two copies.
  *
  * <p>Each copy is written and fsynced before the other is touched, so one copy is always intact.
- * Both copies are durable before the node acts on a change. If one copy is corrupted later, the
- * other therefore cannot bring back an older vote.
+ * Both copies are durable before the node acts on a change. So if one copy is corrupted later, the
+ * other still holds the latest vote.
  *
  * <pre>
  *   offset  bytes  field (big-endian); each copy takes {@value #COPY} bytes
@@ -58,9 +58,9 @@ final class HardStateFile {
     }
 
     /**
-     * Reads the newer valid copy and rewrites both copies, because a crash may have left them only
-     * in the page cache. The chosen copy is rewritten last. Adds a message to {@code notes} if one
-     * copy was invalid, and throws StorageFailure if both were.
+     * Reads the newer valid copy. Then rewrites both copies, because a crash may have left them
+     * only in the page cache. The copy that was read is rewritten last. Adds a message to
+     * {@code notes} if one copy was invalid, and throws StorageFailure if both were.
      */
     static HardStateFile open(FailStopFiles disk, Identity identity, List<String> notes) {
         byte[] bytes = disk.readAll(NAME, 2 * COPY);

@@ -27,9 +27,9 @@ final class IdentityFile {
     }
 
     /**
-     * Raises the directory's format to at least {@code level}. Call this before writing data of
-     * that feature level, so that a release that cannot read the data never opens the directory. A
-     * crash in between only leaves the format higher than necessary.
+     * Raises the directory's format number to at least {@code level}. Call this before writing data
+     * that needs this feature level. An older release then refuses the directory instead of
+     * misreading the data. A crash before the data is written only leaves the number too high.
      */
     synchronized void admit(FailStopFiles disk, int level) {
         change(disk, old -> old.format() < level ? old.ofFormat(level) : old);

@@ -46,7 +46,7 @@ public record LogRebuild(
         UNCHANGED,
         /** The rebuild is unnecessary, or no other node could supply the log. */
         REFUSED,
-        /** More than the log is damaged. */
+        /** The identity or the hard state is damaged, and no other node can supply those. */
         TOO_MUCH_LOST
     }
 

@@ -134,8 +134,10 @@ final class LogRecovery implements LogVisitor {
      * Removes torn writes and leftover files, and makes the recovered log durable.
      *
      * <p>The directory is fsynced first, so that a new segment is durable before the segments it
-     * replaces are deleted. The last mark and the records after it are rewritten unchanged. After a
-     * failed fsync they may exist only in the page cache, in pages marked clean.
+     * replaces are deleted.
+     *
+     * <p>The last fsync mark and the records after it are rewritten unchanged. After a failed fsync
+     * they may exist only in the page cache, where a second fsync alone would skip them.
      */
     List<Segment> repair(List<String> notes) {
         disk.fsyncDirectory(SegmentedLog.DIRECTORY);
@@ -174,7 +176,10 @@ final class LogRecovery implements LogVisitor {
                 committed);
     }
 
-    /** Returns the term of the last entry. An empty log gives the term of the entry before it. */
+    /**
+     * Returns the term of the last entry. For an empty log, returns the term of the entry just
+     * before the log's first index.
+     */
     long lastTerm() {
         return newest().term();
     }

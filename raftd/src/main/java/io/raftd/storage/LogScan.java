@@ -24,7 +24,10 @@ final class LogScan {
     private final @Nullable SnapshotPoint snapshot;
     private final LogVisitor visitor;
 
-    /** Where the next segment must start. If null, as after damage, its header is trusted. */
+    /**
+     * Where the next segment must start, or null if this is unknown, as it is after damage. If
+     * null, the scan trusts that segment's header.
+     */
     private @Nullable Slot expected;
 
     private long term;
@@ -66,8 +69,8 @@ final class LogScan {
     }
 
     /**
-     * Reports the old segments of an interrupted log reset as leftovers, and removes them from the
-     * list. In that case the newest segment is still empty, and its header has the reset flag.
+     * Detects an interrupted log reset: the newest segment has the reset flag, but older segments
+     * still exist. Reports the older segments as leftovers and removes them from the list.
      */
     private void skipObsolete(List<String> segments) {
         if (segments.size() < 2) {

@@ -21,7 +21,10 @@ record LogStart(@Nullable UUID cluster, @Nullable SnapshotPoint snapshot, long l
         return new LogStart(cluster, snapshot, snapshot == null ? 1 : snapshot.index() + 1);
     }
 
-    /** Returns a rule that allows any start, for an unreadable identity or newest snapshot. */
+    /**
+     * Returns a rule that allows any start. Use it if the identity file or the newest snapshot is
+     * unreadable.
+     */
     static LogStart unknown(@Nullable UUID cluster) {
         return new LogStart(cluster, null, Long.MAX_VALUE);
     }
@@ -41,7 +44,7 @@ record LogStart(@Nullable UUID cluster, @Nullable SnapshotPoint snapshot, long l
         return snapshot != null && first == snapshot.index() + 1 ? after(snapshot) : null;
     }
 
-    /** Returns the slot of the first entry after a snapshot. */
+    /** Returns the index of the first entry after a snapshot, with the CRC and term it follows. */
     static Slot after(SnapshotPoint snapshot) {
         return new Slot(snapshot.index() + 1, 0, snapshot.chain(), snapshot.term());
     }

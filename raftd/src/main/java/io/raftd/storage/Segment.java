@@ -50,7 +50,7 @@ final class Segment {
         tail = position + entry.length();
     }
 
-    /** Records that all bytes before {@code position} hold records or marks. */
+    /** Moves the tail, the offset at which the records and fsync marks end, to {@code position}. */
     void extendTail(long position) {
         tail = position;
     }

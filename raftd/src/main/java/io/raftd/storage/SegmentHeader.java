@@ -51,7 +51,7 @@ public record SegmentHeader(
                 : 0;
     }
 
-    /** Returns the slot of the first record. */
+    /** Returns the place at which reading of the segment's records starts. */
     Slot start() {
         return new Slot(firstIndex, BYTES, chain, previousTerm);
     }

@@ -182,7 +182,7 @@ final class SegmentScanner {
         return Objects.requireNonNull(mark);
     }
 
-    /** Returns the slot after the last record or mark found. */
+    /** Returns the scanner's place in the log, just after the last record or mark found. */
     Slot place() {
         return new Slot(index, position, chain, term);
     }

@@ -37,7 +37,10 @@ final class SegmentedLog {
     private final Supplier<UUID> uuids;
     private final List<Segment> segments;
 
-    /** The number of bytes to keep zeroed after the tail, added {@link #step} bytes at a time. */
+    /**
+     * The number of bytes to keep preallocated after the tail, where the active segment's data
+     * ends. They are added {@link #step} bytes at a time.
+     */
     private final long ahead;
 
     private final long step;
@@ -70,8 +73,9 @@ final class SegmentedLog {
     }
 
     /**
-     * Creates the log of a new cluster member. The log holds {@code genesis}, or is empty if that
-     * is null. The caller must fsync the data directory.
+     * Creates the log of a new cluster member. The caller must fsync the data directory.
+     *
+     * @param genesis the cluster's first entry, or null to create an empty log
      */
     static SegmentedLog create(
             FailStopFiles disk,
@@ -196,8 +200,8 @@ final class SegmentedLog {
     }
 
     /**
-     * Seals the active segment and returns a new segment. If the disk has no space for a new
-     * segment, returns the active one.
+     * Finishes the active segment and returns a new one. If the disk has no space for a new
+     * segment, the current segment stays active and is returned.
      */
     private Segment roll() {
         flush();
@@ -395,9 +399,9 @@ final class SegmentedLog {
     }
 
     /**
-     * Preallocates one step if fewer than {@code enough} bytes are left, and returns whether it
-     * did. On some file systems, zeros reserve no space. There the log counts as full while fewer
-     * than {@link #ahead} bytes are free.
+     * Preallocates one step if fewer than {@code enough} preallocated bytes are left, and returns
+     * whether it did. On file systems where writing zeros reserves no space, the log counts as full
+     * while the disk has fewer than {@link #ahead} bytes free.
      */
     private boolean keepAhead(long enough) {
         Segment segment = active();

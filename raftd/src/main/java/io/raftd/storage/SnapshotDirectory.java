@@ -211,8 +211,8 @@ final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     }
 
     /**
-     * Creates the staging file. Fails at once if the snapshot will not fit, which leaves the
-     * remaining disk space to the log.
+     * Creates the {@code .part} file. Fails at once if the snapshot will not fit, so that the
+     * remaining disk space stays available for the log.
      */
     private void begin(String part, long bytes) throws IOException {
         files.create(part);
@@ -244,8 +244,9 @@ final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     /**
      * {@inheritDoc}
      *
-     * <p>The staging file gets a temporary name before its fsync. If that fsync fails, a retry
-     * therefore cannot fsync the same file again and mistake it for durable.
+     * <p>The received {@code .part} file is renamed to {@code .tmp} before its fsync. If that fsync
+     * fails, a retry no longer finds the file. This matters because a second fsync could succeed
+     * even though the data is lost.
      */
     @Override
     public synchronized @Nullable StateMachine install(Snapshot snapshot, StateMachine reader)
@@ -292,7 +293,7 @@ final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     /**
      * {@inheritDoc}
      *
-     * <p>Also deletes staging files that are not newer than the newest snapshot.
+     * <p>Also deletes the {@code .part} files at or below the newest snapshot's index.
      */
     @Override
     public synchronized void retain(List<Snapshot> some) throws IOException {

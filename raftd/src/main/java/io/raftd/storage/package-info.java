@@ -110,8 +110,8 @@
  *   <li>Otherwise, in a sealed segment, it is damage.
  *   <li>If a valid mark of the same segment follows, it is damage, either to a record or to another
  *       mark.
- *   <li>Otherwise it is a torn write. Two kinds of damage look the same: flipped bits in the last
- *       batch before a mark follows it, and the loss of all marks after some point.
+ *   <li>Otherwise it is a torn write. Two kinds of damage are mistaken for a torn write: flipped
+ *       bits in a batch that no mark follows yet, and the loss of all marks after some point.
  * </ul>
  *
  * <p>A mark contains its segment's random nonce, so a client cannot forge a mark inside a value.

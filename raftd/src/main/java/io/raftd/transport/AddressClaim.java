@@ -44,7 +44,10 @@ public final class AddressClaim {
         this.parent = parent;
     }
 
-    /** Returns the reason to refuse clients that name no cluster, or null if they are accepted. */
+    /**
+     * Returns why clients must be refused if their HELLO names no cluster. Returns null while such
+     * clients are accepted.
+     */
     @Nullable
     String refusal() {
         return refusal;

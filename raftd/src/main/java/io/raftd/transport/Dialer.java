@@ -22,10 +22,16 @@ import org.jspecify.annotations.Nullable;
  * retry backoff.
  */
 final class Dialer {
-    /** The initial retry delay. Only the loss of a stable connection is retried without a delay. */
+    /**
+     * The first delay of the retry backoff. After losing a stable connection, a link makes one
+     * immediate attempt before it backs off.
+     */
     static final long FIRST_DELAY_MS = 50;
 
-    /** Larger than a replication window, so that a link drops only data that is resent anyway. */
+    /**
+     * A link drops messages above the high water mark. That mark exceeds the bytes that a leader
+     * may send without an acknowledgement, so only data that is resent anyway is dropped.
+     */
     private static final WriteBufferWaterMark MARKS = new WriteBufferWaterMark(8 << 20, 32 << 20);
 
     private static final long BYTES = 1 << 20;

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes {@link Frame}s and Raft {@link Message}s into bytes. It buffers them until the next
- * flush, so one turn of the event loop needs only one write per connection. Writing with a void
- * promise is cheapest, because any other promise passes the buffer on immediately.
+ * flush, so one turn of the event loop needs only one write per connection. Callers should use a
+ * void promise. A write with any other promise hands the buffer to the next handler at once.
  */
 final class FrameEncoder extends ChannelOutboundHandlerAdapter {
     private static final int INITIAL = 16 << 10;

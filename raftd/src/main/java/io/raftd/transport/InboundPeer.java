@@ -11,11 +11,11 @@ import io.raftd.raft.ReplicaId;
 
 /**
  * Handles a connection accepted from another node. It decodes Raft or bootstrap messages into the
- * node's inbox, and answers keepalives.
+ * local node's inbox, and answers keepalives.
  *
- * <p>On a slow link, a large frame can take longer than an election timeout, and keepalives queue
- * up after it. The bytes of an incomplete frame therefore count as keepalives. This handler answers
- * them and reports to the node that the sender is alive.
+ * <p>On a slow link, a large frame can take longer than an election timeout to arrive, and
+ * keepalives queue up behind that frame. While a frame is arriving, this handler therefore sends
+ * keepalive replies on its own and tells the local node that the sender is alive.
  */
 final class InboundPeer extends SimpleChannelInboundHandler<Frame> {
     private final FrameKind kind;

@@ -77,7 +77,10 @@ public final class Listener {
     /** The clients whose HELLO named no cluster. */
     private final Set<Channel> clientsWithoutCluster = new LinkedHashSet<>();
 
-    /** The listener reports incoming replicas to {@code links}, which connect back to reply. */
+    /**
+     * Creates a listener. It reports each replica that connects to this node to {@code links},
+     * because replies need an outgoing connection.
+     */
     public Listener(
             Sockets sockets,
             HandshakeInfo local,

@@ -63,9 +63,9 @@ final class PeerLink {
     private int failures;
     private int unanswered;
     /**
-     * Whether the peer closed a working connection and has not completed a handshake since. The
-     * flag outlasts failed attempts, because the kernel may still accept and then close a
-     * connection for a process that is exiting.
+     * Whether the peer closed a working connection and has not completed a handshake since. If so,
+     * a refused TCP connection means that the peer is gone. Other failed attempts leave the flag
+     * set, because the kernel may still accept and then close connections for an exiting process.
      */
     private boolean reset;
 
@@ -105,9 +105,9 @@ final class PeerLink {
 
     /**
      * Shortens the backoff, because the peer has connected to this node and so must be running.
-     * Only an attempt that is already scheduled moves forward, and the minimum delay between
-     * attempts still applies. Two nodes that keep failing to connect to each other therefore cannot
-     * drive each other into a busy loop.
+     * This only makes a scheduled attempt happen sooner, and keeps the minimum delay between
+     * attempts. Otherwise two nodes with failing connections could drive each other into a busy
+     * loop.
      */
     void peerConnected() {
         Future<?> next = waiting;
@@ -180,8 +180,8 @@ final class PeerLink {
     }
 
     /**
-     * Handles a connection that the peer closed. If the connection was stable, reconnects
-     * immediately to find out whether the peer is still running.
+     * Handles a connection that the peer closed. If the connection was stable, this link reconnects
+     * at once to find out whether the peer is still running.
      */
     private void ended(String why) {
         boolean worked = ready != null;

@@ -57,10 +57,13 @@ public final class PeerLinks implements Transport, AutoCloseable {
     /** The links used to reply to replicas that are not in this node's configuration. */
     private final Map<ReplicaId, TemporaryLink> nonMembers = new HashMap<>();
 
-    /** The peers that this node connects to at an address other than their configured address. */
+    /** The address overrides set by {@link #moved}. They decide where this node connects. */
     private final Map<ReplicaId, Move> moves = new HashMap<>();
 
-    /** The peers that announce an address other than their configured address. */
+    /**
+     * The peers whose HELLO announced an address other than their configured address. They are only
+     * reported to the operator.
+     */
     private final Map<ReplicaId, Member> elsewhere = new TreeMap<>();
 
     private final long progressInterval;
@@ -129,7 +132,7 @@ public final class PeerLinks implements Transport, AutoCloseable {
         dialer.inject(faults);
     }
 
-    /** Returns how often a slowly arriving message is acknowledged, in nanoseconds. */
+    /** Returns the interval in ns between the keepalives sent while a large frame is arriving. */
     long progressInterval() {
         return progressInterval;
     }

@@ -102,7 +102,10 @@ final class CallTrace {
         return calls.size();
     }
 
-    /** Returns when the first successful fsync after a write of the text finished, if any did. */
+    /**
+     * Finds the first successful fsync of a file after {@code text} was written to that file.
+     * Returns the time at which the fsync finished, or empty if there was none.
+     */
     OptionalDouble fsynced(String text) {
         return calls.stream()
                 .filter(write -> WRITES.contains(write.name) && write.text.contains(text))
@@ -115,7 +118,10 @@ final class CallTrace {
                 .min();
     }
 
-    /** Returns when the process next wrote to the connection that delivered the text, if it did. */
+    /**
+     * Finds the connection on which the process received {@code text}. Returns the time of the next
+     * write to that connection, or empty if there was none.
+     */
     OptionalDouble answered(String text) {
         return calls.stream()
                 .filter(receive -> RECEIVES.contains(receive.name) && receive.text.contains(text))

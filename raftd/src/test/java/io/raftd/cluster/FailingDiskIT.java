@@ -28,7 +28,10 @@ class FailingDiskIT {
         TestHost.needsStrace();
     }
 
-    /** Applies a fault to three nodes under load, and checks that no acknowledged write is lost. */
+    /**
+     * Runs a three-node cluster under load, applies the fault, and checks that no acknowledged
+     * write is lost.
+     */
     private static void underLoad(SeededRun run, DiskFault fault) throws Exception {
         try (LiveCluster cluster = new LiveCluster(run.directory(), 3)) {
             cluster.startAll();

@@ -59,7 +59,7 @@ class FsyncBeforeAnswerIT {
         return cluster.directory().resolve(node + ".calls");
     }
 
-    /** Runs the action while tracing the nodes from list position {@code from} on. */
+    /** Runs the action while tracing every node whose list index is at least {@code from}. */
     private static void recorded(LiveCluster cluster, int from, Strace.TracedAction action)
             throws Exception {
         if (from == cluster.nodes().size()) {

@@ -13,14 +13,16 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(1800)
 class HostileClusterIT {
     /**
-     * The fault duration of both tests together. Set {@code -Dhostile.seconds=600} for a long run.
+     * The total time for injecting faults, split evenly between the two tests. Set
+     * {@code -Dhostile.seconds=600} for a long run.
      */
     private static final int SECONDS = Integer.getInteger("hostile.seconds", 60);
 
     private static final Duration BOOTSTRAPPED_WITHIN = Duration.ofSeconds(30);
 
     /**
-     * The recovery limit once all nodes run again. It allows several elections on a busy machine.
+     * How soon a write must succeed after all nodes are running again. This leaves time for several
+     * elections on a busy machine.
      */
     private static final Duration SERVED_WITHIN = Duration.ofSeconds(15);
 

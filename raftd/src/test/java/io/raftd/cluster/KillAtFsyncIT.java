@@ -106,8 +106,8 @@ class KillAtFsyncIT {
     }
 
     /**
-     * Returns one bootstrap point and up to {@code most} restart points. Without that limit, the
-     * shards together cover every point.
+     * Returns one shard, or share, of the kill points: one bootstrap point and up to {@code most}
+     * restart points. If {@code most} is large enough, all shards together cover every point.
      */
     private static Deque<Point> shard(int number, int most) {
         Deque<Point> selected = new ArrayDeque<>();

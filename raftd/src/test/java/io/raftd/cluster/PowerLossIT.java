@@ -58,7 +58,7 @@ class PowerLossIT {
         }
     }
 
-    /** Validates the tests above. With fsync disabled, they must detect lost writes. */
+    /** Shows that the tests above can fail: with fsync disabled, their check finds lost writes. */
     @Test
     void detectsLossWhenFsyncIsDisabled() throws IOException {
         SeededRun.of("power-loss-unsynced", run -> {

@@ -152,7 +152,7 @@ final class RelayNetwork implements AutoCloseable {
         return select(c -> c.joins(one) && c.joins(other));
     }
 
-    /** Returns a copy, because closing connections remove themselves from the list. */
+    /** Returns a copy, because a connection removes itself from the list when it closes. */
     private Collection<Connection> select(Predicate<Connection> wanted) {
         return connections.stream().filter(wanted).toList();
     }
@@ -217,7 +217,7 @@ final class RelayNetwork implements AutoCloseable {
             });
         }
 
-        /** Returns the node named in the HELLO. Any other input counts as a client's. */
+        /** Returns the node named in the HELLO, or {@link #CLIENTS} for any other input. */
         private static String dialler(ByteBuf first) {
             try {
                 Frame frame = Frame.decode(first.nioBuffer(), FrameLimits.FIRST);

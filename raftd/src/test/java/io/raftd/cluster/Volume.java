@@ -84,7 +84,7 @@ final class Volume implements AutoCloseable {
         throw new IllegalStateException("nothing is mounted on " + mountPoint);
     }
 
-    /** Remounts the volume from the copy that {@link #freeze} made. It must not be in use. */
+    /** Remounts the volume from the copy made by {@link #freeze}. The volume must not be in use. */
     void revert() throws IOException, InterruptedException {
         unmount();
         Files.move(copy, image, StandardCopyOption.REPLACE_EXISTING);

@@ -125,8 +125,8 @@ public final class Linearizability {
     }
 
     /**
-     * Returns the history up to return number {@code count}. Operations still in progress at that
-     * time get an unknown outcome.
+     * Returns the history up to the moment when {@code count} operations had returned. Operations
+     * still in progress at that time get an unknown outcome.
      */
     private static List<Operation> prefix(
             List<Operation> history, List<Operation> known, int count) {

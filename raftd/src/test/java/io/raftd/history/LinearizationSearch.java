@@ -23,18 +23,21 @@ import org.jspecify.annotations.Nullable;
  * produces every result that the clients saw.
  *
  * <p>The search backtracks (Wing and Gong) and caches which sets of operations led to which state
- * (Lowe). It tries completed operations in the order of their returns. The <em>frontier</em> is the
- * first of them that is not yet ordered. Usually few operations after the frontier are ordered, so
- * cache keys stay small.
+ * (Lowe). It tries completed operations sorted by return time. The <em>frontier</em> is the first
+ * of them that is not yet placed in the order. Usually only a few operations after the frontier are
+ * already placed, so cache keys stay small.
  *
  * <p>An <em>unknown write</em> is a write whose outcome the client never learned. It may take
- * effect at any time after its invocation, or never. It is enough to consider orders that use as
- * few unknown writes as possible, place them as late as possible, and take the oldest of equal
- * writes first. The search therefore skips an unknown write that changes nothing, makes no
- * difference to the next operation, or commutes with that operation.
+ * effect at any time after its invocation, or never. The search loses no solution by using as few
+ * unknown writes as possible and placing them as late as possible. It therefore skips an unknown
+ * write that changes nothing, makes no difference to the next operation, or commutes with that
+ * operation. Among identical unknown writes, it takes the oldest first.
  */
 final class LinearizationSearch {
-    /** Replaces every value that no remaining result depends on, so that more states are equal. */
+    /**
+     * The placeholder for a value on which no remaining result depends. Using one placeholder makes
+     * more states equal.
+     */
     private static final String UNREAD = "(unread)";
 
     private static final int STATES_SHOWN = 4;
@@ -241,7 +244,7 @@ final class LinearizationSearch {
         return visit(new Position(frontier, effect.next(), null, i));
     }
 
-    /** Replaces with {@link #UNREAD} the values that no result from the frontier on depends on. */
+    /** Replaces a value with {@link #UNREAD} if no result at or after the frontier needs it. */
     private SequentialModel forget(SequentialModel state, int frontier) {
         if (frontier == known.size()) {
             return state;
@@ -304,8 +307,9 @@ final class LinearizationSearch {
     }
 
     /**
-     * Returns whether the current path has used all of these unknown writes. If so, the earlier
-     * visit had at least the same options, and this path can be pruned.
+     * Returns whether the current path has used all unknown writes in {@code some}, the set used by
+     * an earlier visit to the same state. If so, that visit had at least the same options, and this
+     * path can be pruned.
      */
     private boolean isUsed(BitSet some) {
         BitSet rest = (BitSet) some.clone();

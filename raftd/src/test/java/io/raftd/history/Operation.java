@@ -5,11 +5,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * One client call in a history, with its timing and its result.
  *
- * @param outcome the result, or null if it is unknown. Such a call may have taken effect at any
- *     time after its invocation, or never.
- * @param invoked the time in nanoseconds before the request was sent
- * @param returned the time in nanoseconds after the result arrived, or Long.MAX_VALUE if it never
- *     arrived
+ * @param outcome the result, or null if it is unknown. A call with an unknown result may have taken
+ *     effect at any time after its invocation, or never.
+ * @param invoked a timestamp in nanoseconds, taken just before the request was sent
+ * @param returned a timestamp in nanoseconds, taken just after the result arrived, or
+ *     Long.MAX_VALUE if no result arrived
  */
 public record Operation(
         int client, Call call, @Nullable CallResult outcome, long invoked, long returned) {

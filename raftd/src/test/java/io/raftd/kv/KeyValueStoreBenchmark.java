@@ -7,8 +7,8 @@ import java.lang.management.ThreadMXBean;
 import java.util.SplittableRandom;
 
 /**
- * Measures puts of 256-byte values per second of thread CPU time. It first measures the map alone,
- * then the whole store with 64 sessions. Run it with {@code java -cp ...
+ * Measures put throughput with 256-byte values, in puts per second of thread CPU time. It first
+ * measures the map alone, then the whole store with 64 sessions. Run it with {@code java -cp ...
  * io.raftd.kv.KeyValueStoreBenchmark [keys]}.
  */
 final class KeyValueStoreBenchmark {

@@ -130,7 +130,10 @@ class RestoreTest {
         assertThat(apply(new Command.Delete(bytes("new")))).isEqualTo(new Written(14, false, 0));
     }
 
-    /** Each key is put into its own empty store, so that it gets revision 1 like a restored key. */
+    /**
+     * To compute the expected sum, each key is put into its own empty store. There it gets revision
+     * 1, like the restored keys.
+     */
     @Test
     void digestIsSumOfRestoredItems() {
         stage();

@@ -21,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests that client sessions deduplicate retried writes (Raft dissertation 6.3), and that they
- * expire only by the time recorded in the log.
+ * Tests that client sessions deduplicate retried writes (Raft dissertation 6.3). Also tests that
+ * session expiry depends only on the time recorded in the log.
  */
 class SessionsTest {
     private static final long START = 10 * LIFETIME_MS;
@@ -209,7 +209,8 @@ class SessionsTest {
     }
 
     /**
-     * Each entry removes only a few sessions. The remaining expired ones must still be rejected.
+     * Applying an entry removes only a few expired sessions. Writes from the expired sessions that
+     * remain must still be rejected.
      */
     @Test
     void removesExpiredSessionsGradually() {

@@ -149,7 +149,10 @@ class StateCodecTest {
         assertSame(restored, store);
     }
 
-    /** Loading a snapshot and applying the later entries must equal applying the whole log. */
+    /**
+     * A store that loads a snapshot and applies the later entries must equal a store that applies
+     * the whole log.
+     */
     @ParameterizedTest
     @ValueSource(longs = {21, 22})
     void loadedStoreBehavesLikeOriginal(long seed) throws IOException {

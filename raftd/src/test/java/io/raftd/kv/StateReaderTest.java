@@ -28,7 +28,7 @@ class StateReaderTest {
     private static final byte[] NONE = {};
     private static final int LONGEST = 16 << 20;
 
-    /** Both summarizes and loads the state, and asserts that the two outcomes agree. */
+    /** Parses the state twice, to summarize it and to load it. Asserts that the outcomes agree. */
     private static KeyValueStore read(byte[] state) throws IOException {
         StateSummary summary;
         try {
@@ -65,7 +65,7 @@ class StateReaderTest {
         return raw().int64(0, 1).bytes(ID).int64(LIFETIME, 3);
     }
 
-    /** Returns a prefix that ends just before the cached result of sequence 3. */
+    /** Returns a partial snapshot that ends just before the cached result of sequence 3. */
     private static RawState rawAnswer() {
         return rawSession().int16(1).int64(3);
     }

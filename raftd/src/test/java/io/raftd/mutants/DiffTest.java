@@ -9,7 +9,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests {@link Diff}, and checks that every mutant still applies to the current code. */
+/**
+ * Tests {@link Diff}, and checks that every mutant still applies to the current code. A mutant is a
+ * deliberate bug, stored as a diff.
+ */
 class DiffTest {
     private static final List<String> DIFF = List.of(
             "what it is about",

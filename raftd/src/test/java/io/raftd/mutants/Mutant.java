@@ -20,9 +20,10 @@ import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
 /**
- * A deliberate bug, stored as a diff against the production code, that the tests must detect.
+ * A deliberate bug that the tests must detect. It is stored as a diff against the production code.
  *
- * @param name the name of the diff file, which starts with the acceptance case
+ * @param name the name of the diff file. It starts with the id of the acceptance case that the bug
+ *     violates, such as S01.
  * @param fault a description of the bug
  * @param killers the tests that should fail, as {@code package.Class} or
  *     {@code package.Class#method} relative to {@code io.raftd}

@@ -25,14 +25,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks that the tests detect, or kill, every deliberate bug in the {@code mutants} resources.
+ * Checks that the tests detect ("kill") every mutant. A mutant is a deliberate bug, stored as a
+ * diff in the {@code mutants} resources.
  *
- * <p>Each mutant faces up to three stages: the tests that its diff names, all other in-process
- * tests, and random simulator seeds. The report also shows whether the seeds alone find the bug.
+ * <p>Each mutant faces up to three stages: the tests named in its diff, all other in-process tests,
+ * and simulator runs with random seeds. The report also shows whether the simulator runs find the
+ * bug on their own.
  *
- * <p>{@code -Dmutant=S01} selects mutants by name prefix. {@code -Dmutants.budget} sets the seconds
- * of simulation for a mutant that survived the tests. {@code -Dmutants.alone} sets them for a
- * mutant that is already killed.
+ * <p>{@code -Dmutant=S01} selects mutants by name prefix. Two properties set the seconds of
+ * simulation: {@code -Dmutants.budget} for a mutant that survived the tests, and
+ * {@code -Dmutants.alone} for a mutant that is already killed.
  */
 @Tag("gate")
 @Timeout(value = 1, unit = HOURS)
@@ -87,7 +89,10 @@ class MutantsTest {
         return OUTPUT.resolve(mutant.name()).resolve("classes");
     }
 
-    /** Runs one stage. It counts as hung after ten times the stage's duration without a mutant. */
+    /**
+     * Runs one stage. The run counts as hung after 10 seconds plus ten times the stage's duration
+     * without a mutant.
+     */
     private Verdict test(String stage, List<String> whole, Mutant mutant, List<String> tests) {
         double control = control(stage, whole);
         return TestProcess.run(

@@ -35,8 +35,9 @@ import org.junit.platform.launcher.core.LauncherExecutionRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /**
- * Runs tests in a separate JVM on one core, with a mutant's classes first on the class path. The
- * run stops at the first failure.
+ * Runs tests against a mutant, which is production code with a deliberate bug. The tests run in a
+ * separate JVM on one CPU core, with the mutant's classes first on the class path. The run stops at
+ * the first failure.
  */
 final class TestProcess {
     private static final String ROOT = "io.raftd";
@@ -182,8 +183,8 @@ final class TestProcess {
 
     /**
      * Returns patterns that match the unit tests and any class named explicitly. The caller
-     * excludes the seed campaigns, which spend a long time minimizing a failure. {@code SeedSearch}
-     * replaces them.
+     * excludes the simulator tests in {@code sim.campaign}, because they spend a long time
+     * minimizing a failure. {@code SeedSearch} runs random seeds instead.
      */
     private static String[] patterns(String... args) {
         return Stream.concat(

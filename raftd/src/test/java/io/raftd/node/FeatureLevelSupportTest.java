@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Tests which feature level a cluster can reach, and which members hold it back. */
+/**
+ * Tests which feature level a cluster can reach, and which members prevent a higher level. A
+ * feature level is a numbered set of features that every member must support.
+ */
 class FeatureLevelSupportTest {
     private static final Configuration CLUSTER =
             new Configuration(new Half(List.of(member(1), member(2)), List.of(member(3))), null);

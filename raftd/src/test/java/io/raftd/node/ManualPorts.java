@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A fake disk and network for tests of a node. Disk and background jobs wait until the test calls
- * {@link #runJobs}. Their results wait until it calls {@link #deliverResults}.
+ * {@link #runJobs}. Their results wait until the test calls {@link #deliverResults}.
  */
 final class ManualPorts {
     /** The names of the storage methods that were called, in order. */

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests how {@link MembershipChanges} answers requests. Node n1 runs a real Raft core. The tests
- * play its disk and the other node, n2.
+ * simulate n1's disk and the other node, n2.
  */
 class MembershipChangesTest {
     private static final long ELECTION_TIMEOUT = 1_000_000_000;

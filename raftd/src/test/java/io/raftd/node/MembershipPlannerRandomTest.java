@@ -85,8 +85,8 @@ class MembershipPlannerRandomTest {
     }
 
     /**
-     * Returns a view in which a random subset of the members answers, some of them with a large
-     * lag.
+     * Returns the leader's view of the cluster. A random subset of the members is reachable, and
+     * some of those lag far behind.
      */
     private LeaderView view() {
         Map<ReplicaId, Long> matches = new HashMap<>();

@@ -40,7 +40,7 @@ class NodeTest {
     private static final byte[] KEY = {'k'};
     private static final ReplicaId NON_MEMBER = new ReplicaId("n2", new UUID(2, 2));
 
-    /** These settings make the node apply only one entry per turn. */
+    /** These settings make the node apply only one entry per turn of its event loop. */
     private static final Settings SETTINGS =
             new Settings(SECOND, SECOND / 10, 1 << 20, 1 << 20, 1 << 20, 1);
 

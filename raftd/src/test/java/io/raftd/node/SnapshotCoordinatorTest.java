@@ -188,7 +188,10 @@ class SnapshotCoordinatorTest {
                 new SnapshotPoint(e.index(), e.term(), e.crc(), 0, 0, 1, MEMBERS), 10, "d");
     }
 
-    /** Otherwise a crash could leave a snapshot whose term is newer than the stored term. */
+    /**
+     * If the snapshot were written before the log, a crash could leave a snapshot whose term is
+     * newer than the stored term.
+     */
     @Case("S25")
     @Test
     void aSnapshotIsWrittenOnceItsIndexIsOnTheDisk() {

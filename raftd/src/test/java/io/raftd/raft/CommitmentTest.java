@@ -89,7 +89,8 @@ class CommitmentTest {
     }
 
     /**
-     * An entry of an earlier term commits only together with one of this term (paper, figure 8).
+     * An entry of an earlier term commits only together with an entry of the current term (paper,
+     * figure 8).
      */
     @Case("S12")
     @Test
@@ -191,7 +192,7 @@ class CommitmentTest {
         assertThat(cluster.raft("n1").hasDiverged()).isTrue();
     }
 
-    /** A known node with a different disk is not a member either. */
+    /** A replica that has a member's node id but a different disk id is not a member. */
     @Case("S5")
     @Test
     void ignoresAcknowledgementsFromNonMembers() {

@@ -61,7 +61,7 @@ class ConfigurationCodecTest {
         assertThat(joint.left().towards(SIMPLE.current(), null).featureLevel()).isEqualTo(2);
     }
 
-    /** Version 4 is valid only for supported levels above the first. */
+    /** Format version 4 is valid only with a supported feature level above 1. */
     @Test
     void rejectsUnsupportedFeatureLevel() {
         byte[] b = ConfigurationCodec.encode(SIMPLE.atLevel(2));

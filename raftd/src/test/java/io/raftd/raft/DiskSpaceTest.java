@@ -57,7 +57,8 @@ class DiskSpaceTest {
     }
 
     /**
-     * Such nodes run an older version. Their disks may be full too, and they would keep leadership.
+     * Nodes that report no disk space status run an older version. Such a node would keep the
+     * leadership even if its own disk were full.
      */
     @Test
     void noTransferToNodesThatDoNotReportDiskSpace() {
@@ -86,7 +87,7 @@ class DiskSpaceTest {
         assertThat(cluster.at("n3").applied).hasSize((int) index);
     }
 
-    /** A disk that reports full still has a reserve for the entries already proposed. */
+    /** A disk that is reported as full still has a reserve for the entries already proposed. */
     @Test
     void fullFollowersGetEntriesIfQuorumNeedsThem() {
         fill("n2", "n3");

@@ -69,7 +69,10 @@ class DivergenceTest {
                 .hasSize(1);
     }
 
-    /** A probe may lack a checksum, so the entries themselves must also reveal the divergence. */
+    /**
+     * An AppendEntries may lack the checksum of the preceding entry, so the entries that it carries
+     * must be enough to reveal the divergence.
+     */
     @Test
     void rejectsEntriesFromDivergedLeader() {
         committedTwice("a", "b");
@@ -95,7 +98,10 @@ class DivergenceTest {
         assertThat(cluster.raft("n2").hasDiverged()).as("after a long time").isFalse();
     }
 
-    /** Such a reply arrives if n2 is restored from an older copy and wins term 2 a second time. */
+    /**
+     * A reply can acknowledge more than the leader's log holds if the leader, n2, is restored from
+     * an older copy and wins term 2 a second time.
+     */
     @Test
     void detectsAcknowledgementBeyondLeadersLog() {
         committedTwice("a", "b");

@@ -226,7 +226,7 @@ class ElectionTest {
                 .isEqualTo(cluster.now() + TestCluster.SETTINGS.electionTimeout());
     }
 
-    /** The first write to complete is an earlier one that does not contain the vote. */
+    /** The first write to complete started before the campaign, so it does not contain the vote. */
     @Test
     void ownVoteCountsOnlyOnceDurable() {
         TestCluster cluster = TestCluster.of(1);

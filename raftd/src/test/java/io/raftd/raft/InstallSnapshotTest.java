@@ -13,8 +13,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests how a follower catches up from a snapshot when the leader has compacted the entries that it
- * needs (Raft dissertation, chapter 5).
+ * Tests how a follower catches up from a snapshot when the entries that it needs are no longer in
+ * the leader's log (Raft dissertation, chapter 5).
  */
 class InstallSnapshotTest {
     private static final ReplicaId N1 = TestCluster.id("n1");
@@ -90,7 +90,8 @@ class InstallSnapshotTest {
     }
 
     /**
-     * n3 starts a pre-vote while it loads the snapshot. The lease in the snapshot must cancel it.
+     * n3 starts a pre-vote while it loads the snapshot. The snapshot's configuration enables the
+     * read lease, so n3 must abandon the pre-vote.
      */
     @Test
     void honorsLeaseLearnedFromSnapshot() {
@@ -175,7 +176,7 @@ class InstallSnapshotTest {
         assertThat(bytes[0]).isEqualTo(taken.bytes() - staged);
     }
 
-    /** This works because all nodes write identical snapshots at the same index. */
+    /** A new leader can resume because all nodes write identical snapshots at the same index. */
     @Test
     void newLeaderResumesTransfer() {
         Snapshot taken = leaveN3Behind();
@@ -269,7 +270,8 @@ class InstallSnapshotTest {
     }
 
     /**
-     * The fetch began before compaction, and the entry before the fetched ones no longer exists.
+     * The disk read began before compaction. When it completes, the entry that precedes the fetched
+     * entries is no longer in the log.
      */
     @Test
     void dropsFetchedEntriesThatWereCompacted() {
@@ -406,7 +408,7 @@ class InstallSnapshotTest {
         assertThat(n3.snapshot()).isEqualTo(log.snapshot(4));
     }
 
-    /** Those writes belong to the discarded log. */
+    /** Writes that started before the snapshot was installed belong to the discarded log. */
     @Test
     void writesFromBeforeLogResetDoNotAdvanceDurableIndex() {
         TermLog leaders = cluster.log(1, 3, 3);
@@ -425,7 +427,10 @@ class InstallSnapshotTest {
         assertThat(n3.durableIndex()).isEqualTo(6);
     }
 
-    /** Otherwise a crash could leave a snapshot whose term is higher than the stored term. */
+    /**
+     * If chunks were stored before the term, a crash could leave a snapshot whose term is higher
+     * than the stored term.
+     */
     @Test
     void nothingIsStagedBeforeTheTermIsDurable() {
         Raft n3 = follower(cluster.log(1));
@@ -530,7 +535,7 @@ class InstallSnapshotTest {
         assertThat(three.at("n3").applied).isEqualTo(three.at("n1").applied);
     }
 
-    /** The leader compacts those entries once the follower stops responding. */
+    /** Once the follower stops responding, the leader no longer keeps entries for it. */
     @Test
     void keepsEntriesThatResponsiveFollowerNeeds() {
         cluster.elect("n1");

@@ -92,7 +92,10 @@ class KeptLogTest {
         assertThat(cluster.at("n3").applied).isEqualTo(cluster.at("n1").applied);
     }
 
-    /** A new snapshot is then cheaper than the entries, and the log must not fill the disk. */
+    /**
+     * For a peer far behind, a new snapshot is cheaper than the missing entries. Keeping those
+     * entries could also fill the disk.
+     */
     @Test
     void peerThatLagsTooFarDoesNotBlockCompaction() {
         cluster.elect("n1");

@@ -102,7 +102,7 @@ class LeaderDiskTest {
         assertThat(cluster.raft("n1").canPropose()).isTrue();
     }
 
-    /** The node could not make its vote durable in time. */
+    /** With a stalled disk, the node would be unable to make its vote durable in time. */
     @Test
     void nodeWithStalledDiskNeitherCampaignsNorGrantsPreVotes() {
         TestCluster cluster = led(3);

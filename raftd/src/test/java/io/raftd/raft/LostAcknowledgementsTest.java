@@ -8,8 +8,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests recovery of a replica that has silently lost entries that it acknowledged. This happens
- * when the end of its log is damaged, or its directory is restored from an older copy.
+ * Tests how a replica recovers after silently losing acknowledged entries. Such a loss happens when
+ * the end of its log is damaged, or its directory is restored from an older copy.
  */
 class LostAcknowledgementsTest {
     private static final ReplicaId N1 = TestCluster.id("n1");
@@ -49,7 +49,7 @@ class LostAcknowledgementsTest {
         assertThat(cluster.raft("n1").term()).isEqualTo(1);
     }
 
-    /** Otherwise n2 and n3 would elect a leader without the committed entries. */
+    /** If n3 voted, it could elect n2, which lacks the committed entries. */
     @Case("S45")
     @Test
     void doesNotVoteUntilEntriesAreRecovered() {
@@ -104,7 +104,10 @@ class LostAcknowledgementsTest {
         assertThat(events).contains(new Event.EntriesLost(cluster.raft("n1").term(), 6, 4));
     }
 
-    /** An older copy can be longer, if it has uncommitted entries that a later leader replaced. */
+    /**
+     * An older copy of a log can be longer than the current log. The copy may hold uncommitted
+     * entries that a later leader replaced.
+     */
     @Test
     void detectsOldCopyWithReplacedEntries() {
         committedByTwo();

@@ -30,7 +30,10 @@ class MajorityTest {
         return new Half(shuffled.subList(0, voters), shuffled.subList(voters, 9));
     }
 
-    /** Returns whether a majority of the half's voters has reached {@code index}, by counting. */
+    /**
+     * Counts the voters in one half of a configuration, and returns whether a majority of them has
+     * reached {@code index}.
+     */
     private static boolean have(Half half, Map<ReplicaId, Long> indexes, long index) {
         long yes = half.voters().stream()
                 .filter(m -> indexes.getOrDefault(m.replica(), 0L) >= index)

@@ -213,9 +213,7 @@ final class ManualDisk {
         rebuilding = w.rebuilding() == null ? rebuilding : w.rebuilding();
     }
 
-    /**
-     * Simulates a power loss that only the first {@code done} writes of the current job survive.
-     */
+    /** Simulates a power loss. Only the first {@code done} writes of the current job survive. */
     void losePower(int done) {
         writing.stream().limit(done).forEach(this::carryOut);
         forgetJob();
@@ -248,8 +246,8 @@ final class ManualDisk {
     }
 
     /**
-     * Returns the log that a restart would find. If the log lacks the snapshot's last entry, the
-     * snapshot replaces it.
+     * Returns the log that a restart would find. A log that lacks the snapshot's last entry is
+     * replaced by the snapshot's contents.
      */
     TermLog found() {
         Snapshot s = snapshot;

@@ -264,7 +264,8 @@ class MembershipTest {
     }
 
     /**
-     * Only n1 has the entry that removes it. n2 cannot win n1's vote, because its log is shorter.
+     * The entry that removes n1 is only in n1's log. n2 has a shorter log, so it cannot win n1's
+     * vote.
      */
     @Case("S29")
     @Test
@@ -326,7 +327,7 @@ class MembershipTest {
         assertThat(two.raft("n1").configuration().isJoint()).isFalse();
     }
 
-    /** n3 campaigns because it does not know of its removal. The others must refuse it. */
+    /** n3 campaigns because it does not know of its removal. The others must not vote for it. */
     @Case("S30")
     @Test
     void nodeRemovedDuringPartitionDoesNotDisruptCluster() {
@@ -420,7 +421,7 @@ class MembershipTest {
         assertThat(cluster.leader()).isEqualTo("n2");
     }
 
-    /** Otherwise a change could demote the target during the transfer. */
+    /** A membership change could demote the target of the transfer. */
     @Case("S34/members")
     @Test
     void rejectsChangeDuringLeadershipTransfer() {
@@ -438,8 +439,9 @@ class MembershipTest {
     }
 
     /**
-     * A node refuses to vote until its own log lists it as a member. If it were promoted earlier, a
-     * cluster that grows from one node to two could elect no leader after a restart.
+     * A node refuses to vote until its own log lists it as a member. If it were promoted before
+     * then, a cluster growing from one node to two might be unable to elect a leader after a
+     * restart.
      */
     @Test
     void rejectsPromotionUntilLearnerHasConfiguration() {

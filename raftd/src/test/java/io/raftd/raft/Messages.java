@@ -15,7 +15,8 @@ final class Messages {
     }
 
     /**
-     * Returns a vote request with the transfer flag, so that a live leader is no reason to refuse.
+     * Returns a vote request with the leadership transfer flag. Voters consider such a request even
+     * while they have a live leader.
      */
     static RequestVote requestVote(String from, String to, long term, TermLog log) {
         return new RequestVote(

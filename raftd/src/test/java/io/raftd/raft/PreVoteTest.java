@@ -52,7 +52,9 @@ class PreVoteTest {
         return cluster;
     }
 
-    /** Without a tie-break, they would split the vote and wait for another election timeout. */
+    /**
+     * Without a tie-break, n2 and n3 would split the vote and wait for another election timeout.
+     */
     @Test
     void higherIdWinsTieBetweenPreCandidates() {
         TestCluster cluster = twoThatAskAtOnce();
@@ -201,7 +203,7 @@ class PreVoteTest {
         assertThat(cluster.leader()).isEqualTo("n1");
     }
 
-    /** Only n3's log can win, but n3 must first learn the current term. */
+    /** Only n3 has a log recent enough to win, but it must first learn the current term. */
     @Case("S10")
     @Test
     void preCandidateWithStaleTermAndBestLogIsElected() {

@@ -8,8 +8,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests the leader's replication state for one peer: the send window, probing, and the rest between
- * disk fetches.
+ * Tests the leader's replication state for one peer: the send window, probing, and resting. Resting
+ * is the pause between the disk reads that fetch entries for a lagging peer.
  */
 class ProgressTest {
     private static final int WINDOW = 100;
@@ -119,7 +119,7 @@ class ProgressTest {
         assertThat(p.isResting(200, 1099)).isFalse();
     }
 
-    /** However fast the log grows, a lagging peer gets four entries for each new one. */
+    /** No matter how fast the log grows, a lagging peer gets four entries for each new entry. */
     @Test
     void restEndsWhenLogGrowsByQuarterOfFetch() {
         p.fetch(100, 1000);

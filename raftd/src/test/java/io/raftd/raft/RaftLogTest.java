@@ -126,7 +126,10 @@ class RaftLogTest {
         assertThat(log.undurableBytes()).isZero();
     }
 
-    /** The pending write holds the old entries, so it must not count for their replacements. */
+    /**
+     * The pending write holds the old entries. Its completion must not mark their replacements as
+     * durable.
+     */
     @Test
     void pendingWriteCountsOnlyUpToTruncation() {
         TermLog old = terms(1, 1, 1, 1);

@@ -97,8 +97,8 @@ class RandomScheduleTest {
         }
 
         /**
-         * Turns the read lease on or off. Runs with leases inject no TimeoutNow, because a lease
-         * assumes that only the leader sends that message.
+         * Turns the read lease on or off. A run that uses leases never injects a TimeoutNow,
+         * because a lease assumes that only the leader sends that message.
          */
         private void lease(TestReplica r) {
             ReadLease lease = random.nextInt(3) == 0 ? null : LEASE;

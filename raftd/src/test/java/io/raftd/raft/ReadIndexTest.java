@@ -250,7 +250,7 @@ class ReadIndexTest {
     }
 
     /**
-     * The entry at the read index may be missing on the follower, or come from an earlier leader.
+     * The follower may lack the entry at the read index, or hold an earlier leader's entry there.
      */
     @Case("S15")
     @ParameterizedTest

@@ -38,7 +38,7 @@ class ReadLeaseTest {
 
     private final TestCluster cluster = TestCluster.of(3);
 
-    /** Elects n1, commits the lease on all nodes, and lets a heartbeat renew it. */
+    /** Elects n1, commits a configuration with the lease, and lets a heartbeat renew the lease. */
     private void leased(TestCluster some) {
         some.elect("n1");
         some.elapse(HEARTBEAT);
@@ -169,7 +169,7 @@ class ReadLeaseTest {
         hears(peer, match, 0);
     }
 
-    /** Delivers to n1 a reply to its latest message to the peer. */
+    /** Delivers the peer's reply to the latest AppendEntries that n1 sent to that peer. */
     private void hearsFreshReply(String peer, long match) {
         List<AppendEntries> sent = cluster.take(AppendEntries.class, m -> m.to().equals(id(peer)));
         hears(peer, match, sent.get(sent.size() - 1).round());
@@ -249,7 +249,9 @@ class ReadLeaseTest {
         assertThat(cluster.raft("n2").roleName()).isEqualTo(RoleName.FOLLOWER);
     }
 
-    /** A delayed TimeoutNow can get the target elected at any time, without the leader knowing. */
+    /**
+     * A delayed TimeoutNow can get its recipient elected at any time, without the leader knowing.
+     */
     @Case("S34")
     @Test
     void timeoutNowDisablesLeaseForRestOfTerm() {
@@ -282,7 +284,9 @@ class ReadLeaseTest {
         assertThat(answersAtOnce("n1")).isFalse();
     }
 
-    /** After a restart, that follower would not know about the lease. */
+    /**
+     * A follower that has not stored the lease configuration would forget the lease in a restart.
+     */
     @Case("S32")
     @Test
     void followerRenewsLeaseOnlyOnceItIsDurable() {
@@ -299,8 +303,8 @@ class ReadLeaseTest {
     }
 
     /**
-     * A quorum can answer before the commit, because the leader counts itself before its own write
-     * completes.
+     * A quorum can confirm a heartbeat before the lease is committed. For heartbeats, the leader
+     * counts itself without waiting for its own disk.
      */
     @Case("S32")
     @Test
@@ -318,7 +322,10 @@ class ReadLeaseTest {
         assertThat(answersAtOnce("n1")).isTrue();
     }
 
-    /** An earlier leader sent only n2 a configuration that disables the lease. n2 still uses it. */
+    /**
+     * An earlier leader proposed a configuration that disables the lease. Only n2 received that
+     * configuration, and n2 still uses it.
+     */
     @Case("S32")
     @Test
     void followerWithLaterConfigurationDoesNotRenewLease() {
@@ -361,8 +368,8 @@ class ReadLeaseTest {
     }
 
     /**
-     * For example, if a voter's clock runs 25% faster, its 3,000 ms last only 2,400 ms on the
-     * leader.
+     * For example, if a voter's clock runs 25% faster than the leader's, the voter counts 3,000 ms
+     * while the leader counts only 2,400 ms.
      */
     @ParameterizedTest
     @CsvSource({"3000, 250000, 2400", "1000, 1, 999", "1000, 10000, 990", "600000, 10000000, 54545"

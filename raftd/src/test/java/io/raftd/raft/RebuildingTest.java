@@ -88,7 +88,7 @@ class RebuildingTest {
         assertThat(cluster.raft("n3").term()).isEqualTo(1);
     }
 
-    /** It does not even repeat the vote that it granted before the loss. */
+    /** The replica does not even repeat the vote that it granted before losing its log. */
     @Test
     void refusesVotesWhileRebuilding() {
         led();
@@ -124,7 +124,7 @@ class RebuildingTest {
         assertThat(cluster.raft("n3").term()).isEqualTo(1);
     }
 
-    /** This holds even if no other follower responds. */
+    /** The leader does not choose n3 even though no other follower responds. */
     @Test
     void rebuildingReplicaIsNotChosenAsSuccessor() {
         lost();
@@ -163,8 +163,8 @@ class RebuildingTest {
     }
 
     /**
-     * Reaching the commit index is not enough. n3 acknowledged entry 6 before the loss, and that
-     * delayed message later lets n1 commit the entry.
+     * Reaching the commit index is not enough. n3 acknowledged entry 6 before losing its log. The
+     * acknowledgement arrives late and lets n1 commit that entry.
      */
     @Test
     void rebuildMustReachLeadersLastIndex() {
@@ -282,7 +282,9 @@ class RebuildingTest {
                 .containsExactly(0L);
     }
 
-    /** An acknowledgement from before the loss may arrive after the rejection. */
+    /**
+     * An acknowledgement sent before the loss may reach the leader after n3 has rejected an append.
+     */
     @Test
     void rebuildsDespiteDelayedAcknowledgement() {
         lost();

@@ -75,7 +75,10 @@ class ReplicationTest {
                 .containsExactly(2L, 3L);
     }
 
-    /** The columns are the follower's terms, prevIndex, prevTerm, and the hint if it rejects. */
+    /**
+     * The columns are the terms in the follower's log, prevIndex, prevTerm, and the (index,term)
+     * hint in the rejection. An empty hint means that the follower accepts.
+     */
     @ParameterizedTest
     @CsvSource({
         "1 2, 1, 0,",
@@ -262,7 +265,10 @@ class ReplicationTest {
         assertThat(n2(cluster).match()).isEqualTo(4);
     }
 
-    /** Answering each of these rejections at once would cause an endless exchange of messages. */
+    /**
+     * The follower rejects an index that it has acknowledged. If the leader answered each such
+     * rejection at once, the two would exchange messages endlessly.
+     */
     @Case("S16")
     @Test
     void rejectionOfAcknowledgedIndexTriggersNoProbe() {
@@ -498,7 +504,7 @@ class ReplicationTest {
                 .containsExactly(new AppendReply(N1, N2, 1, 1, 100));
     }
 
-    /** The first write to complete holds the old entries at those indexes. */
+    /** The first write to complete holds the old entries, not their replacements. */
     @Test
     void doesNotAcknowledgeEntriesReplacedDuringWrite() {
         TestCluster cluster = TestCluster.of("n1@1", "n2", "n3");

@@ -8,9 +8,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks Raft's safety properties (paper, figure 3) after every turn of every replica in a
- * {@link TestCluster}. It also checks that state is durable before a message that depends on it is
- * sent (dissertation 3.8). It remembers the leaders, votes and committed entries of the whole run.
+ * Checks Raft's safety properties (paper, figure 3) whenever a replica in a {@link TestCluster} has
+ * handled an input. Also checks that a message is sent only after the state that it depends on is
+ * durable (dissertation 3.8). The checker remembers the leaders, votes and committed entries of the
+ * whole run.
  */
 final class SafetyChecker {
     private final Map<Long, ReplicaId> leaders = new HashMap<>();

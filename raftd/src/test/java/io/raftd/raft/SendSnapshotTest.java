@@ -9,8 +9,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests snapshot transfers that an operator requests for a peer that could also catch up from the
- * log.
+ * Tests snapshot transfers that an operator requests. The leader sends the snapshot even if the
+ * peer could catch up from the log.
  */
 class SendSnapshotTest {
     private static final ReplicaId N3 = TestCluster.id("n3");

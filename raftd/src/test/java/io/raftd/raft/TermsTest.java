@@ -120,7 +120,10 @@ class TermsTest {
                         new PreVoteReply(N1, TestCluster.id("n3"), 3, 3, VoteReason.STALE_TERM));
     }
 
-    /** The role stays too, except that a pre-candidate yields to the sender. */
+    /**
+     * The role does not change either, except that a pre-candidate yields to the sender and becomes
+     * a follower.
+     */
     @ParameterizedTest
     @EnumSource(RoleName.class)
     void preVoteDoesNotRaiseTerm(RoleName role) {

@@ -248,7 +248,7 @@ final class TestCluster {
         lost = which;
     }
 
-    /** Drops all messages to and from a node. */
+    /** Drops all messages to and from a node from now on. Replaces the previous filter. */
     void isolate(String node) {
         lose(m -> m.from().node().equals(node) || m.to().node().equals(node));
     }

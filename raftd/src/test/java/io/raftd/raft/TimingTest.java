@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests leader stability, failover and cluster time under partitions and pauses (Raft paper 5.6,
- * dissertation 4.2.3 and 6.2).
+ * dissertation 4.2.3 and 6.2). Cluster time is the clock that leaders record in log entries.
  */
 class TimingTest {
     private static final long ET = TestCluster.ELECTION_TIMEOUT;
@@ -124,7 +124,9 @@ class TimingTest {
         assertThat(cluster.raft("n2").term()).isEqualTo(9);
     }
 
-    /** Breaks first the link between the followers, then one of the leader's links instead. */
+    /**
+     * First breaks the link between the followers. Then repairs it and breaks a link of the leader.
+     */
     @Case("S7")
     @Test
     void leaderSurvivesOneBrokenLink() {
@@ -207,7 +209,10 @@ class TimingTest {
         writes(cluster, leader);
     }
 
-    /** Refusing votes while a leader is alive must not exclude such a member forever. */
+    /**
+     * Nodes refuse to vote while a leader is alive. That rule must not lock out a member with a
+     * higher term forever.
+     */
     @Case("S9")
     @Test
     void memberWithHigherTermRejoins() {
@@ -260,8 +265,8 @@ class TimingTest {
     }
 
     /**
-     * Time still advances for up to two election timeouts: one until the leader steps down, and one
-     * more until its estimate stops.
+     * Cluster time still advances for up to two election timeouts. The leader steps down after the
+     * first timeout, and keeps estimating the time until the end of the second.
      */
     @Case("S37")
     @Test

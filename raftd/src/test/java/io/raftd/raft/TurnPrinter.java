@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Formats the output of a consensus core as the text lines of a golden transcript. Log entries
- * appear as (index,term).
+ * Formats the output of a consensus core as lines of text, which tests compare with stored
+ * transcripts. Log entries appear as (index,term).
  */
 final class TurnPrinter implements Message.Handler<String> {
     /** Returns one line per event, disk request, applied batch, read result and message. */

@@ -35,7 +35,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that this version reads an earlier release's data directories exactly as that release did.
- * They come from three voters, a learner, and a node whose cluster started from a snapshot.
+ * The directories come from three voters, a learner, and a node whose cluster started from a
+ * snapshot.
  */
 class StoredDirectoriesTest {
     private static final int PAGE = 1 << 20;

@@ -50,8 +50,8 @@ class MembershipRequestsTest {
     }
 
     /**
-     * Sends a request and returns the input that reaches the node. The request is then refused,
-     * which frees its id.
+     * Sends a request and returns the input that reaches the node. Answers the request with BUSY,
+     * so that the next request can reuse its id.
      */
     private Input.ChangeMembers submit(ChangeMembers.Builder change) {
         ask(change);

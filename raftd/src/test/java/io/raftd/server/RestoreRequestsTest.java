@@ -57,7 +57,8 @@ class RestoreRequestsTest {
     }
 
     /**
-     * Otherwise every node would run out of memory during the restore, and again at each restart.
+     * An oversized restore would make every node run out of memory, first during the restore and
+     * again at each restart.
      */
     @Test
     void refusesRestoreThatDoesNotFitIntoHeap() {

@@ -61,7 +61,7 @@ final class CrashPoints {
         return points;
     }
 
-    /** Returns the number of crashes at each point reached, by the point's name. */
+    /** Maps the name of each reached point to the number of crashes there. */
     Map<String, Long> deaths() {
         Map<String, Long> byName = new TreeMap<>();
         deaths.forEach((operation, kinds) ->

@@ -167,9 +167,11 @@ final class DiskFaults {
     }
 
     /**
-     * A copy of a node's files, which offers only targets where corruption is detectable or
-     * harmless. It excludes the records after the last fsync mark, and never deletes the newest
-     * segment. A node cannot distinguish either case from a torn write.
+     * A copy of a node's files, to be corrupted only where the damage is detectable or harmless.
+     *
+     * <p>The records after the last fsync mark (the log's record of a completed fsync) are never
+     * corrupted, and the newest segment is never deleted. A node could not distinguish such damage
+     * from a torn write.
      */
     private static final class Image {
         final SortedMap<String, byte[]> files;
@@ -191,7 +193,7 @@ final class DiskFaults {
                     : new ByteRange(file, log.end(), size);
         }
 
-        /** Flips a bit in a part of the log that an fsync mark covers. */
+        /** Flips a bit in the log, somewhere before the last fsync mark. */
         void damageLog(SeededRandom random) {
             List<String> segments =
                     files.keySet().stream().filter(f -> f.startsWith("log/")).toList();

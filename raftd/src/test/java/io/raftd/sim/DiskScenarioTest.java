@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** Simulated scenarios in which a node's disk fails or fills up. */
 class DiskScenarioTest {
-    /** The restart empties the leader's memory, so it must read old entries from disk. */
+    /** After the restart, the leader has no old entries in memory and must read them from disk. */
     @Case("S21")
     @Test
     void leaderWithUnreadableLogSendsNoEntriesAndStops() {
@@ -310,7 +310,10 @@ class DiskScenarioTest {
                 .count();
     }
 
-    /** Writes until a second segment starts, at most {@code atMost} times. Returns the count. */
+    /**
+     * Writes until a second log segment starts, at most {@code atMost} times. Returns the number of
+     * writes.
+     */
     private static int write(Scenario cluster, int atMost) {
         int written = 0;
         while (written < atMost && segments(cluster.leader()) == 1) {

@@ -34,7 +34,10 @@ final class DurableState {
     private @Nullable UUID forming;
     private boolean rebuilding;
 
-    /** Whether the log was dropped since the last start. Any prefix of it may remain on disk. */
+    /**
+     * Whether the operator has dropped the log since the node last started. Any prefix of the log
+     * may remain on disk.
+     */
     private boolean dropped;
 
     /** The entries of the older copy that was put back on the disk, if any. */
@@ -43,7 +46,10 @@ final class DurableState {
     /** Whether the node has no way to see that its files are an older copy. */
     private boolean unaware;
 
-    /** The entries of a lost log, kept until it is rebuilt. They may have been acknowledged. */
+    /**
+     * The entries of a lost log, kept until the log is rebuilt. The replica may have acknowledged
+     * them.
+     */
     private final Set<Entry> lost = new HashSet<>();
 
     /** The newest snapshot that is known to be durable. */
@@ -117,7 +123,10 @@ final class DurableState {
         return holds(entry) || rebuilding && lost.contains(entry);
     }
 
-    /** Finishes a rebuild, and checks that every lost entry that is now committed is back. */
+    /**
+     * Finishes a rebuild. Checks that the replica has regained every lost entry that is now
+     * committed.
+     */
     private void rebuilt() {
         for (Entry entry : lost) {
             Violation.unless(
@@ -133,7 +142,7 @@ final class DurableState {
         unaware = false;
     }
 
-    /** Checks that a snapshot about to be written or installed is at a committed entry. */
+    /** Checks that a snapshot ends at a committed entry, before it is written or installed. */
     void aboutToStore(SnapshotPoint point) {
         Entry committed = entryTree.committed(point.index()).entry();
         Violation.unless(
@@ -217,7 +226,7 @@ final class DurableState {
 
     /**
      * Checks the state that a restarted replica found on disk. All durable writes must be present.
-     * An interrupted call may have added only a prefix of its writes.
+     * If a storage call was interrupted, any prefix of its writes may be present too.
      */
     void recovered(RecoveredState recovered, List<Entry> stored) {
         Violation.unless(
@@ -321,14 +330,17 @@ final class DurableState {
         return stored.size() <= of.size() && stored.equals(of.subList(0, stored.size()));
     }
 
-    /** Returns whether the log was dropped and the disk has a prefix or an older copy of it. */
+    /**
+     * Returns whether the log was dropped, and {@code stored} is either a prefix of that log or the
+     * older copy that was put back.
+     */
     private boolean isRemnantOfDroppedLog(List<Entry> stored) {
         return dropped && (isPrefix(stored, log) || stored.equals(copied));
     }
 
     /**
-     * Returns whether the log was reset to a snapshot. That is legal if the log did not contain the
-     * snapshot's last entry.
+     * Returns whether the log was legally reset to a snapshot. A reset is legal if the log did not
+     * contain the snapshot's last entry.
      */
     private boolean isResetToSnapshot(List<Entry> stored) {
         for (SnapshotPoint point : Arrays.asList(snapshot, pendingSnapshot)) {

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the election invariants of a simulated run. A replica votes once per term (I2), persists a
- * vote before sending it (I3), and raises its term only if it could win (I26). {@link Invariants}
- * lists all invariants.
+ * vote before sending it (I3), and starts an election only if it could win (I26). The numbers refer
+ * to the list in {@link Invariants}.
  */
 final class ElectionInvariants {
     /** One replica's history as a voter and as a candidate, by term. */
@@ -100,8 +100,9 @@ final class ElectionInvariants {
      * Checks that a quorum, counting the candidate, granted pre-votes (dissertation, 9.6).
      * Leadership transfers are exempt.
      *
-     * <p>The check uses the records of the request's own term. A slow disk can delay the request
-     * until after the next pre-vote or a membership change.
+     * <p>The check uses the pre-votes and the configuration recorded for the request's term, not
+     * the latest ones. A slow disk can delay the request until after the next pre-vote or a
+     * membership change.
      */
     private void checkPreVoteQuorum(RequestVote m) {
         Ballots r = of(m.from());
@@ -117,7 +118,10 @@ final class ElectionInvariants {
                 supporters);
     }
 
-    /** Checks after each turn that a member's term comes from some replica's campaign. */
+    /**
+     * Checks that a node's term does not exceed the highest term in which any replica has
+     * campaigned. Called after each turn of the node's event loop.
+     */
     void turned(NodeStatus s) {
         of(s.self()).now = s.membership().configuration();
         if (s.self().equals(s.leadership().votedFor())) {

@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
  * the Log Matching property. The tree also tracks the committed path.
  */
 final class EntryTree {
-    /** A node of the tree. Each entry has only one, so nodes can be compared by identity. */
+    /**
+     * An entry and its place in the tree. There is one instance per entry, so instances can be
+     * compared by identity.
+     */
     static final class Known {
         private final Entry entry;
         private final @Nullable Known previous;
@@ -174,9 +177,9 @@ final class EntryTree {
     }
 
     /**
-     * Checks Leader Completeness at {@code index}, which must not exceed the index of
-     * {@code known}. If the entry at that index was committed no later than the term of
-     * {@code known}, it must be on the path to {@code known}.
+     * Checks Leader Completeness for the committed entry at {@code index}. If that entry was
+     * committed in {@code known.term()} or earlier, it must be on the path to {@code known}.
+     * Requires {@code index <= known.index()}.
      */
     private void checkCompleteness(Known known, long index) {
         if (index > 0 && known.term() >= committedIn.get((int) index - 1)) {
@@ -207,7 +210,10 @@ final class EntryTree {
         return null;
     }
 
-    /** Returns the entry at {@code index} in the log that ends with {@code tip}. It must exist. */
+    /**
+     * Returns the entry at {@code index} in the log that ends with {@code tip}. That log must
+     * contain the index.
+     */
     Known on(Known tip, long index) {
         List<Known> there = at(index);
         if (there.size() == 1) {

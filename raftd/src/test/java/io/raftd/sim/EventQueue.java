@@ -6,8 +6,9 @@ import java.util.Arrays;
  * The simulator's queue of future events, and its virtual clock in nanoseconds. Events run in time
  * order. Events with the same time run in the order in which they were scheduled.
  *
- * <p>The queue is on the simulator's hot path, so it is a binary heap in primitive arrays. The heap
- * moves only slot numbers, and each action stays in its slot.
+ * <p>The queue is on the simulator's hot path, so it is a binary heap in primitive arrays. Each
+ * action stays at a fixed index of {@link #actions}, called its slot. The heap holds slot numbers
+ * instead of the actions.
  */
 final class EventQueue {
     private static final int INITIAL = 64;
@@ -22,8 +23,9 @@ final class EventQueue {
     private long done;
 
     /**
-     * Numbers the slots from {@code first} on. Array positions from {@code size} on hold free
-     * slots.
+     * Returns an array of length {@code end} in which each position from {@code first} on holds its
+     * own index. These are the new free slots. The queue keeps its free slots after the heap, from
+     * position {@code size} on.
      */
     private static int[] slots(int first, int end) {
         int[] slots = new int[end];

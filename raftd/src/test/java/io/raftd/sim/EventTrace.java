@@ -31,8 +31,8 @@ final class EventTrace {
     }
 
     /**
-     * Adds an event. Only {@code fingerprint} represents it in the hash, so {@code what} is not
-     * formatted unless the trace is printed.
+     * Adds an event. The hash uses {@code fingerprint} in place of {@code what}, so {@code what} is
+     * formatted only if the trace is printed.
      */
     void add(String where, Object what, long fingerprint) {
         if (lines.size() == kept) {

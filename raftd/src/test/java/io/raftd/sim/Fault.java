@@ -46,7 +46,7 @@ public enum Fault {
     ANSWERS_LOST(NetworkFaults::answersLost),
     /** Old messages are delivered again, possibly in a later term or after a restart. */
     REPLAY(NetworkFaults::replay),
-    /** Old replies that confirm leadership for reads are delivered again. */
+    /** Old replies are delivered again: those that confirmed leadership for earlier reads. */
     LATE_CONFIRMATIONS(NetworkFaults::lateConfirmations),
     /** Non-members send random messages, except those that only a leader sends. */
     STRANGERS(NonMemberMessages::inject),
@@ -80,7 +80,7 @@ public enum Fault {
     /** A monotonic clock runs up to a tenth faster or slower. */
     CLOCK_RATE(ProcessFaults::clockRate),
     WALL_CLOCK_JUMP(ProcessFaults::wallClockJump),
-    /** Every node receives a burst of writes, including any stale leader. */
+    /** Every node, including any stale leader, receives a burst of writes. */
     FLOOD(ProcessFaults::flood),
     /** The operator requests a leadership transfer. */
     TRANSFER(ProcessFaults::transfer),
@@ -115,7 +115,9 @@ public enum Fault {
     FOREIGN_DIRECTORY(DiskFaults::foreignDirectory),
     /** A node loses its disk, and the operator replaces the member. */
     WIPE(DiskFaults::wipe),
-    /** The log of a node is damaged, and the operator has it rebuilt from the others. */
+    /**
+     * A node's log is damaged. The operator makes the node rebuild its log from the other nodes.
+     */
     REBUILD(DiskFaults::rebuild);
 
     @SuppressWarnings("ImmutableEnumChecker") // the function is stateless

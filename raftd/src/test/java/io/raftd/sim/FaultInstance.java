@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
 
 /**
  * One occurrence of a {@link Fault} in a simulated run. It collects the actions that undo the
- * fault, and counts in the run's statistics only if it has had an effect.
+ * fault. The run's statistics include the occurrence only if it has had an effect.
  */
 final class FaultInstance {
     private final Simulator world;

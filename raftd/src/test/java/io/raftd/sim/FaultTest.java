@@ -43,8 +43,9 @@ class FaultTest {
     }
 
     /**
-     * An old confirmation proves nothing after a restart or a leader change. Seed 22 produces a
-     * stale read if a node accepts just any reply from the leader as confirmation.
+     * A reply that confirmed leadership for an earlier read proves nothing after a restart or a
+     * leader change. Seed 22 produces a stale read if a node treats every reply from the leader as
+     * confirmation.
      */
     @Case("S52")
     @ParameterizedTest

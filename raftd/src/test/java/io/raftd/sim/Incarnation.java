@@ -158,7 +158,9 @@ final class Incarnation {
         });
     }
 
-    /** Closes the storage. This writes a last fsync mark, so it can fail. */
+    /**
+     * Closes the storage. Closing can fail, because it writes a mark that records the last fsync.
+     */
     private void close(Runnable ended) {
         ended.run();
         try {
@@ -255,7 +257,7 @@ final class Incarnation {
     }
 
     /**
-     * Schedules a turn after a short delay. That turn handles all inputs that arrive until then.
+     * Schedules a turn after a short delay. That turn handles all inputs that have arrived by then.
      */
     void scheduleTurn() {
         if (!turnPlanned && !machine.isPaused()) {

@@ -73,7 +73,10 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class Invariants {
-    /** The observed state of one replica, which is a node with a given disk, across restarts. */
+    /**
+     * The observed state of one replica, kept across restarts. A replica is a node together with a
+     * particular disk.
+     */
     final class Watched {
         private final DurableState durableState;
         private @Nullable NodeStatus status;
@@ -90,7 +93,10 @@ final class Invariants {
             return durableState;
         }
 
-        /** Compares two configurations, unless they are the same objects as in the last call. */
+        /**
+         * Returns whether the two configurations are equal. Skips the comparison and returns true
+         * if the previous call received the same two objects.
+         */
         @SuppressWarnings("ReferenceEquality") // a shortcut
         private boolean isSame(Configuration ofLog, @Nullable Configuration inUse) {
             boolean same = ofLog == logged && inUse == used || ofLog.equals(inUse);
@@ -248,7 +254,10 @@ final class Invariants {
         foreignHistory = true;
     }
 
-    /** Checks that a replica that exits as removed was removed by a committed configuration. */
+    /**
+     * Called when a replica exits because it believes that it was removed. Checks that a committed
+     * configuration did remove it.
+     */
     void retired(ReplicaId replica) {
         long last = entryTree.committedIndex();
         unless(
@@ -257,7 +266,10 @@ final class Invariants {
                 replica);
     }
 
-    /** Records an election. The leader may be deposed within the same turn. */
+    /**
+     * Records an election as it happens, because the leader may be deposed before its next status
+     * is checked.
+     */
     void elected(long term, ReplicaId leader) {
         entryTree.leads(term, leader);
     }
@@ -481,11 +493,12 @@ final class Invariants {
     }
 
     /**
-     * Returns whether a quorum has stored the entry. The first entry is committed by definition.
+     * Returns whether a quorum has stored the entry. Entry 1 is committed by definition.
      *
-     * <p>A leader counts with the newest configuration in its log (dissertation, 4.1). That
-     * configuration may be newer than the entry, or may have changed since the count. So a quorum
-     * of either the entry's or the leader's configuration is accepted.
+     * <p>A leader counts acknowledgments against the newest configuration in its log (dissertation,
+     * 4.1). That configuration may be newer than the entry, or may have changed since the leader
+     * counted. This check therefore accepts a quorum of either configuration: the one in effect at
+     * the entry, or the leader's current one.
      */
     private boolean isQuorum(Known known, @Nullable Configuration leaders) {
         Predicate<ReplicaId> holds = r -> watch(r).durableState.hasHeld(known.entry());

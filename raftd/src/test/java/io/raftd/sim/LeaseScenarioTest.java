@@ -84,7 +84,9 @@ class LeaseScenarioTest {
         assertThat(stale).isNotEmpty().allMatch(t -> t.value() == null);
     }
 
-    /** The leader's clock keeps running during SIGSTOP, so it sees that its lease has expired. */
+    /**
+     * Clocks keep running during SIGSTOP, so the resumed leader sees that its lease has expired.
+     */
     @Case("S8/lease")
     @Test
     void pausedLeaderServesNoStaleRead() {

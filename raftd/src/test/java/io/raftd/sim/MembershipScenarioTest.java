@@ -83,7 +83,8 @@ class MembershipScenarioTest {
     }
 
     /**
-     * The leader stops replicating to the follower, so the follower never sees its removal commit.
+     * The leader stops replicating to the follower, so the follower cannot learn from its log that
+     * the removal is committed.
      */
     @Case("S30")
     @Test
@@ -113,7 +114,10 @@ class MembershipScenarioTest {
         cluster.write();
     }
 
-    /** The leader is still a member while only the joint configuration is committed. */
+    /**
+     * The leader stays a member during the joint configuration. It may exit only after the final
+     * configuration is committed.
+     */
     @Case("S29")
     @Test
     void removedLeaderExitsOnlyAfterCommit() {
@@ -211,8 +215,9 @@ class MembershipScenarioTest {
     }
 
     /**
-     * Tests the simulated operator. If it trusted a stale leader's configuration, it would finish
-     * too early, and the simulator could then wipe one voter too many.
+     * Tests the simulated operator. A stale leader still lists a demoted node as a voter. An
+     * operator who trusted that list would skip the promotion, and the simulator could then wipe
+     * the disks of too many voters.
      */
     @Test
     void operatorDoesNotTrustStaleLeader() {

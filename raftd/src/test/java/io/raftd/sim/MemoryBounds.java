@@ -53,14 +53,18 @@ record MemoryBounds(Settings settings, long inboxBytes, Supplier<StateBudget> st
         return c == null ? 0 : c.members().size();
     }
 
-    /** Returns the limit on bytes in flight to a peer. The last append may overshoot the window. */
+    /**
+     * Returns the limit on bytes in flight to a peer. The last append may overshoot the
+     * flow-control window.
+     */
     private long maxInFlight() {
         return (long) settings.windowBytes() + Math.max(settings.maxAppendBytes(), LARGEST_ENTRY);
     }
 
     /**
-     * Returns the limit on bytes that await an fsync. A follower holds at most one leader's window.
-     * A leader holds a full inbox, the input of the turn that filled it, and its no-op entry.
+     * Returns the limit on bytes that await an fsync. For a follower, this is what one leader may
+     * have in flight. For a leader, it is the sum of a full inbox of commands, the input of the
+     * turn that filled the inbox, and the no-op entry.
      */
     private long maxUndurable() {
         return Math.max(maxInFlight(), 2 * inboxBytes) + Entry.HEADER;

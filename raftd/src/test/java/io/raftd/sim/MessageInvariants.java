@@ -72,9 +72,9 @@ final class MessageInvariants implements Message.Handler<Boolean> {
     }
 
     /**
-     * Returns whether the leader has stored the entry. Until then, the simulator may not have seen
-     * the entry, because a leader withholds entries from members whose release might not support
-     * them.
+     * Returns whether the leader has stored the entry. The simulator sees an entry only when it is
+     * stored or sent. An entry may stay unsent, because a leader withholds entries from peers whose
+     * release might not support them.
      */
     private boolean isOnDisk(ReplicaId leader, long index) {
         return index <= invariants.watch(leader).durableState().lastIndex();

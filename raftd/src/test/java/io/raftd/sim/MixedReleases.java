@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Simulates a cluster that mixes the first release with the current one. It checks that no node
- * receives or stores data above the feature level that its release supports.
+ * Simulates a cluster that mixes the first release of raftd with the current one. A feature level
+ * is a version number for replicated data. This class checks that no node receives or stores data
+ * above the level that the node's release supports.
  */
 final class MixedReleases {
     static final int OLD = Configuration.FIRST_LEVEL;
@@ -41,8 +42,9 @@ final class MixedReleases {
     }
 
     /**
-     * Picks the feature level of a client's next command. The newest level is frequent while an old
-     * node blocks it. Otherwise it is rare, because raising the level rules out later downgrades.
+     * Picks the feature level of a client's next command. While some node runs the old release, the
+     * cluster should refuse the newest level, and that level is picked often. Otherwise it is
+     * picked rarely, because raising the cluster's level rules out later downgrades.
      */
     int draw(SeededRandom random) {
         if (!mixed) {

@@ -49,7 +49,8 @@ final class NonMemberMessages {
     }
 
     /**
-     * Returns another cluster's bootstrap greeting, with a real address that can receive the reply.
+     * Returns a bootstrap greeting from another cluster. The sender uses the address of a simulated
+     * node, so that the reply can be delivered.
      */
     private static BootstrapMessage greeting(FaultInstance fault, ReplicaId stranger) {
         String address = fault.world().bootstrap().get(0).address();

@@ -146,7 +146,10 @@ final class ProcessFaults {
         }
     }
 
-    /** Takes new snapshots and kills the leader, so that the next leader sends a different one. */
+    /**
+     * Makes the other nodes take new snapshots and kills the leader, so that the next leader sends
+     * {@code node} a different snapshot.
+     */
     private static void sendAnother(FaultInstance fault, SimNode node) {
         snapshotOfOthers(fault, node);
         SimNode leader = fault.world().leader();
@@ -222,7 +225,8 @@ final class ProcessFaults {
     }
 
     /**
-     * Suspends a machine. Runs with read leases only pause it, because leases need running clocks.
+     * Suspends a machine, which stops its clock. If the run uses read leases, this only pauses the
+     * process, because leases need running clocks.
      */
     static void suspend(FaultInstance fault) {
         if (fault.world().plan().faults().contains(Fault.LEASES)) {

@@ -26,7 +26,7 @@ class ReadScenarioTest {
                 && status.log().appliedIndex() < WRITES;
     }
 
-    /** The log is long and the disk is slow, so that the replay takes many turns. */
+    /** The log is long and the disk is slow, so the replay takes many turns of the event loop. */
     @Case("S35")
     @ParameterizedTest
     @ValueSource(ints = {1, 3})

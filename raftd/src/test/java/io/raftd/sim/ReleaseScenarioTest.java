@@ -20,7 +20,10 @@ import io.raftd.storage.Identity;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Simulated scenarios for raising the feature level in a cluster that mixes two releases. */
+/**
+ * Simulated scenarios for raising the feature level in a cluster that mixes two releases of raftd.
+ * The feature level is a version number that decides which commands the log may hold.
+ */
 class ReleaseScenarioTest {
     private final Scenario cluster = Scenario.ofReleases(3);
 
@@ -132,8 +135,8 @@ class ReleaseScenarioTest {
     }
 
     /**
-     * The leader raises the level because it has not heard of the downgrade. The old node then
-     * receives no entries until it is upgraded again.
+     * The leader raises the level because it has not heard of the downgrade. The downgraded node
+     * then receives no entries until it is upgraded again.
      */
     @Case("S33/level")
     @Test

@@ -46,7 +46,10 @@ final class RestoreClient {
         return tasks.isEmpty();
     }
 
-    /** Starts a restore, which supersedes any other. Runs {@code done} if the restore commits. */
+    /**
+     * Starts a restore, which supersedes any restore in progress. Runs {@code done} if the new
+     * restore commits.
+     */
     void begin(SeededRandom random, Runnable done) {
         Task task = new Task(random, done);
         tasks.add(task);

@@ -196,7 +196,7 @@ class RestoreScenarioTest {
         }
     }
 
-    /** Expiry uses cluster time, which stops while there is no leader. */
+    /** Expiry uses the cluster time, a replicated clock that stops while there is no leader. */
     @Test
     void abandonedRestoreExpires() {
         step(begin());

@@ -140,7 +140,10 @@ final class Scenario {
         network().isolate(node.endpoint(), world.size(), true, true);
     }
 
-    /** Returns the stamp for the first write of a new session, at the node's cluster time. */
+    /**
+     * Returns the session id, sequence number and start time for the first write of a new client
+     * session. The start time comes from the node's state machine.
+     */
     SessionStamp stamp(SimNode node) {
         return new SessionStamp(ids.uuid(), 1, 1, status(node).machine().clusterTimeMs());
     }

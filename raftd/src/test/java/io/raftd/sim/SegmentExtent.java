@@ -8,11 +8,12 @@ import io.raftd.storage.LogVisitor;
 import io.raftd.storage.SegmentHeader;
 
 /**
- * The layout of a stopped node's newest log segment. Disk faults use it to choose which bytes to
- * corrupt.
+ * The layout of a stopped node's newest log segment. The simulator uses the layout to choose which
+ * bytes to corrupt.
  *
  * @param newest the segment's file name
- * @param fsyncedTo the byte offset of the last fsync mark
+ * @param fsyncedTo the byte offset of the last fsync mark, which proves that all earlier bytes were
+ *     fsynced
  * @param end the byte offset at which the records end
  * @param lastIndex the index of the last entry
  */

@@ -29,7 +29,7 @@ class SessionScenarioTest {
     private static final Command INCREMENT = new Command.Increment("n".getBytes(UTF_8), 1);
     private static final Result ONCE = new Written(1, false, 1);
 
-    /** The cluster time after which an unused session expires. */
+    /** How long an unused session lasts. Time without a leader does not count. */
     private static final long LIFETIME = 600 * SECOND;
 
     private final Scenario cluster = Scenario.of(3);

@@ -20,9 +20,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-memory data directory for the simulator. It tracks which changes have been fsynced, and a
- * power loss can discard the others in any way that the contract of {@link Files} allows. It can
- * also inject crashes, I/O errors and a full disk.
+ * An in-memory data directory for the simulator. It tracks which changes have been fsynced. A power
+ * loss can discard unsynced changes in any way that the contract of {@link Files} allows. This
+ * class can also inject crashes, I/O errors and a full disk.
  */
 final class SimFiles implements Files {
     /** The free space of a healthy disk in bytes, which is more than any run needs. */

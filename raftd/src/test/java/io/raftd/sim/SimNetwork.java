@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * delivers in order, like a TCP connection.
  */
 final class SimNetwork {
-    /** The mean delay of a late duplicate, which is long enough to reach a later term. */
+    /** The mean delay of a late duplicate. The delay is long enough for the term to change. */
     private static final long REPLAY = 3 * SimPlan.SECOND;
 
     /** The most messages that can queue on a clogged or slow link. Further ones are dropped. */
@@ -211,8 +211,8 @@ final class SimNetwork {
     }
 
     /**
-     * Holds back a link's messages, and runs {@code held} for each. The returned action delivers
-     * them in one burst.
+     * Holds back a link's messages, and runs {@code held} for each. Returns an action that delivers
+     * the held messages in one burst.
      */
     Runnable clog(int from, int to, Runnable held) {
         Link link = links[from][to];
@@ -266,7 +266,10 @@ final class SimNetwork {
         return any;
     }
 
-    /** Works like {@link #replay}, but uses recent replies that confirm leadership for reads. */
+    /**
+     * Works like {@link #replay}, but picks only from recent AppendReply and ReadIndexReply
+     * messages. Reads rely on these replies to confirm leadership.
+     */
     boolean replayConfirmations(int most, SeededRandom by) {
         return replay(confirmations, most, by);
     }

@@ -170,8 +170,8 @@ final class SimNode {
     }
 
     /**
-     * Restarts the node on an empty disk. It becomes a new replica that the cluster does not know,
-     * so checks on all members skip it until it rejoins.
+     * Restarts the node on an empty disk. The node becomes a new replica that the cluster does not
+     * know. Cluster-wide checks skip the node until it rejoins.
      */
     void loseDisk() {
         kill();
@@ -211,7 +211,7 @@ final class SimNode {
 
     /**
      * Starts the process, which recovers the data directory. The process exits at once if the disk
-     * fails. If it finds damage, it exits and is not restarted.
+     * fails or a file is damaged. After damage, it stays down until the files are restored.
      */
     void start() {
         Violation.unless(process == null, "%s runs already", id());
@@ -276,7 +276,7 @@ final class SimNode {
         }
     }
 
-    /** Starts the process unless it is running, has refused its files, or was removed. */
+    /** Starts the process, unless it is running, was removed, or has found its files damaged. */
     void startIfDown() {
         if (process == null && !refused && !retired) {
             start();
@@ -291,8 +291,8 @@ final class SimNode {
     }
 
     /**
-     * Restores the undamaged files and restarts the process if it has refused to start. If it has
-     * not, the same happens on a later refusal.
+     * Restores the undamaged files and restarts the process, but only once the process has refused
+     * to start on the damaged files. Until then, the restore is deferred.
      */
     void restore(SortedMap<String, byte[]> before) {
         if (good == before) {
@@ -518,8 +518,8 @@ final class SimNode {
     }
 
     /**
-     * Handles an exit caused by a storage failure. After an I/O error, the data that was not
-     * fsynced may be lost, and the process is restarted. After damage, the error must describe the
+     * Handles an exit caused by a storage failure. After an I/O error, unsynced data may be lost,
+     * and the process is restarted. If a file is damaged, the error message must describe the
      * damage, and the process stays down until its files are restored.
      */
     private void stopped(StorageFailure failure) {

@@ -38,12 +38,18 @@ final class SimOperator {
         return tasks.isEmpty();
     }
 
-    /** Removes a node until {@link #bringBack}. Returns false if the node already has a task. */
+    /**
+     * Removes a node until {@link #bringBack} is called. Returns false if the operator is already
+     * working on the node.
+     */
     boolean remove(SimNode node) {
         return begin(new Task(node, Phase.REMOVE));
     }
 
-    /** Demotes a voter until {@link #bringBack}. Returns false if the node already has a task. */
+    /**
+     * Demotes a voter until {@link #bringBack} is called. Returns false if the operator is already
+     * working on the node.
+     */
     boolean demote(SimNode node) {
         return begin(new Task(node, Phase.DEMOTE));
     }

@@ -62,7 +62,7 @@ public record SimPlan(
      * The inaccuracy of clocks and scheduling.
      *
      * @param drift the largest relative error of a clock's rate
-     * @param turnDelay the mean delay before a node's turn starts, in nanoseconds
+     * @param turnDelay the mean delay before each turn of a node's event loop, in nanoseconds
      */
     public record Clocks(double drift, long turnDelay) {
         static final Clocks GOOD = new Clocks(0, 20_000);

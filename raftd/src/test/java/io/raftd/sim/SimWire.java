@@ -17,8 +17,8 @@ import java.util.Set;
 
 /**
  * The transport of one simulated process. It encodes messages for known peers and hands them to the
- * simulated network at the end of a turn. As in the real handshake, a receiver notifies a sender
- * that a committed configuration has removed.
+ * simulated network after each turn of the event loop. If the receiver's committed configuration
+ * lists the sender as removed, the receiver tells the sender so, as in the real handshake.
  */
 final class SimWire implements Transport {
     private final Simulator world;
@@ -29,7 +29,7 @@ final class SimWire implements Transport {
      */
     private final Set<ReplicaId> met = new HashSet<>();
 
-    /** For each connected peer, the start count of the process at the other end. */
+    /** For each peer, how often it had been started when the connection was made. */
     private final Map<SimNode, Integer> connected = new HashMap<>();
 
     private Set<ReplicaId> peers = Set.of();
@@ -44,9 +44,9 @@ final class SimWire implements Transport {
     }
 
     /**
-     * Returns whether the peer is connected, and starts a handshake if not. Only runs with mixed
-     * releases simulate handshakes. A connection closes when either process exits, and messages
-     * sent without a connection are lost.
+     * Returns whether the peer is connected, and starts a handshake if not. Handshakes are
+     * simulated only if the cluster mixes releases. A connection closes when either process exits,
+     * and messages sent without a connection are lost.
      */
     private boolean isConnected(SimNode to) {
         int process = to.starts();
@@ -66,7 +66,10 @@ final class SimWire implements Transport {
         return false;
     }
 
-    /** Returns whether the connection to the given process of the peer is still open. */
+    /**
+     * Returns whether a connection is still open. {@code process} is the peer's start count at the
+     * time of connecting.
+     */
     private boolean isOpen(SimNode to, int process) {
         return !world.releases().areMixed() || to.starts() == process;
     }

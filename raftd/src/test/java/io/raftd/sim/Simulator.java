@@ -457,9 +457,9 @@ public final class Simulator {
     }
 
     /**
-     * Checks liveness after the last fault. The first election timeout lets nodes notice a lost
-     * quorum, and a leader must emerge within four more. All members must apply the committed
-     * entries within 20 timeouts plus the transfer time.
+     * Checks liveness after the last fault. Nodes get one election timeout to notice a lost quorum,
+     * and four more to elect a leader. All members must apply the committed entries within 20
+     * timeouts plus {@link #transferTime}.
      */
     private void recover() {
         long committed = invariants.committedIndex();
@@ -477,8 +477,8 @@ public final class Simulator {
     }
 
     /**
-     * Estimates the time to replicate up to {@code index} to all members. The smallest window
-     * carries one entry per round trip, which takes two messages, two turns, a read and an fsync.
+     * Estimates the time to replicate the log up to {@code index} to all members. At worst, each
+     * entry needs its own round trip: two messages, two event-loop turns, a read and an fsync.
      */
     private long transferTime(long index) {
         long least = members().mapToLong(Simulator::applied).min().orElse(index);
@@ -556,8 +556,8 @@ public final class Simulator {
     }
 
     /**
-     * Returns the most messages that an idle link may carry. This allows one per heartbeat of the
-     * fastest clock, plus bootstrap greetings, and is doubled for messages still in flight.
+     * Returns the most messages that an idle link may carry: one per heartbeat of the fastest
+     * clock, plus bootstrap greetings. The sum is doubled to allow for messages still in flight.
      */
     private long maxIdleMessages(int from, int to, int heartbeats) {
         double fastest = 1 + plan.clocks().drift();

@@ -58,7 +58,7 @@ class SimulatorTest {
                 .hasMessageContaining("n1 ");
     }
 
-    /** Otherwise, duplicated appends could make a dead leader appear alive. */
+    /** If duplicates outlived the faults, late appends could make a dead leader appear alive. */
     @Test
     void endingFaultsCancelsPendingDuplicates() {
         Simulator world = new Simulator(SimPlan.calm(1, 3));
@@ -83,9 +83,9 @@ class SimulatorTest {
     }
 
     /**
-     * In this seed, the only voter has a stalled disk. It withholds entries from a learner whose
-     * feature level is unknown. The first entry that it sends therefore follows an entry that was
-     * never sent or stored.
+     * With this seed, the leader is the only voter and its disk is stalled. The leader withholds
+     * entries from a learner until it knows which features the learner supports. So when it first
+     * sends an entry, the preceding entry has been neither sent nor stored.
      */
     @Test
     void leaderMaySendEntryWithUnseenPredecessor() {

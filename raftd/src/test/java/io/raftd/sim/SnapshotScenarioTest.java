@@ -120,7 +120,10 @@ class SnapshotScenarioTest {
         cluster.world().agree();
     }
 
-    /** Writes {@code number} times. Returns the leader's largest log length after the first 20. */
+    /**
+     * Writes {@code number} times. Returns the greatest length that the leader's log reached after
+     * the first 20 writes.
+     */
     private long write(int number) {
         long longest = 0;
         for (int i = 0; i < number; i++) {

@@ -12,8 +12,8 @@ import java.util.Arrays;
 import java.util.Random;
 
 /**
- * A state machine for snapshot tests whose state is a byte array. It is serialized as a 4-byte
- * length followed by the bytes.
+ * A state machine for snapshot tests. Its state is a byte array, serialized as a 4-byte length
+ * followed by the bytes.
  */
 record BlobMachine(byte[] bytes) implements StateMachine, StateMachine.View {
     /** Returns a state of {@code size} pseudo-random bytes. */
@@ -23,7 +23,7 @@ record BlobMachine(byte[] bytes) implements StateMachine, StateMachine.View {
         return new BlobMachine(bytes);
     }
 
-    /** Returns about 300 bytes derived from the entry, which stand for the state after it. */
+    /** Returns a stand-in for the state after the entry: about 300 bytes derived from its CRC. */
     static BlobMachine after(Entry entry) {
         return of(entry.crc(), 300 + entry.crc() % 7);
     }

@@ -99,7 +99,10 @@ class CommitHintTest {
         assertThat(committed(d.files.killed())).isEqualTo(1);
     }
 
-    /** This happens when a restored backup of the log holds an entry that was later replaced. */
+    /**
+     * The hint and the log can disagree if the log comes from a backup and holds an entry that was
+     * later replaced.
+     */
     @Case("S15")
     @Test
     void hintForDifferentEntryCommitsNothing() {

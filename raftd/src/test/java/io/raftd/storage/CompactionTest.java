@@ -28,8 +28,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests log compaction, which deletes segments that a snapshot covers, and log reset, which
- * replaces the log with an empty log after a snapshot. Also covers joining and removed replicas.
+ * Tests log compaction and log reset. Compaction deletes the segments that a snapshot covers. A
+ * reset replaces the log with an empty log that starts after a snapshot. Further tests cover the
+ * storage of a node that joins a cluster or was removed from one.
  */
 class CompactionTest {
     private final TestDirectory d = new TestDirectory();

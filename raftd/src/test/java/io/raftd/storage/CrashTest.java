@@ -90,7 +90,9 @@ class CrashTest {
             next = List.of();
         }
 
-        /** Appends entries after the first {@code keep} entries, replacing any others. */
+        /**
+         * Keeps the first {@code keep} entries, and replaces the rest of the log with new entries.
+         */
         void append(long term, int keep, int count, int bytes) {
             persist(term, List.of(entries(log.get(keep - 1), term, count, bytes)));
         }
@@ -192,7 +194,7 @@ class CrashTest {
         return some.size() <= all.size() && some.equals(all.subList(0, some.size()));
     }
 
-    /** Runs the workload and crashes at the n-th disk operation. Returns null if it has fewer. */
+    /** Crashes the workload at its n-th disk operation. Returns null if the workload ends first. */
     private static @Nullable Scenario crashed(int n) {
         Scenario scenario = new Scenario(new CrashableFiles());
         scenario.files.crashAt(n);

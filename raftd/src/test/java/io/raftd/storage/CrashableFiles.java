@@ -13,7 +13,7 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * An in-memory {@link Files} for crash tests, which tracks the changes that have not been fsynced.
+ * An in-memory {@link Files} for crash tests. It tracks the changes that have not been fsynced.
  * {@link #killed} and {@link #powerLost} return a copy of the files as a new process would find
  * them after a crash at this moment.
  */
@@ -177,7 +177,10 @@ public final class CrashableFiles implements Files {
         return crashed(() -> false);
     }
 
-    /** Returns the files after a power loss that drops random unsynced sectors, sizes and names. */
+    /**
+     * Returns the files after a power loss that drops a random subset of the unsynced sector
+     * writes, size changes and directory changes.
+     */
     public CrashableFiles powerLost(Random random) {
         return crashed(new SurvivalPolicy() {
             @Override
@@ -194,7 +197,10 @@ public final class CrashableFiles implements Files {
         });
     }
 
-    /** Simulates a power loss that keeps all names and the first {@code bytes} unsynced bytes. */
+    /**
+     * Returns the files after a power loss that keeps all directory changes. Of all unsynced writes
+     * together, only the first {@code bytes} bytes survive.
+     */
     public CrashableFiles powerLostAfter(int bytes) {
         int[] left = {bytes};
         return crashed(new SurvivalPolicy() {
@@ -213,8 +219,8 @@ public final class CrashableFiles implements Files {
     }
 
     /**
-     * Simulates a power loss that keeps all names and the first {@code bytes} bytes written to each
-     * unsynced sector.
+     * Works like {@link #powerLostAfter}, but applies the limit separately to each sector of each
+     * write.
      */
     public CrashableFiles powerLostEachAfter(int bytes) {
         return crashed(new SurvivalPolicy() {

@@ -22,8 +22,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Corrupts durable data in a data directory. Opening it must then fail with a message that names
- * the file, and must never silently drop the damaged data.
+ * Corrupts durable data in a data directory. Opening the directory must then fail with a message
+ * that names the file, and must never silently drop the damaged data.
+ *
+ * <p>An fsync mark in the log proves that all earlier bytes were fsynced. An invalid record before
+ * a mark is therefore damage, not a torn write.
  */
 class DamageTest {
     private final TestDirectory d = new TestDirectory();
@@ -57,7 +60,8 @@ class DamageTest {
 
     /**
      * Returns the recovery advice expected for a file. Restoring a copy is advised only for sealed
-     * files, because a copy of any other file may lack acknowledged data.
+     * segments, which are no longer appended to. A copy of any other file may lack acknowledged
+     * data.
      */
     private String expectedAdvice(String file) {
         String others = "while the other voters are a quorum, ";
@@ -105,7 +109,10 @@ class DamageTest {
         }
     }
 
-    /** Truncation removes the mark after the remaining records, so the next batch must add one. */
+    /**
+     * Truncation removes the mark that covered the surviving records, so the next batch must write
+     * a new mark.
+     */
     @Test
     void detectsDamageBeforeTruncationPoint() {
         d.storage().persist(TestRecords.write(TestRecords.entries(d.log.get(14), 1, 1, 80)));
@@ -115,7 +122,7 @@ class DamageTest {
                 file, from, d.position(file, d.log.get(14)) + d.log.get(14).length(), 1);
     }
 
-    /** Opening a log writes a new mark after the mark that the log ended with. */
+    /** The log ends with a mark. Reopening it and appending puts a second mark after the first. */
     @Test
     void detectsBitFlipInMarkFollowedByAnotherMark() {
         Opened again = open(d.files);
@@ -126,7 +133,7 @@ class DamageTest {
         refusedAtEveryByte(file, from, from + FsyncMark.BYTES, 1);
     }
 
-    /** Without this mark, later damage to the last batch would look like a torn write. */
+    /** If closing wrote no mark, later damage to the last batch would look like a torn write. */
     @Test
     void closeWritesMarkAfterLastBatch() {
         d.append(1, 80);
@@ -166,7 +173,10 @@ class DamageTest {
         }
     }
 
-    /** Both copies hold the same state, so a repair never restores an older or empty vote. */
+    /**
+     * The file holds two equal copies of the term and vote. Repairing one copy from the other
+     * therefore never restores an older or empty vote.
+     */
     @Case("S43")
     @Test
     void hardStateIsRepairedFromTheOtherCopyOrRefused() {
@@ -326,7 +336,10 @@ class DamageTest {
                         d.newest() + ": offset " + to + ": index 14: record of index 13 ");
     }
 
-    /** The record has a valid checksum and index, but the next record does not chain to it. */
+    /**
+     * The substituted record has a valid checksum and index. The next record exposes it, because
+     * each record stores the checksum of its predecessor.
+     */
     @Test
     void aRecordOfAnotherHistoryIsDamage() {
         Entry replaced = d.log.get(12);

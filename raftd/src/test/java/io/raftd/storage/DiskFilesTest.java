@@ -101,7 +101,7 @@ class DiskFilesTest {
         try {
             return readSymbolicLink(descriptor).startsWith(directory);
         } catch (NoSuchFileException e) {
-            return false; // another thread has closed it since it was listed
+            return false; // another thread closed the descriptor after the listing
         }
     }
 
@@ -410,7 +410,7 @@ class DiskFilesTest {
         assertThat(fsyncs).isNotEmpty();
     }
 
-    /** Also checks that closing the storage aborts a snapshot in progress. */
+    /** The second half checks that closing the storage aborts a snapshot in progress. */
     @Test
     void writesSnapshotConcurrentlyWithAppends() throws Exception {
         DataDirectory storage = directory().storage();

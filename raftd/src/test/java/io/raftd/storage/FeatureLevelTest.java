@@ -32,7 +32,10 @@ class FeatureLevelTest {
     /** The files that a power loss would leave after each disk operation. */
     private final List<CrashableFiles> images = new ArrayList<>();
 
-    /** Returns a live list of the durable format at each change to a file with this prefix. */
+    /**
+     * Watches the files whose names start with {@code prefix}. Each change to such a file adds the
+     * directory's durable format number to the returned list.
+     */
     private List<Integer> formatsAt(String prefix) {
         List<Integer> formats = new ArrayList<>();
         d.files.watch((operation, file) -> {

@@ -61,7 +61,7 @@ class FormatTest {
         assertThat(Identity.decode(member.encode())).isEqualTo(member);
     }
 
-    /** The first release reads only format 1, so it refuses such a directory. */
+    /** The first release reads only format 1, so it refuses a directory at feature level 2. */
     @Test
     void theFormatIsTheFeatureLevel() {
         Identity raised = new Identity("n1", DISK, CLUSTER).ofFormat(2);
@@ -141,8 +141,8 @@ class FormatTest {
                                 + "72646873" // magic
                                 + "0000000000000002" // sequence
                                 + "0000000000000102" // term
-                                + "7c9e6679742540de944be07fc1f90ae7" // disk of the vote
-                                + "026e32"); // node of the vote
+                                + "7c9e6679742540de944be07fc1f90ae7" // voted for: disk id
+                                + "026e32"); // voted for: node id
         assertThat(hex(bytes, HardStateFile.COPY, bytes.length))
                 .isEqualTo(hex(bytes, 0, HardStateFile.COPY));
         zeros(bytes, HardStateFile.COPY + 43);
@@ -203,7 +203,7 @@ class FormatTest {
                         "4d41524b" // magic
                                 + "4891851a" // CRC
                                 + "1122334455667788" // nonce
-                                + "0000000000000102" // fsynced
+                                + "0000000000000102" // highest fsynced index
                                 + "cafebabe"); // chain
         assertThat(FsyncMark.decode(bytes, 0, 0x1000)).isEqualTo(mark);
         assertThat(FsyncMark.decode(bytes, 0, 0x1001)).as("at another offset").isNull();

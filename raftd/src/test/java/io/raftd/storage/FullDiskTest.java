@@ -76,7 +76,10 @@ class FullDiskTest {
         assertThat(all(open(d.files.powerLost()))).isEqualTo(d.log);
     }
 
-    /** On file systems such as btrfs, zeros reserve no space, so pending writes need free space. */
+    /**
+     * On file systems such as btrfs, preallocating with zeros reserves no space. Pending writes
+     * therefore need free space on the disk.
+     */
     @Case("S42")
     @Test
     void reportsFullEarlyOnCopyOnWriteFileSystem() {
@@ -179,7 +182,10 @@ class FullDiskTest {
         recoversDurably(more);
     }
 
-    /** A batch that directly follows another starts with a mark, which must be rewritten too. */
+    /**
+     * A batch that directly follows another starts with an fsync mark, which records that the
+     * earlier batch is durable. Recovery must rewrite the mark as well as the entries.
+     */
     @Case("S41")
     @Test
     void recoveryRewritesBatchMarkAfterFailedFsync() {

@@ -5,7 +5,7 @@ import io.raftd.storage.DataDirectory.Inspected;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Inspects a data directory and collects its segments, marks, entries and defects for tests. */
+/** A test helper that collects a data directory's segments, fsync marks, entries and defects. */
 final class Inspection implements LogVisitor {
     final List<String> seen = new ArrayList<>();
     final List<Long> indexes = new ArrayList<>();

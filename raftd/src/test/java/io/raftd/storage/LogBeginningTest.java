@@ -29,8 +29,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests how recovery compares the log with the newest snapshot. It must keep a matching log, reset
- * a log that a crash left obsolete, and reject a damaged log.
+ * Tests how recovery compares the log with the newest snapshot. Recovery must keep a matching log
+ * and reject a damaged log. If a crash left an obsolete log, recovery must reset it, which means
+ * starting an empty log after the snapshot.
  */
 class LogBeginningTest {
     private static final String SEVENTH = "log/00000000000000000007.log";
@@ -186,7 +187,10 @@ class LogBeginningTest {
                 .hasMessageStartingWith(FIRST + ": offset 0: the log has no entry, not even");
     }
 
-    /** This follows a crash during an install, or a snapshot fsynced before its entries were. */
+    /**
+     * The log can end before the snapshot after a crash in two cases: the snapshot was being
+     * installed, or it was fsynced before the entries that it covers.
+     */
     @Case("S25")
     @Test
     void resetsLogThatEndsBeforeSnapshot() {
@@ -216,7 +220,10 @@ class LogBeginningTest {
         }
     }
 
-    /** The snapshot became durable before its term did, so the node never voted in that term. */
+    /**
+     * The snapshot became durable before its term reached the hard state, so the node cannot have
+     * voted in that term.
+     */
     @Case("S25")
     @Test
     void raisesStoredTermToSnapshotTerm() {
@@ -256,7 +263,10 @@ class LogBeginningTest {
         }
     }
 
-    /** The header's chain cannot be checked here, but its cluster id still must match. */
+    /**
+     * The header holds the checksum of the preceding entry, which cannot be verified because that
+     * entry is gone. The header's cluster id must still match.
+     */
     @Test
     void rejectsOldestSegmentFromAnotherCluster() {
         PeerSnapshot taken = PeerSnapshot.after(entry(9));
@@ -319,7 +329,10 @@ class LogBeginningTest {
         }
     }
 
-    /** A reset flag excuses missing segments only when it is in the newest segment. */
+    /**
+     * The reset flag in a segment header says that the log restarts with that segment. Earlier
+     * segments may be missing only if the flag is in the newest segment.
+     */
     @Case("S43")
     @Test
     void resetFlagInMiddleSegmentDoesNotHideGap() {

@@ -264,7 +264,7 @@ class LogRebuildTest {
         return image;
     }
 
-    /** After any crash, the directory is either still rejected or marked as rebuilding. */
+    /** After any crash, the directory either still fails to open or is marked as rebuilding. */
     @Case("S43")
     @Test
     void crashDuringRebuildNeverHidesLoss() {
@@ -273,7 +273,10 @@ class LogRebuildTest {
         crashAtEveryChange(damaged(d.files.powerLost(), d.newest()));
     }
 
-    /** Deleting a damaged newest segment is the risky case, because the rest then looks intact. */
+    /**
+     * Crashes a rebuild at each of its disk operations. The risky case is damage in the newest
+     * segment: once that segment is deleted, the remaining log looks intact.
+     */
     private static void crashAtEveryChange(CrashableFiles before) {
         Set<Boolean> outcomes = new HashSet<>();
         for (int n = 1; ; n++) {

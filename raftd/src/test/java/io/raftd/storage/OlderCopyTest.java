@@ -23,12 +23,16 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests a data directory in which a file was replaced by an intact but older copy. If the other
- * files reveal that acknowledged data is missing, the node must not vote.
+ * files reveal that acknowledged data is missing, the node must not vote. The main evidence is the
+ * commit hint, a file that names the last entry known to be committed.
  */
 class OlderCopyTest {
     private final TestDirectory d = new TestDirectory();
 
-    /** Copies the segment at index 5, then appends and commits more entries. Returns the copy. */
+    /**
+     * Copies the segment when it ends at index 5, then appends and commits more entries. Returns
+     * the copy.
+     */
     private byte[] copy() {
         d.append(4, 100).idle();
         byte[] copy = d.files.bytes(FIRST).clone();
@@ -57,7 +61,10 @@ class OlderCopyTest {
                 .contains("does not vote until it has caught up");
     }
 
-    /** The commit hint is soon overwritten with a lower index, so the identity keeps the flag. */
+    /**
+     * The commit hint is soon overwritten with a lower index, and then no longer reveals the loss.
+     * The rebuilding flag is therefore stored in the identity file.
+     */
     @Case("S45")
     @Test
     void staysRebuildingUntilCaughtUp() {

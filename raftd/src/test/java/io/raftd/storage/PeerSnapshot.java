@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.UUID;
 
-/** A snapshot for tests as another node would send it: the metadata and the bytes of the file. */
+/** A test fixture that holds a snapshot as a peer would send it: metadata and file contents. */
 record PeerSnapshot(Snapshot snapshot, byte[] bytes) {
     /** Returns a snapshot at the entry, with the state from {@link BlobMachine#after}. */
     static PeerSnapshot after(Entry entry) {

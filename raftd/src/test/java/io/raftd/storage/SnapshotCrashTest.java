@@ -56,14 +56,17 @@ class SnapshotCrashTest {
         /** The highest index at which the log may start. */
         long compactedTo = 1;
 
-        /** The last entry of the newest snapshot. {@link #pending} is that of an unfinished one. */
+        /**
+         * The last entry of the newest complete snapshot. {@link #pending} is the last entry of the
+         * snapshot being written or installed.
+         */
         @Nullable
         Entry newest;
 
         @Nullable
         Entry pending;
 
-        /** The last entry of the snapshot for a reset in progress, or null. */
+        /** While the log is being reset to a snapshot, that snapshot's last entry; else null. */
         @Nullable
         Entry resettingTo;
 
@@ -238,7 +241,10 @@ class SnapshotCrashTest {
         scenario.retain();
     }
 
-    /** Returns whether the acknowledged log contains or directly follows the snapshot's entry. */
+    /**
+     * Returns whether the acknowledged log contains the snapshot's last entry or starts directly
+     * after it.
+     */
     private static boolean holds(Scenario scenario, Entry snapshot) {
         return scenario.previous.equals(snapshot) || scenario.log.contains(snapshot);
     }
@@ -387,7 +393,7 @@ class SnapshotCrashTest {
                 .isEqualTo(more);
     }
 
-    /** Runs the workload and crashes at the n-th disk operation. Returns null if it has fewer. */
+    /** Crashes the workload at its n-th disk operation. Returns null if the workload ends first. */
     private static @Nullable Scenario crashed(int n) throws IOException {
         Scenario scenario = new Scenario(new CrashableFiles());
         scenario.files.crashAt(n);
@@ -428,7 +434,8 @@ class SnapshotCrashTest {
     }
 
     /**
-     * Crashes the recovery at every operation if it resets the log, and otherwise at every 40th.
+     * Crashes the recovery, then recovers again. A recovery that resets the log is crashed at each
+     * of its disk operations. Any other recovery is crashed at every 40th operation.
      */
     private static void recoverTwice(Scenario scenario, CrashableFiles image, int n) {
         CrashableFiles whole = image.killed();
@@ -507,7 +514,7 @@ class SnapshotCrashTest {
         }
     }
 
-    /** Also checks that the workload includes every operation that the crash tests should cover. */
+    /** The workload must include every kind of disk operation that the crash tests should cover. */
     @Test
     void workloadWithoutCrashNeedsNoRepair() throws IOException {
         Scenario scenario = new Scenario(new CrashableFiles());

@@ -371,8 +371,8 @@ class SnapshotDirectoryTest {
     }
 
     /**
-     * A second fsync may succeed even though the data is lost. The snapshot must therefore be
-     * transferred again, even if the process dies before it can delete the file.
+     * After a failed fsync, a second fsync may succeed even though the data is lost. The snapshot
+     * must therefore be transferred again, even if the process dies before it can delete the file.
      */
     @Case("S41")
     @Test
@@ -429,7 +429,10 @@ class SnapshotDirectoryTest {
         return refused(image);
     }
 
-    /** An older snapshot is no fallback, because the log may start after the newest snapshot. */
+    /**
+     * Recovery cannot fall back to an older snapshot, because the entries between the two snapshots
+     * may have been compacted away.
+     */
     @Test
     void rejectsAnyDamageInNewestSnapshot() throws IOException {
         write(3);

@@ -84,7 +84,7 @@ class SnapshotFormatTest {
                                 + "00000001" // version
                                 + headerCrc
                                 + "%08x".formatted(header)
-                                + "cafebabe" // chain
+                                + "cafebabe" // CRC of the last included entry
                                 + "00112233445566778899aabbccddeeff" // cluster
                                 + "0000000000000102" // index
                                 + "0000000000000304" // term

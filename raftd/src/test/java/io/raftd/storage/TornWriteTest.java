@@ -102,7 +102,7 @@ class TornWriteTest {
         }
     }
 
-    /** Zeroes the range from each byte of the batch to the end of its sector. */
+    /** For each byte of the batch in turn, zeroes everything from there to the sector's end. */
     @Case("S38")
     @Test
     void recoversFromPartlyZeroedSector() {
@@ -149,7 +149,10 @@ class TornWriteTest {
                 .endsWith("; removed");
     }
 
-    /** The mark at the start of the torn batch proves only that earlier batches were durable. */
+    /**
+     * An fsync mark proves that the bytes before it were durable. The mark at the start of the torn
+     * batch therefore says nothing about that batch.
+     */
     @Test
     void tornBatchWithIntactLeadingMarkIsNotDamage() {
         TestDirectory d = torn(false);
@@ -163,7 +166,10 @@ class TornWriteTest {
         assertThat(all(open(image))).isEqualTo(d.log.subList(0, 5));
     }
 
-    /** A client may know the format and guess the offset, but it cannot know the nonce. */
+    /**
+     * A client could put a forged fsync mark into a value. The client may know the format and guess
+     * the offset, but cannot know the segment's random nonce.
+     */
     @Test
     void ignoresMarkForgedInsideValue() {
         TestDirectory d = torn(false);

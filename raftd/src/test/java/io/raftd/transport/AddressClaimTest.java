@@ -14,8 +14,9 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests when {@link AddressClaim} makes a one-node cluster refuse clients. It must do so only if
- * another cluster keeps connecting to the node as its own member, under an old disk id.
+ * Tests when {@link AddressClaim} makes a one-node cluster refuse clients. A claim arises when
+ * another cluster still counts the node as a member, under an old disk id. The node must refuse
+ * clients only if that other cluster keeps connecting.
  */
 class AddressClaimTest {
     private static final UUID OTHER = new UUID(8, 8);

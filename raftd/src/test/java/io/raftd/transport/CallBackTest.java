@@ -109,7 +109,10 @@ class CallBackTest {
         }
     }
 
-    /** Otherwise two nodes with failing connections would trigger each other in a busy loop. */
+    /**
+     * Without a minimum delay, two nodes with failing connections would trigger each other's
+     * reconnects in a busy loop.
+     */
     @Test
     void keepsMinimumDelayBetweenAttempts() throws IOException {
         closeEachConnection();

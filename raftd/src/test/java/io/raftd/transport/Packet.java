@@ -10,7 +10,7 @@ import java.util.zip.CRC32C;
 
 /**
  * A message between nodes, encoded as on the wire, for tests without a real network. The receiver
- * decodes its own message and shares no buffers with the sender.
+ * decodes a separate copy and shares no buffers with the sender.
  *
  * @param <M> the message type
  */

@@ -105,7 +105,10 @@ class PeerLinksTest {
                 .contains(new Input.Met(SampleMessages.N1, TestNode.CAPABILITIES));
     }
 
-    /** The outdated node could not read the cluster's data. Both sides report how to fix this. */
+    /**
+     * A node with too old a release would be unable to read the cluster's data. Both nodes report
+     * that it needs an upgrade.
+     */
     @Case("S33/level")
     @Test
     void aNodeThatDoesNotSupportTheFeatureLevelIsRefused() {
@@ -154,7 +157,10 @@ class PeerLinksTest {
         return "127.0.0.1:" + socket.getLocalPort();
     }
 
-    /** Without a leader the new address cannot be committed, so each node gets an override. */
+    /**
+     * Without a leader, a peer's new address cannot be committed. Each node is therefore told the
+     * new address directly, which overrides the address in its configuration.
+     */
     @Test
     void addressOverrideLastsUntilConfiguredAddressChanges() throws IOException {
         TestNode n2 = node(SampleMessages.N2, SampleMessages.CLUSTER, 0);
@@ -257,7 +263,7 @@ class PeerLinksTest {
         assertThat(n1.removed).isNotEmpty().allSatisfy(by -> assertThat(by).contains("n2"));
     }
 
-    /** A removed peer may still need to learn of its removal and that the removal is committed. */
+    /** A removed peer may still need the entry that removes it, and the new commit index. */
     @Test
     void stillDeliversToJustRemovedPeer() {
         TestNode sender = nodeWithLongTimeout(SampleMessages.N1);
@@ -317,9 +323,7 @@ class PeerLinksTest {
         }
     }
 
-    /**
-     * Keepalives queue up after a large message, so the message itself must keep the link alive.
-     */
+    /** Keepalives wait behind a large message, so the message itself must keep the link alive. */
     @Case("S48")
     @Test
     void connectionSurvivesMessageSlowerThanTimeout() throws IOException {

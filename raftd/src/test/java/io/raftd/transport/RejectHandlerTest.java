@@ -13,7 +13,10 @@ import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.FrameLimits;
 import org.junit.jupiter.api.Test;
 
-/** Tests that a refusal still passes through byte-level handlers, such as TLS. */
+/**
+ * Tests that the REFUSED frame from {@link RejectHandler} passes through the channel's byte-level
+ * handlers, such as TLS.
+ */
 class RejectHandlerTest {
     /** Stands in for TLS by inverting every outgoing byte. */
     private static final class Cipher extends ChannelOutboundHandlerAdapter {

@@ -11,7 +11,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
-/** A TCP proxy for tests. It can limit bandwidth, and close connections while both sides run. */
+/**
+ * A TCP proxy for tests. It can limit bandwidth, and can close connections without stopping the
+ * client or the server.
+ */
 final class Relay implements AutoCloseable {
     private static final int CHUNK = 8 << 10;
 

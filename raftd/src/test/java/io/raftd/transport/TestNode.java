@@ -198,7 +198,10 @@ final class TestNode implements AutoCloseable {
         });
     }
 
-    /** See {@link PeerLinks#moved}. */
+    /**
+     * Overrides a peer's configured address. Returns null on success, or else the reason why
+     * {@link PeerLinks#moved} refused.
+     */
     @Nullable
     String moved(ReplicaId replica, String address) {
         return onLoop(() -> Optional.ofNullable(links.moved(replica, address))).orElse(null);

@@ -6,7 +6,7 @@ package io.raftctl.dashboard.model;
  * @param readonly whether actions that change the cluster are disabled
  * @param ascii whether to draw only ASCII characters
  * @param color whether to use colours in addition to words and glyphs
- * @param replayed whether the dashboard shows a recording, which also disables actions
+ * @param replayed whether the dashboard shows a recording. Actions are disabled during a replay.
  * @param refreshMs the poll interval
  */
 public record DashboardOptions(

@@ -14,8 +14,10 @@ import org.jspecify.annotations.Nullable;
  * The result of polling every node of a cluster once.
  *
  * @param timeMs the time of the poll, in ms since the epoch
- * @param sightings each node's status as received; recordings store these instead of the view
- * @param cluster the judged view, derived from {@code sightings} and {@code readError}
+ * @param sightings each node's status as received; a dashboard recording stores these instead of
+ *     {@code cluster}
+ * @param cluster the cluster's leader, quorum and health, derived from {@code sightings} and
+ *     {@code readError}
  * @param events the journal events of all nodes since the previous poll, in order; the first poll
  *     has each journal's most recent events
  * @param logs the log tail of each node that answered, by node id

@@ -107,8 +107,8 @@ public final class ActionDialog implements Popup {
     }
 
     /**
-     * Discards the plan if the inputs have changed the action. A form without text fields is
-     * planned again at once.
+     * Discards the plan if the inputs now describe a different action. If the form has no text
+     * fields, a new dry run starts at once.
      */
     private void refresh() {
         Action wanted = form.action();

@@ -126,9 +126,7 @@ public final class Dashboard {
         return columns >= ScreenFrame.COLUMNS && rows >= ScreenFrame.ROWS;
     }
 
-    /**
-     * Handles a key. On a screen too small to show their effect, all keys except quit are ignored.
-     */
+    /** Handles a key. If the screen is too small for the dashboard, only the quit keys work. */
     private void press(KeyStroke key) {
         KeyMap.Binding binding = KeyMap.of(key);
         if (KeyMap.isQuit(key)) {

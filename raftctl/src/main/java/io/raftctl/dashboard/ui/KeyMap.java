@@ -110,7 +110,9 @@ final class KeyMap {
         return key.isCtrlDown() ? "^" + character.toLowerCase(Locale.ROOT) : character;
     }
 
-    /** Returns true if the key quits even from a dialog or the filter. */
+    /**
+     * Returns true if the key always quits, even while a dialog is open or a filter is being typed.
+     */
     static boolean isQuit(KeyStroke key) {
         return List.of("^c", "EOF").contains(name(key));
     }

@@ -89,8 +89,8 @@ final class ConnectivityMatrix implements View<NodeItem> {
     }
 
     /**
-     * Returns the leader that the node reports. For an unreachable node, returns when it last
-     * answered.
+     * Returns text that names the leader according to this node. For an unreachable node, the text
+     * gives the age of its last answer.
      */
     private static String claim(NodeItem item) {
         Status status = item.nodeState().status();
@@ -132,8 +132,8 @@ final class ConnectivityMatrix implements View<NodeItem> {
     }
 
     /**
-     * Returns a line per reported leader, with the nodes that report it and whether they form a
-     * quorum.
+     * Returns one line for each reported leader. The line lists the nodes that report this leader,
+     * and says whether they form a quorum.
      */
     private static List<String> claims(DashboardState state) {
         Map<String, List<NodeState>> claims = new LinkedHashMap<>();

@@ -88,7 +88,7 @@ public final class Pane<T extends ViewItem> {
         return old;
     }
 
-    /** Returns a heading with the position of the selection and the filter. */
+    /** Returns a heading that shows the selected item's position and the filter text. */
     public String heading(DashboardState state, int columns) {
         List<T> items = filtered(state, columns);
         String position = items.isEmpty() ? "no" : (index(items) + 1) + " of " + items.size();

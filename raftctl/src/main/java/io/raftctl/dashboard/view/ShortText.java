@@ -36,7 +36,7 @@ final class ShortText {
         return time.substring(0, time.indexOf('T'));
     }
 
-    /** Formats an age, such as {@code lastSeen 12s ago}. */
+    /** Formats the age of a node's last answer, such as {@code seen 12s ago}. */
     static String lastSeen(@Nullable Long ageMs) {
         return ageMs == null ? "never answered" : "seen " + Text.duration(ageMs) + " ago";
     }

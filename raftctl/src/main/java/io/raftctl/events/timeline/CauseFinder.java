@@ -22,17 +22,17 @@ final class CauseFinder {
     private final @Nullable NodeEvent campaign;
 
     /**
-     * The winner's report of its election, or null if missing. Other nodes learn it through the
-     * log.
+     * The winner's report of its election, or null if missing. The report is replicated in the Raft
+     * log, so it can come from any node's journal.
      */
     private final @Nullable NodeEvent result;
 
     /**
-     * A node's last contact with a leader, as recorded when it timed out, campaigned or voted.
+     * A node's last contact with a leader, taken from the node's timeout, campaign or vote event.
      *
      * @param seq the position of that event in the node's journal
-     * @param leader the last leader heard from, or null if there was none since the node started or
-     *     was leader itself
+     * @param leader the last leader that the node heard from. Null if it has heard from none since
+     *     it started or since its own leadership.
      * @param gone whether that leader's process was known to have exited
      */
     private record LeaderContact(
@@ -114,7 +114,7 @@ final class CauseFinder {
                 : new ElectionCause(Cause.UNKNOWN, "for a reason that is not known");
     }
 
-    /** Returns the former leader's last event of this type in its own term, or null. */
+    /** Returns the former leader's last event of this type in the term that it led, or null. */
     private @Nullable NodeEvent former(String type) {
         return before == null || former == null
                 ? null

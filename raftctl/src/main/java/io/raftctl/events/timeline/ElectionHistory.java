@@ -86,9 +86,10 @@ public final class ElectionHistory {
     /**
      * Returns the nodes that refused to vote for the leader.
      *
-     * <p>A node's vote counts if it is known, and otherwise its last pre-vote. A pre-vote refused
-     * for a stale term is ignored, because it came too late to matter. For all other nodes, the
-     * winner's report is used. It lists refusals in the form {@code n4 log_behind}.
+     * <p>For each node, this method uses the vote event, or else the last pre-vote event. It
+     * ignores a pre-vote that was refused for a stale term, because that request came too late to
+     * matter. If a node has neither event, the winner's report of the election is used. The report
+     * lists refusals in the form {@code n4 log_behind}.
      */
     private static List<Refusal> refusals(TermEvents term, String leader) {
         Map<String, NodeEvent> last = new LinkedHashMap<>();

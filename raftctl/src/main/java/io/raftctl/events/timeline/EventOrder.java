@@ -119,8 +119,8 @@ public final class EventOrder {
     }
 
     /**
-     * Returns the key under which effects on other nodes find this event. The key is empty if the
-     * event has no such effects.
+     * Returns the key that identifies this event as a cause of events on other nodes. The key is
+     * empty if this kind of event causes none.
      */
     private static List<@Nullable Object> ownKey(NodeEvent e) {
         return switch (e.type()) {

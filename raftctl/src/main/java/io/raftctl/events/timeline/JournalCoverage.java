@@ -16,9 +16,9 @@ final class JournalCoverage {
     }
 
     /**
-     * Returns true if the term certainly had no leader. No event may name a leader for it, and
-     * every voter's journal must cover it. A journal covers a term if it has an event in or before
-     * the term, and another event after it.
+     * Returns true if the term certainly had no leader. This requires that no event names a leader
+     * of the term, and that every voter's journal covers the term. To cover a term, a journal needs
+     * one event in or before that term and one event in a later term.
      */
     boolean nobodyLed(long number) {
         TermEvents term = terms.get(number);

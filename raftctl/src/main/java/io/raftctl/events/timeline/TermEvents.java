@@ -46,8 +46,8 @@ final class TermEvents {
     }
 
     /**
-     * Returns the winner's report of its election, or null if it is missing. The report comes from
-     * the winner's journal, or from a node that learned it through the log.
+     * Returns the winner's report of its election, or null if the report is missing. The report is
+     * replicated in the Raft log, so it can come from any node's journal.
      */
     @Nullable
     NodeEvent result() {

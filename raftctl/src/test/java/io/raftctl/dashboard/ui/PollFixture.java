@@ -86,7 +86,7 @@ final class PollFixture {
         return Uuids.bytes(new UUID(0x1234_5678_0000_4000L + i, 0x9000_0000_0000_0000L + i));
     }
 
-    /** Makes all nodes follow this leader in this term. */
+    /** Makes all nodes report the given leader and term. */
     PollFixture lead(String leader, long term) {
         statuses.forEach((node, status) -> status.clearPeers()
                 .setRole(node.equals(leader) ? "leader" : "follower")
@@ -247,7 +247,8 @@ final class PollFixture {
     }
 
     /**
-     * Replaces a node's entries from index {@code from} on with conflicting entries of this term.
+     * Replaces a node's entries, starting at index {@code from}, with conflicting entries of the
+     * given term.
      */
     PollFixture fork(String node, long from, long term) {
         LogTail tail = Objects.requireNonNull(logs.get(node));

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the cause and the sentence that {@link ElectionHistory} derives for each kind of leader
- * change, from complete and from partial journals.
+ * Tests how {@link ElectionHistory} explains each kind of leader change with a cause and a
+ * sentence. The input is the nodes' event journals, which may be incomplete.
  */
 class ElectionHistoryTest {
     private static LeaderChange last(List<NodeEvent> events) {
@@ -23,8 +23,8 @@ class ElectionHistoryTest {
     }
 
     /**
-     * Builds journals in which n1 falls silent and n2 wins term 2. n3 refuses because its log is
-     * newer.
+     * Builds journals in which n1 falls silent and n2 wins term 2. n3 denies its vote, because its
+     * log is newer than n2's.
      */
     private static JournalFixture killed() {
         return new JournalFixture()
@@ -54,7 +54,10 @@ class ElectionHistoryTest {
         assertThat(change.leader()).isEqualTo("n2");
     }
 
-    /** The journal omits repeated timeouts, so the vote request has the more accurate duration. */
+    /**
+     * The journal omits repeated election timeouts. The later vote request therefore shows more
+     * accurately how long the leader was silent.
+     */
     @Test
     void takesSilenceDurationFromVoteRequest() {
         JournalFixture journals = new JournalFixture()
@@ -118,7 +121,7 @@ class ElectionHistoryTest {
                         + " before, was restarted");
     }
 
-    /** Adds the event in which n1 learns from the log about the election that it missed. */
+    /** Adds an event for n1, which missed an election and learns the result from the Raft log. */
     private static JournalFixture learned(
             JournalFixture until, boolean transfer, @Nullable Object... heard) {
         List<@Nullable Object> more = new ArrayList<>(Arrays.asList(heard));

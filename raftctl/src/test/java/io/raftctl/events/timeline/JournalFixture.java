@@ -71,8 +71,8 @@ final class JournalFixture {
     }
 
     /**
-     * Records a vote in the voter's journal only. The voter last heard from {@code leader}
-     * {@code silentMs} ago.
+     * Records a vote in the voter's journal only. {@code silentMs} is the time since the voter last
+     * heard from {@code leader}.
      */
     JournalFixture cast(
             String voter,

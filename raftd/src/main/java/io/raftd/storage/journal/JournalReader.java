@@ -29,9 +29,9 @@ public final class JournalReader {
     }
 
     /**
-     * Returns the events with sequence numbers above {@code after}. The page that starts a file
-     * also reports that file's damage. An incomplete record at the end of the newest file is not
-     * reported, because its write may be in progress.
+     * Returns one page of the events with sequence numbers above {@code after}. Damage in a file is
+     * reported by the page that reaches the start of that file. An incomplete record at the end of
+     * the newest file is not reported, because its write may be in progress.
      */
     public JournalPage page(long after, int maxBytes) throws IOException {
         List<Long> all = firstSeqs();

@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Collects the results of the release gate's tests in {@code target/gate/summary.md}. */
+/**
+ * Collects the results of the release gate in {@code target/gate/summary.md}. The gate is the set
+ * of long tests that every release must pass.
+ */
 public final class GateReport {
     private static final Path DIRECTORY = Path.of("target", "gate");
 

@@ -18,7 +18,10 @@ class SimulationTraceTest {
         assertThat(traces(SEEDS)).hasSize(SEEDS).doesNotHaveDuplicates();
     }
 
-    /** Runs the first seeds on two JVMs, checks that the trace hashes match, and returns them. */
+    /**
+     * Runs seeds 1 to {@code seeds} on two JVMs. Checks that the trace hashes match, and returns
+     * the hashes.
+     */
     static List<String> traces(int seeds) throws IOException, InterruptedException {
         List<String> one = new ChildJvm("-XX:+UseParallelGC").run(TracePrinter.class, seeds);
         List<String> other = new ChildJvm(

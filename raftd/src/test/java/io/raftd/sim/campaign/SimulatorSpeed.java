@@ -10,13 +10,13 @@ import java.util.List;
 /**
  * Measures the speed of the simulator. The arguments are a node count and a duration in seconds.
  *
- * <p>The program runs the random plans that have this node count, at
- * {@link SimPlan#atEverydayPace}. It warms up for the duration, then measures for the same duration
- * in slices that each start at seed 1.
+ * <p>The program runs the random plans that have this node count, with the timing of
+ * {@link SimPlan#atEverydayPace}. It warms up for the duration, then measures for the same
+ * duration. The measurement is split into equal time slices, and each slice starts at seed 1.
  *
- * <p>It prints three rates per real second: virtual seconds and events in the fastest slice, and
- * virtual seconds in the median slice. The fastest slice is the best estimate, because other load
- * on the machine can only slow a slice down.
+ * <p>The output is three rates, each per real second: virtual seconds in the fastest slice, events
+ * in the fastest slice, and virtual seconds in the median slice. The fastest slice is the best
+ * estimate, because other load on the machine can only slow a slice down.
  */
 final class SimulatorSpeed {
     private static final int SLICES = 7;

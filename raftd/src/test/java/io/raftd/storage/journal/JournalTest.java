@@ -105,7 +105,7 @@ class JournalTest {
     }
 
     /**
-     * Simulates a kill and a power loss at each disk operation. Only the latter may lose events.
+     * Simulates a kill and a power loss at each disk operation. Only a power loss may lose events.
      */
     @Test
     void aCrashLosesNothingThatWasWritten() throws IOException {
@@ -184,7 +184,10 @@ class JournalTest {
         assertThat(found.get(1)).endsWith("event 002");
     }
 
-    /** A bit flip loses one event, or one file if it is in the header. Reading never fails. */
+    /**
+     * A bit flip in an event loses that event. A bit flip in a file header loses the whole file.
+     * Reading never fails.
+     */
     @Test
     void skipsAndReportsDamage() throws IOException {
         append(1, 10);
