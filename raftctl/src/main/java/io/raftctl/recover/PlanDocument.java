@@ -90,7 +90,7 @@ record PlanDocument(RecoveryPlan plan, String cluster, String file) implements D
             Survivor chosen = plan.chosen();
             page.line("may be lost: whatever was acknowledged after index "
                     + chosen.last().index());
-            if (chosen.isIntact()) {
+            if (chosen.isIntact() && plan.missingAreQuorum()) {
                 page.line("  the missing were a majority without the survivors, who can't tell"
                         + " whether");
                 page.line("  there was anything, or how much");

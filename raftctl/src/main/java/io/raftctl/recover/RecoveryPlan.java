@@ -166,11 +166,13 @@ record RecoveryPlan(
         return halves.size() == 1 ? text : text + "; and of the old " + halves.get(1);
     }
 
-    /**
-     * Returns whether there may be an acknowledged write that no survivor has. No such write exists
-     * if every quorum includes an intact survivor.
-     */
+    /** Returns whether the chosen survivor may lack an acknowledged write. */
     boolean mayHaveLost() {
+        return missingAreQuorum() || !ahead().isEmpty();
+    }
+
+    /** Returns whether the missing voters could have committed a write without any survivor. */
+    boolean missingAreQuorum() {
         return halves.stream().allMatch(Half::missingAreQuorum);
     }
 

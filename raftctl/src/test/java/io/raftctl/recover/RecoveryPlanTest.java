@@ -262,4 +262,15 @@ class RecoveryPlanTest {
             }
         }
     }
+
+    /** n1 has committed writes with n3 and n4, and has then appended its own removal. */
+    @Test
+    void warnsWhenTheNewestLogCannotBeChosen() {
+        Membership withoutN1 = new Membership(60, members(2, 4), List.of(), null);
+        RecoveryPlan plan =
+                plan(survivor("n1", 2, 60, withoutN1), survivor("n2", 2, 40, voters(4)));
+        assertThat(plan.chosen().node()).isEqualTo("n2");
+        assertThat(plan.missingAreQuorum()).isFalse();
+        assertThat(plan.mayHaveLost()).isTrue();
+    }
 }
