@@ -1,7 +1,6 @@
 package io.raftctl;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.output.Column;
@@ -14,7 +13,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine;
 
 /** Implements {@code raftctl help}, which prints the help of a verb or the table of exit codes. */
-final class HelpCommand implements Verb, Callable<Integer> {
+final class HelpCommand extends Verb implements Callable<Integer> {
     private static final Document EXIT_CODES = new Document() {
         private final List<ErrorCode> codes = List.of(ErrorCode.values());
 
@@ -39,13 +38,7 @@ final class HelpCommand implements Verb, Callable<Integer> {
         }
     };
 
-    private final Globals globals;
-
     private List<String> words = List.of();
-
-    HelpCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -59,10 +52,10 @@ final class HelpCommand implements Verb, Callable<Integer> {
     @Override
     public Integer call() {
         if (words.equals(List.of("exit-codes"))) {
-            globals.output().print(EXIT_CODES);
+            globals().output().print(EXIT_CODES);
             return 0;
         }
-        CommandLine line = globals.runner().parser(globals, words);
+        CommandLine line = globals().runner().parser(globals(), words);
         for (String word : words) {
             CommandLine verb = line.getSubcommands().get(word);
             if (verb == null) {
@@ -70,8 +63,8 @@ final class HelpCommand implements Verb, Callable<Integer> {
             }
             line = verb;
         }
-        globals.output().write(line.getUsageMessage());
-        globals.output().flush();
+        globals().output().write(line.getUsageMessage());
+        globals().output().flush();
         return 0;
     }
 }

@@ -1,19 +1,13 @@
 package io.raftctl.bench;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl bench}: the group of commands that measure a cluster's performance. */
-public final class BenchCommand implements Verb, VerbGroup {
-    private final Globals globals;
-
-    public BenchCommand(Globals globals) {
-        this.globals = globals;
-    }
-
+public final class BenchCommand extends VerbGroup {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
@@ -30,23 +24,17 @@ public final class BenchCommand implements Verb, VerbGroup {
     }
 
     @Override
-    public List<String> names() {
-        return List.of(
-                "put", "get", "mixed", "W1", "W2", "W3", "W4", "W5", "W6", "W7", "W8", "W9", "W10");
-    }
-
-    @Override
-    public Verb create(String name) {
-        return switch (name) {
-            case "put" -> new BenchPutCommand(globals);
-            case "get" -> new BenchGetCommand(globals);
-            case "mixed" -> new BenchMixedCommand(globals);
-            case "W1", "W2", "W3", "W4", "W5", "W6" -> new BenchWorkloadCommand(globals, name);
-            case "W7" -> new BenchFailoverCommand(globals);
-            case "W8" -> new BenchRestartCommand(globals);
-            case "W9" -> new BenchMemoryCommand(globals);
-            case "W10" -> new BenchStartupCommand(globals);
-            default -> throw new IllegalArgumentException(name);
-        };
+    protected @Nullable Verb find(NameMatcher name) {
+        if (name.is("put")) return new BenchPutCommand();
+        if (name.is("get")) return new BenchGetCommand();
+        if (name.is("mixed")) return new BenchMixedCommand();
+        for (String workload : List.of("W1", "W2", "W3", "W4", "W5", "W6")) {
+            if (name.is(workload)) return new BenchWorkloadCommand(workload);
+        }
+        if (name.is("W7")) return new BenchFailoverCommand();
+        if (name.is("W8")) return new BenchRestartCommand();
+        if (name.is("W9")) return new BenchMemoryCommand();
+        if (name.is("W10")) return new BenchStartupCommand();
+        return null;
     }
 }

@@ -2,7 +2,6 @@ package io.raftctl.bench;
 
 import io.raftctl.bench.ReadBackCheck.Verification;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.playground.LocalNode;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * {@code raftctl bench W7}: kills or pauses the leader of a temporary cluster, and measures the
  * time until a write succeeds again.
  */
-final class BenchFailoverCommand implements Verb, Callable<Integer> {
+final class BenchFailoverCommand extends Verb implements Callable<Integer> {
     private static final long TICK = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long FAULT_DELAY = TimeUnit.MILLISECONDS.toNanos(1500);
     private static final long FAULT_JITTER = TimeUnit.MILLISECONDS.toNanos(500);
@@ -34,7 +33,6 @@ final class BenchFailoverCommand implements Verb, Callable<Integer> {
     private static final int MIN_WRITES_BEFORE_FAULT = 30;
     private static final int MAX_TRIALS = 1000;
 
-    private final Globals globals;
     private final SplittableRandom random = new SplittableRandom();
     private final ValueGenerator values = new ValueGenerator(random.nextLong(), SIZE);
     private final WriteLedger ledger = new WriteLedger(KEYS, values);
@@ -45,10 +43,6 @@ final class BenchFailoverCommand implements Verb, Callable<Integer> {
     private int trials = 5;
     private boolean stop;
     private @Nullable Path dir;
-
-    BenchFailoverCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -78,11 +72,12 @@ final class BenchFailoverCommand implements Verb, Callable<Integer> {
         LoadOptions.check("--trials", trials, 1, MAX_TRIALS);
         List<Long> times = new ArrayList<>();
         Verification verification;
-        try (BenchCluster cluster = BenchCluster.start(globals, dir)) {
+        try (BenchCluster cluster = BenchCluster.start(globals(), dir)) {
             for (int trial = 1; trial <= trials; trial++) {
                 times.add(trial(cluster).toMillis());
-                globals.say("trial " + trial + " of " + trials + ": " + times.get(times.size() - 1)
-                        + " ms");
+                globals()
+                        .say("trial " + trial + " of " + trials + ": " + times.get(times.size() - 1)
+                                + " ms");
                 if (trial < trials) {
                     BenchCluster.sleep(SETTLING);
                 }
@@ -201,7 +196,8 @@ final class BenchFailoverCommand implements Verb, Callable<Integer> {
                                 TimingReport.list(times),
                                 verification.keys(),
                                 verification.wrong());
-        globals.output()
+        globals()
+                .output()
                 .print(new TimingReport(
                         "W7",
                         "failover",

@@ -1,6 +1,5 @@
 package io.raftctl.bench;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import java.time.Duration;
@@ -10,18 +9,12 @@ import java.util.concurrent.Callable;
  * {@code raftctl bench get}: writes a set of keys, then measures the throughput and latency of
  * reads.
  */
-final class BenchGetCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+final class BenchGetCommand extends Verb implements Callable<Integer> {
     private final LoadOptions options = new LoadOptions();
 
     private final LoadOptions.Intervals intervals = new LoadOptions.Intervals();
 
     private boolean stale;
-
-    BenchGetCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -40,9 +33,9 @@ final class BenchGetCommand implements Verb, Callable<Integer> {
 
     @Override
     public Integer call() {
-        Duration every = intervals.check(globals);
+        Duration every = intervals.check(globals());
         LoadPlan plan = options.plan("get", 100, stale);
-        LoadRun load = new LoadRun(globals, plan.keys(), plan.size()).checkService();
+        LoadRun load = new LoadRun(globals(), plan.keys(), plan.size()).checkService();
         load.fill(plan.keys(), plan.size());
         load.measure(plan, every);
         return 0;

@@ -1,6 +1,5 @@
 package io.raftctl.bench;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import java.nio.file.Path;
@@ -13,21 +12,15 @@ import org.jspecify.annotations.Nullable;
  * {@code raftctl bench W9}: measures the resident memory of a temporary cluster's nodes, when idle
  * and after a write load.
  */
-final class BenchMemoryCommand implements Verb, Callable<Integer> {
+final class BenchMemoryCommand extends Verb implements Callable<Integer> {
     private static final Duration IDLE = Duration.ofMillis(1500);
     private static final long MIB = 1024;
-
-    private final Globals globals;
 
     private Duration warmup = Duration.ofSeconds(30);
 
     private Duration duration = Duration.ofSeconds(6);
 
     private @Nullable Path dir;
-
-    BenchMemoryCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -56,11 +49,11 @@ final class BenchMemoryCommand implements Verb, Callable<Integer> {
         List<Long> idle;
         List<Long> loaded;
         int leader;
-        try (BenchCluster cluster = BenchCluster.start(globals, dir)) {
+        try (BenchCluster cluster = BenchCluster.start(globals(), dir)) {
             BenchCluster.sleep(IDLE);
             idle = resident(cluster);
             LoadPlan plan = BenchWorkloadCommand.plan("W3", duration);
-            LoadRun load = new LoadRun(globals, cluster.reach(), plan.keys(), plan.size());
+            LoadRun load = new LoadRun(globals(), cluster.reach(), plan.keys(), plan.size());
             load.apply(BenchWorkloadCommand.plan("W2", warmup), "warming up");
             load.apply(plan, "W3");
             loaded = resident(cluster);
@@ -73,7 +66,8 @@ final class BenchMemoryCommand implements Verb, Callable<Integer> {
                                 loaded.get(leader) / MIB,
                                 TimingReport.list(inMiB(idle)),
                                 TimingReport.list(inMiB(loaded)));
-        globals.output()
+        globals()
+                .output()
                 .print(new TimingReport(
                         "W9",
                         "memory",

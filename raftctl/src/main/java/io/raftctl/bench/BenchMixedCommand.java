@@ -1,6 +1,5 @@
 package io.raftctl.bench;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import java.time.Duration;
@@ -9,18 +8,12 @@ import java.util.concurrent.Callable;
 /**
  * {@code raftctl bench mixed}: measures a mix of reads and writes, and verifies the values read.
  */
-final class BenchMixedCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+final class BenchMixedCommand extends Verb implements Callable<Integer> {
     private final LoadOptions options = new LoadOptions();
 
     private final LoadOptions.Intervals intervals = new LoadOptions.Intervals();
 
     private int reads = 90;
-
-    BenchMixedCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -43,9 +36,9 @@ final class BenchMixedCommand implements Verb, Callable<Integer> {
     @Override
     public Integer call() {
         LoadOptions.check("--reads", reads, 0, 100);
-        Duration every = intervals.check(globals);
+        Duration every = intervals.check(globals());
         LoadPlan plan = options.plan("mixed", reads, false);
-        LoadRun load = new LoadRun(globals, plan.keys(), plan.size()).checkService();
+        LoadRun load = new LoadRun(globals(), plan.keys(), plan.size()).checkService();
         load.fill(plan.keys(), plan.size());
         load.measure(plan, every);
         return 0;

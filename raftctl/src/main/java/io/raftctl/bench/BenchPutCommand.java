@@ -1,6 +1,5 @@
 package io.raftctl.bench;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import java.time.Duration;
@@ -10,16 +9,10 @@ import java.util.concurrent.Callable;
  * {@code raftctl bench put}: measures the throughput and latency of writes, then verifies the
  * written values.
  */
-final class BenchPutCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+final class BenchPutCommand extends Verb implements Callable<Integer> {
     private final LoadOptions options = new LoadOptions();
 
     private final LoadOptions.Intervals intervals = new LoadOptions.Intervals();
-
-    BenchPutCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -38,9 +31,9 @@ final class BenchPutCommand implements Verb, Callable<Integer> {
 
     @Override
     public Integer call() {
-        Duration every = intervals.check(globals);
+        Duration every = intervals.check(globals());
         LoadPlan plan = options.plan("put", 0, false);
-        new LoadRun(globals, plan.keys(), plan.size()).checkService().measure(plan, every);
+        new LoadRun(globals(), plan.keys(), plan.size()).checkService().measure(plan, every);
         return 0;
     }
 }

@@ -2,7 +2,6 @@ package io.raftctl.bench;
 
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.playground.LocalNode;
@@ -29,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * {@code raftctl bench W8}: restarts a follower of a temporary cluster, and measures the time until
  * it answers a linearizable read.
  */
-final class BenchRestartCommand implements Verb, Callable<Integer> {
+final class BenchRestartCommand extends Verb implements Callable<Integer> {
     private static final ByteString MARKER = ByteString.copyFromUtf8("bench/marker");
     private static final Request READ =
             Request.newBuilder().setGet(Get.newBuilder().setKey(MARKER)).build();
@@ -40,15 +39,9 @@ final class BenchRestartCommand implements Verb, Callable<Integer> {
     private static final int MAX_ENTRIES = 1_000_000_000;
     private static final int MAX_TRIALS = 1000;
 
-    private final Globals globals;
-
     private int entries = 200_000;
     private int trials = 3;
     private @Nullable Path dir;
-
-    BenchRestartCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -78,28 +71,30 @@ final class BenchRestartCommand implements Verb, Callable<Integer> {
         LoadOptions.check("--entries", entries, 1, MAX_ENTRIES);
         LoadOptions.check("--trials", trials, 1, MAX_TRIALS);
         List<Long> times = new ArrayList<>();
-        try (BenchCluster cluster = BenchCluster.start(globals, dir)) {
+        try (BenchCluster cluster = BenchCluster.start(globals(), dir)) {
             fill(cluster);
             for (int trial = 1; trial <= trials; trial++) {
                 times.add(TimeUnit.NANOSECONDS.toMillis(trial(cluster)));
-                globals.say("trial " + trial + " of " + trials + ": " + times.get(times.size() - 1)
-                        + " ms");
+                globals()
+                        .say("trial " + trial + " of " + trials + ": " + times.get(times.size() - 1)
+                                + " ms");
             }
         }
         String text = "start of one node until it answers a linearizable read, with " + entries
                 + " entries: median " + TimingReport.median(times) + " ms of "
                 + TimingReport.list(times);
-        globals.output()
+        globals()
+                .output()
                 .print(new TimingReport(
                         "W8", "restart", "Ms", times, text, json -> json.put("entries", entries)));
         return 0;
     }
 
     private void fill(BenchCluster cluster) {
-        globals.say("writing " + entries + " entries first");
+        globals().say("writing " + entries + " entries first");
         LoadPlan wide = BenchWorkloadCommand.plan("W3", FILL_TIME);
         LoadPlan plan = wide.of(entries, wide.clients(), wide.size(), wide.keys());
-        LoadResult filled = new LoadRun(globals, cluster.reach(), plan.keys(), plan.size())
+        LoadResult filled = new LoadRun(globals(), cluster.reach(), plan.keys(), plan.size())
                 .apply(plan, "writing");
         if (filled.cause() != null) {
             throw new Failure(filled.cause(), "can't write " + entries + " entries");

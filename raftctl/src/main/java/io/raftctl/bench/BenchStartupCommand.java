@@ -2,7 +2,6 @@ package io.raftctl.bench;
 
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.playground.PlaygroundCommand;
@@ -28,19 +27,13 @@ import java.util.stream.Collectors;
  * {@code raftctl bench W10}: measures how long a {@code raftctl kv get} process takes, and compares
  * it with a minimal Java client.
  */
-final class BenchStartupCommand implements Verb, Callable<Integer> {
+final class BenchStartupCommand extends Verb implements Callable<Integer> {
     private static final String KEY = "bench/marker";
     private static final int WARMUP_RUNS = 3;
     private static final int MAX_TRIALS = 1000;
     private static final long TIMEOUT_SECONDS = 60;
 
-    private final Globals globals;
-
     private int trials = 20;
-
-    BenchStartupCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -61,7 +54,7 @@ final class BenchStartupCommand implements Verb, Callable<Integer> {
     public Integer call() {
         LoadOptions.check("--trials", trials, 1, MAX_TRIALS);
         List<String> get = get();
-        try (ClusterClient client = globals.client()) {
+        try (ClusterClient client = globals().client()) {
             ByteString key = ByteString.copyFromUtf8(KEY);
             Failure.check(client.put(key, ByteString.copyFromUtf8("here")));
         }
@@ -84,7 +77,8 @@ final class BenchStartupCommand implements Verb, Callable<Integer> {
                 TimingReport.median(gets) / 1e3,
                 TimingReport.median(baselines) / 1e3,
                 ratio);
-        globals.output()
+        globals()
+                .output()
                 .print(new TimingReport(
                         "W10",
                         "startup",
@@ -98,7 +92,7 @@ final class BenchStartupCommand implements Verb, Callable<Integer> {
 
     private List<String> get() {
         Path root = PlaygroundCommand.daemon().resolve("../../..").normalize();
-        String endpoints = globals.endpoints().stream()
+        String endpoints = globals().endpoints().stream()
                 .map(Endpoint::toString)
                 .collect(Collectors.joining(","));
         return List.of(
@@ -106,7 +100,7 @@ final class BenchStartupCommand implements Verb, Callable<Integer> {
     }
 
     private List<String> baseline() {
-        Endpoint node = globals.endpoints().get(0);
+        Endpoint node = globals().endpoints().get(0);
         Hello hello = Hello.newBuilder().setPurpose(Hello.Purpose.CLIENT).build();
         byte[] frame = Frame.encode(FrameKind.HELLO, 0, hello, Frame.EMPTY);
         return List.of(

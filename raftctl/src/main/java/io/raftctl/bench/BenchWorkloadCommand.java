@@ -1,6 +1,5 @@
 package io.raftctl.bench;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.units.Quantities;
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * {@code raftctl bench W1} to {@code W6}: runs a standard workload. Its parameters are fixed so
  * that results are comparable between systems.
  */
-final class BenchWorkloadCommand implements Verb, Callable<Integer> {
+final class BenchWorkloadCommand extends Verb implements Callable<Integer> {
     private static final Duration WARMUP = Duration.ofSeconds(30);
     private static final Duration DURATION = Duration.ofSeconds(6);
     private static final Duration BIG_DURATION = Duration.ofSeconds(5);
@@ -31,7 +30,6 @@ final class BenchWorkloadCommand implements Verb, Callable<Integer> {
             "W5", "stale gets from all nodes, 64 under way over 8 connections",
             "W6", "puts of 64 KiB, 16 under way over 4 connections");
 
-    private final Globals globals;
     private final String name;
 
     private Duration warmup = WARMUP;
@@ -39,8 +37,7 @@ final class BenchWorkloadCommand implements Verb, Callable<Integer> {
 
     private final LoadOptions.Intervals intervals = new LoadOptions.Intervals();
 
-    BenchWorkloadCommand(Globals globals, String name) {
-        this.globals = globals;
+    BenchWorkloadCommand(String name) {
         this.name = name;
     }
 
@@ -70,9 +67,9 @@ final class BenchWorkloadCommand implements Verb, Callable<Integer> {
 
     @Override
     public Integer call() {
-        Duration every = intervals.check(globals);
+        Duration every = intervals.check(globals());
         LoadPlan plan = plan(name, duration).named(name);
-        LoadRun load = new LoadRun(globals, plan.keys(), plan.size()).checkService();
+        LoadRun load = new LoadRun(globals(), plan.keys(), plan.size()).checkService();
         LoadRun before = plan.size() == BIG ? of(warming(1)) : load;
         before.apply(warming(64).lasting(Quantities.fraction(warmup, 3, 4)), "warming up");
         before.apply(warming(1).lasting(Quantities.fraction(warmup, 1, 4)), "warming up");
@@ -84,7 +81,7 @@ final class BenchWorkloadCommand implements Verb, Callable<Integer> {
     }
 
     private LoadRun of(LoadPlan plan) {
-        return new LoadRun(globals, plan.keys(), plan.size());
+        return new LoadRun(globals(), plan.keys(), plan.size());
     }
 
     private static LoadPlan warming(int inflight) {

@@ -10,7 +10,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
@@ -23,10 +23,10 @@ import picocli.CommandLine.Model.UsageMessageSpec;
  * verbs, such as the shell and the dashboard, get the runner from {@link Globals#runner}.
  */
 public final class CommandRunner {
-    private final Function<Globals, Verb> root;
+    private final Supplier<Verb> root;
 
     /** {@code root} creates the top-level command. It is called once for each command line. */
-    public CommandRunner(Function<Globals, Verb> root) {
+    public CommandRunner(Supplier<Verb> root) {
         this.root = root;
     }
 
@@ -83,7 +83,7 @@ public final class CommandRunner {
      * the jars.
      */
     public CommandLine parser(Globals globals, List<String> args) {
-        CommandSpec spec = Syntax.of(root.apply(globals));
+        CommandSpec spec = Syntax.of(root.get().with(globals));
         globals.describe(new Syntax(spec));
         CommandLine line = new CommandLine(spec);
         line.setCommandName("raftctl");
@@ -113,9 +113,7 @@ public final class CommandRunner {
                 }
             }
             String word = nextWord(args, optionsWithValue);
-            if (word != null && group.has(word)) {
-                add(line, group, word, optionsWithValue, args);
-            } else {
+            if (word == null || !add(line, group, word, optionsWithValue, args)) {
                 for (String name : group.names()) {
                     add(line, group, name, optionsWithValue, new ArrayDeque<>());
                 }
@@ -151,14 +149,20 @@ public final class CommandRunner {
         }
     }
 
-    private static void add(
+    /** Registers one subcommand. Returns false if the group has none with this name. */
+    private static boolean add(
             CommandLine line,
             VerbGroup group,
             String name,
             Set<String> optionsWithValue,
             Deque<String> args) {
-        CommandLine verb = new CommandLine(Syntax.of(group.create(name)));
+        Verb found = group.create(name);
+        if (found == null) {
+            return false;
+        }
+        CommandLine verb = new CommandLine(Syntax.of(found));
         register(verb, optionsWithValue, args);
         line.addSubcommand(name, verb);
+        return true;
     }
 }

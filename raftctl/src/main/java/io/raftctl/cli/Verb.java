@@ -1,13 +1,29 @@
 package io.raftctl.cli;
 
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A command of raftctl. It declares its syntax with method calls, because reading annotations takes
  * longer than running a typical verb.
  *
- * <p>A verb that can be run also implements {@code Callable<Integer>} and returns its exit code. A
- * verb with subcommands also implements {@link VerbGroup}.
+ * <p>A verb that can be run implements {@code Callable<Integer>} and returns its exit code. A verb
+ * with subcommands extends {@link VerbGroup}.
  */
-public interface Verb {
+public abstract class Verb {
+    private @Nullable Globals globals;
+
     /** Declares the help text, options and parameters. This is called once, before parsing. */
-    void describe(Syntax syntax);
+    public abstract void describe(Syntax syntax);
+
+    /** Returns the global options of the command line. They are not available in a constructor. */
+    protected final Globals globals() {
+        return Objects.requireNonNull(globals, "the verb belongs to no command line yet");
+    }
+
+    /** Gives this verb the global options of its command line, and returns the verb. */
+    final Verb with(Globals globals) {
+        this.globals = globals;
+        return this;
+    }
 }

@@ -1,20 +1,51 @@
 package io.raftctl.cli;
 
+import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/**
- * A command with subcommands, such as {@code kv}. Subcommands are created on demand, to keep
- * start-up fast.
- */
-public interface VerbGroup {
-    /** Returns the names of the subcommands, in the order in which the help lists them. */
-    List<String> names();
+/** A command with subcommands, such as {@code kv}. Each subcommand is one line in {@link #find}. */
+public abstract class VerbGroup extends Verb {
+    /**
+     * Creates the subcommand that matches, or returns null. The help lists the subcommands in the
+     * order in which this method tests their names.
+     *
+     * <p>A map of constructor references would slow down every start, because it would load the
+     * classes of all subcommands.
+     */
+    protected abstract @Nullable Verb find(NameMatcher name);
 
-    /** Returns whether {@link #create} accepts the name, which may be an unlisted alias. */
-    default boolean has(String name) {
-        return names().contains(name);
+    /** Returns the names of the subcommands, without aliases. */
+    final List<String> names() {
+        NameMatcher matchesNothing = new NameMatcher("");
+        find(matchesNothing);
+        return matchesNothing.listed;
     }
 
-    /** Creates the subcommand with this name. */
-    Verb create(String name);
+    /** Creates the subcommand with this name or alias, or returns null if there is none. */
+    final @Nullable Verb create(String name) {
+        Verb verb = find(new NameMatcher(name));
+        return verb == null ? null : verb.with(globals());
+    }
+
+    /** Compares the word that the user typed with the names of subcommands. */
+    protected static final class NameMatcher {
+        private final String typed;
+        private final List<String> listed = new ArrayList<>();
+
+        private NameMatcher(String typed) {
+            this.typed = typed;
+        }
+
+        /** Tests a name that appears in the help. */
+        public boolean is(String name) {
+            listed.add(name);
+            return name.equals(typed);
+        }
+
+        /** Tests a name that does not appear in the help. */
+        public boolean isAlias(String name) {
+            return name.equals(typed);
+        }
+    }
 }

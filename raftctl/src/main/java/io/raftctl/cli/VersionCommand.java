@@ -4,13 +4,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@code raftctl version}, which prints the version of this program. */
-public final class VersionCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
-    public VersionCommand(Globals globals) {
-        this.globals = globals;
-    }
-
+public final class VersionCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about("Prints the version of raftctl.");
@@ -21,7 +15,8 @@ public final class VersionCommand implements Verb, Callable<Integer> {
     public Integer call() {
         String version = current();
         String java = Runtime.version().toString();
-        globals.output()
+        globals()
+                .output()
                 .print(
                         "raftctl " + version,
                         json -> json.put("version", version).put("java", java));

@@ -45,8 +45,8 @@ public final class ClusterProbe implements Closeable {
     }
 
     /** Returns the current view of the cluster. Fails if no node answers. */
-    public ClusterView look(long maxLag, Duration timeout) {
-        ClusterView view = tryLook(maxLag, timeout);
+    public ClusterView view(long maxLag, Duration timeout) {
+        ClusterView view = tryView(maxLag, timeout);
         if (!view.isAnswered()) {
             throw new Failure(
                     ErrorCode.UNREACHABLE,
@@ -59,13 +59,13 @@ public final class ClusterProbe implements Closeable {
     }
 
     /** Returns the current view of the cluster, even if no node answers. */
-    public ClusterView tryLook(long maxLag, Duration timeout) {
-        List<Sighting> sightings = sight(timeout);
+    public ClusterView tryView(long maxLag, Duration timeout) {
+        List<Sighting> sightings = statuses(timeout);
         return ClusterView.of(client.cluster(), sightings, maxLag);
     }
 
     /** Asks every node for its status, and returns each node's answer or error. */
-    public List<Sighting> sight(Duration timeout) {
+    public List<Sighting> statuses(Duration timeout) {
         long before = System.currentTimeMillis();
         List<NodeReply> replies = client.askAll(QUERY, timeout);
         Failure.checkInterrupted();

@@ -20,20 +20,14 @@ import java.util.stream.Collectors;
  * {@code raftctl health}: reports whether the cluster is healthy, degraded or unavailable, both as
  * output and as the exit code. It can also act as a Nagios plugin.
  */
-public final class HealthCommand implements Verb, Callable<Integer> {
+public final class HealthCommand extends Verb implements Callable<Integer> {
     private static final int NAGIOS_WARNING = 1;
     private static final int NAGIOS_CRITICAL = 2;
     private static final int NAGIOS_UNKNOWN = 3;
 
-    private final Globals globals;
-
     private long maxLag = ClusterProbe.MAX_LAG;
     private boolean local;
     private boolean nagios;
-
-    public HealthCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -66,31 +60,31 @@ public final class HealthCommand implements Verb, Callable<Integer> {
         if (maxLag < 0) {
             throw Failure.usage("--max-lag " + maxLag + " < 0");
         }
-        Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
-        try (ClusterProbe probe = new ClusterProbe(globals, timeout)) {
+        Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
+        try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
             ClusterView view = local ? node(probe) : cluster(probe, timeout);
             if (nagios) {
-                globals.output().print(nagiosLine(view), json -> jsonFields(json, view));
+                globals().output().print(nagiosLine(view), json -> jsonFields(json, view));
                 return nagiosCode(view);
             }
-            globals.output().print(document(view));
+            globals().output().print(document(view));
             return code(view).exit();
         } catch (Failure e) {
             if (!nagios) {
                 throw e;
             }
-            globals.output().write("RAFTD UNKNOWN - " + e.getMessage() + "\n");
-            globals.output().flush();
+            globals().output().write("RAFTD UNKNOWN - " + e.getMessage() + "\n");
+            globals().output().flush();
             return NAGIOS_UNKNOWN;
         }
     }
 
     private ClusterView node(ClusterProbe probe) {
-        return ClusterView.ofNode(probe.ask(globals.endpoints().get(0).toString()), maxLag);
+        return ClusterView.ofNode(probe.ask(globals().endpoints().get(0).toString()), maxLag);
     }
 
     private ClusterView cluster(ClusterProbe probe, Duration timeout) {
-        return probe.checkService(probe.look(maxLag, timeout), timeout);
+        return probe.checkService(probe.view(maxLag, timeout), timeout);
     }
 
     private static ErrorCode code(ClusterView view) {

@@ -10,18 +10,12 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 
 /** {@code raftctl status}: prints a summary of the cluster and its nodes, once or repeatedly. */
-public final class StatusCommand implements Verb, Callable<Integer> {
+public final class StatusCommand extends Verb implements Callable<Integer> {
     private static final String CLEAR = "\033[H\033[2J";
-
-    private final Globals globals;
 
     private boolean watch;
 
     private Duration interval = Duration.ofSeconds(1);
-
-    public StatusCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -40,36 +34,37 @@ public final class StatusCommand implements Verb, Callable<Integer> {
 
     @Override
     public Integer call() {
-        Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
-        try (ClusterProbe probe = new ClusterProbe(globals, timeout)) {
+        Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
+        try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
             if (watch) {
                 return watch(probe, timeout);
             }
-            globals.output()
+            globals()
+                    .output()
                     .print(new StatusDocument(
-                            probe.look(ClusterProbe.MAX_LAG, timeout), System.currentTimeMillis()));
+                            probe.view(ClusterProbe.MAX_LAG, timeout), System.currentTimeMillis()));
             return 0;
         }
     }
 
     private int watch(ClusterProbe probe, Duration timeout) {
-        if (globals.format() == OutputFormat.JSON) {
+        if (globals().format() == OutputFormat.JSON) {
             throw Failure.usage("an endless stream is no JSON document: use -o jsonl");
         }
-        Output output = globals.output();
+        Output output = globals().output();
         boolean screen =
-                globals.console().isTerminal("STDOUT") && !globals.format().isJson();
+                globals().console().isTerminal("STDOUT") && !globals().format().isJson();
         while (true) {
             StatusDocument status = new StatusDocument(
-                    probe.tryLook(ClusterProbe.MAX_LAG, timeout), System.currentTimeMillis());
+                    probe.tryView(ClusterProbe.MAX_LAG, timeout), System.currentTimeMillis());
             if (screen) {
                 output.write(CLEAR);
             }
             output.print(status);
-            if (!screen && !globals.format().isJson()) {
+            if (!screen && !globals().format().isJson()) {
                 output.write("\n");
             }
-            globals.pause(interval);
+            globals().pause(interval);
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.raftctl.cluster;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.client.view.ClusterView;
@@ -16,22 +15,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * {@code raftctl wait}: polls the cluster until all given conditions hold or the timeout expires.
  */
-public final class WaitCommand implements Verb, Callable<Integer> {
+public final class WaitCommand extends Verb implements Callable<Integer> {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration MIN_POLL_TIMEOUT = Duration.ofMillis(100);
     private static final Duration MAX_POLL_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration INTERVAL = Duration.ofMillis(150);
 
-    private final Globals globals;
-
     private List<String> texts = List.of();
 
     private @Nullable String node;
     private boolean all;
-
-    public WaitCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -71,18 +64,18 @@ public final class WaitCommand implements Verb, Callable<Integer> {
         for (String text : texts) {
             conditions.add(WaitCondition.parse(text, all, node));
         }
-        return await(conditions, globals.timeout(TIMEOUT));
+        return await(conditions, globals().timeout(TIMEOUT));
     }
 
     private int await(List<WaitCondition> conditions, Duration timeout) {
         boolean service = conditions.stream().anyMatch(c -> c.text().equals(WaitCondition.HEALTHY));
         long deadline = System.nanoTime() + timeout.toNanos();
-        try (ClusterProbe probe = new ClusterProbe(globals, timeout)) {
+        try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
             while (true) {
                 Duration pollTimeout = Duration.ofNanos(Math.max(
                         MIN_POLL_TIMEOUT.toNanos(),
                         Math.min(MAX_POLL_TIMEOUT.toNanos(), deadline - System.nanoTime())));
-                ClusterView seen = probe.tryLook(ClusterProbe.MAX_LAG, pollTimeout);
+                ClusterView seen = probe.tryView(ClusterProbe.MAX_LAG, pollTimeout);
                 ClusterView view = service ? probe.checkService(seen, pollTimeout) : seen;
                 List<WaitCondition> missing = conditions.stream()
                         .filter(condition -> !condition.holds(view))
@@ -93,7 +86,7 @@ public final class WaitCommand implements Verb, Callable<Integer> {
                 if (System.nanoTime() - deadline > 0) {
                     throw timedOut(missing, view);
                 }
-                globals.pause(INTERVAL);
+                globals().pause(INTERVAL);
             }
         }
     }

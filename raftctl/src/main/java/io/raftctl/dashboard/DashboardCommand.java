@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * {@code raftctl dashboard}: checks the options and starts the terminal dashboard, on a live
  * cluster or on a recording. With {@code --once} it prints a single screen instead.
  */
-public final class DashboardCommand implements Verb, Callable<Integer> {
+public final class DashboardCommand extends Verb implements Callable<Integer> {
     private static final Duration MIN_REFRESH = Duration.ofMillis(100);
     private static final Duration MAX_REFRESH = Duration.ofMinutes(1);
 
@@ -32,8 +32,6 @@ public final class DashboardCommand implements Verb, Callable<Integer> {
 
     private static final int VIEWS = 6;
 
-    private final Globals globals;
-
     private boolean readonly;
 
     private Duration refresh = Duration.ofSeconds(1);
@@ -43,10 +41,6 @@ public final class DashboardCommand implements Verb, Callable<Integer> {
     private int view = 1;
     private @Nullable Path record;
     private @Nullable Path replay;
-
-    public DashboardCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -104,7 +98,7 @@ public final class DashboardCommand implements Verb, Callable<Integer> {
         if (view < 1 || view > VIEWS) {
             throw Failure.usage("--view " + view + " is not within 1 and " + VIEWS);
         }
-        if (replay != null && (record != null || globals.hasEndpoints())) {
+        if (replay != null && (record != null || globals().hasEndpoints())) {
             throw Failure.usage("--replay and --record or --endpoints exclude each other");
         }
         if (once && record != null) {
@@ -113,11 +107,11 @@ public final class DashboardCommand implements Verb, Callable<Integer> {
     }
 
     private void checkTerminal() {
-        if (globals.isNested()) {
+        if (globals().isNested()) {
             throw Failure.usage("within a shell there is no room for a dashboard: leave the shell,"
                     + " or use dashboard --once");
         }
-        if (!globals.console().isTerminal("STDIN") || !globals.console().isTerminal("STDOUT")) {
+        if (!globals().console().isTerminal("STDIN") || !globals().console().isTerminal("STDOUT")) {
             throw Failure.usage("a dashboard needs a terminal; without one there are raftctl "
                     + "dashboard --once and raftctl status --watch -o jsonl");
         }
@@ -128,32 +122,32 @@ public final class DashboardCommand implements Verb, Callable<Integer> {
     }
 
     private TerminalEnvironment terminal() {
-        return new TerminalEnvironment(globals.console().environment());
+        return new TerminalEnvironment(globals().console().environment());
     }
 
     private DashboardRunner runner(boolean replayed, long refreshMs) {
         DashboardOptions options = new DashboardOptions(
                 readonly || replayed,
                 ascii || !terminal().isUtf8(),
-                globals.colors("STDOUT"),
+                globals().colors("STDOUT"),
                 replayed,
                 refreshMs);
-        return new DashboardRunner(globals, options, view);
+        return new DashboardRunner(globals(), options, view);
     }
 
     private int showCluster() {
-        globals.endpoints();
+        globals().endpoints();
         DashboardRunner runner = runner(false, refresh.toMillis());
         if (once) {
             return printOnce(runner);
         }
         if (record == null) {
-            return runner.live(new Poller(globals, refresh, null));
+            return runner.live(new Poller(globals(), refresh, null));
         }
         try (RecordingWriter recorder = RecordingWriter.create(record, refresh)) {
-            int exit = runner.live(new Poller(globals, refresh, recorder));
+            int exit = runner.live(new Poller(globals(), refresh, recorder));
             if (recorder.error() != null) {
-                globals.say("raftctl: the recording ended early: " + recorder.error());
+                globals().say("raftctl: the recording ended early: " + recorder.error());
             }
             return exit;
         }
@@ -161,11 +155,11 @@ public final class DashboardCommand implements Verb, Callable<Integer> {
 
     private int printOnce(DashboardRunner runner) {
         List<Poll> polls = new ArrayList<>();
-        try (DashboardProbe probe = new DashboardProbe(globals)) {
-            polls.add(probe.poll(globals.timeout(Globals.REQUEST_TIMEOUT)));
+        try (DashboardProbe probe = new DashboardProbe(globals())) {
+            polls.add(probe.poll(globals().timeout(Globals.REQUEST_TIMEOUT)));
             boolean answered = polls.get(0).cluster().isAnswered();
             if (answered) {
-                globals.pause(ONCE_INTERVAL);
+                globals().pause(ONCE_INTERVAL);
                 polls.add(probe.poll());
             }
             runner.printOnce(polls, terminal().columns(), terminal().rows());
@@ -183,7 +177,7 @@ public final class DashboardCommand implements Verb, Callable<Integer> {
                 exit = runner.live(new RecordingPlayer(recording));
             }
             if (recording.truncation() != null) {
-                globals.say(recording.truncation());
+                globals().say(recording.truncation());
             }
             if (recording.error() != null) {
                 throw recording.error();

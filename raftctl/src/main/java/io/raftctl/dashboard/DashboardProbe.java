@@ -45,7 +45,7 @@ final class DashboardProbe implements Closeable {
 
     /** Polls once, with a custom timeout for the status requests. */
     Poll poll(Duration timeout) {
-        List<Sighting> sightings = probe.sight(timeout);
+        List<Sighting> sightings = probe.statuses(timeout);
         long timeMs = System.currentTimeMillis();
         UUID clusterId = probe.client().cluster();
         ClusterView view = ClusterView.of(clusterId, sightings, ClusterProbe.MAX_LAG);

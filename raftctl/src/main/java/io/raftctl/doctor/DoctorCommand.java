@@ -1,7 +1,6 @@
 package io.raftctl.doctor;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
@@ -9,14 +8,8 @@ import io.raftctl.output.OutputFormat;
 import java.util.concurrent.Callable;
 
 /** {@code raftctl doctor} diagnoses a cluster and suggests a command for each problem found. */
-public final class DoctorCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+public final class DoctorCommand extends Verb implements Callable<Integer> {
     private long maxLag = ClusterProbe.MAX_LAG;
-
-    public DoctorCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -45,13 +38,14 @@ public final class DoctorCommand implements Verb, Callable<Integer> {
         if (maxLag < 0) {
             throw Failure.usage("--max-lag " + maxLag + " < 0");
         }
-        try (FactCollector collector = new FactCollector(globals, maxLag)) {
+        try (FactCollector collector = new FactCollector(globals(), maxLag)) {
             Diagnosis diagnosis = Diagnosis.of(collector.examine());
-            globals.output()
+            globals()
+                    .output()
                     .print(new DiagnosisDocument(
                             diagnosis,
-                            globals.endpointsOption(),
-                            globals.format() == OutputFormat.WIDE));
+                            globals().endpointsOption(),
+                            globals().format() == OutputFormat.WIDE));
             return diagnosis.verdict().exit();
         }
     }

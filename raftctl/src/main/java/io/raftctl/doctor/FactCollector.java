@@ -73,7 +73,7 @@ final class FactCollector implements Closeable {
     }
 
     private void poll(Duration wait) {
-        polls.add(new TimedView(nowMs(), probe.look(maxLag, wait)));
+        polls.add(new TimedView(nowMs(), probe.view(maxLag, wait)));
     }
 
     /** Returns whether every node that answered the first poll also answered the latest. */

@@ -1,6 +1,5 @@
 package io.raftctl.drill;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.output.Column;
@@ -9,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 /** {@code raftctl drill list} prints the name, cluster size and summary of each failure drill. */
-final class DrillListCommand implements Verb, Callable<Integer> {
+final class DrillListCommand extends Verb implements Callable<Integer> {
     private static final Listing.Shape<Drill> SHAPE = new Listing.Shape<>(
             "drills",
             List.of(
@@ -20,12 +19,6 @@ final class DrillListCommand implements Verb, Callable<Integer> {
                     .put("nodes", drill.setup().nodes())
                     .put("about", drill.about()));
 
-    private final Globals globals;
-
-    DrillListCommand(Globals globals) {
-        this.globals = globals;
-    }
-
     @Override
     public void describe(Syntax syntax) {
         syntax.about("Lists the drills.");
@@ -34,7 +27,7 @@ final class DrillListCommand implements Verb, Callable<Integer> {
 
     @Override
     public Integer call() {
-        Listing<Drill> listing = globals.output().listing(SHAPE);
+        Listing<Drill> listing = globals().output().listing(SHAPE);
         listing.add(Drill.all());
         listing.end();
         return 0;

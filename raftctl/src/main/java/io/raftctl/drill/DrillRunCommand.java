@@ -1,7 +1,6 @@
 package io.raftctl.drill;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -22,18 +21,16 @@ import org.jspecify.annotations.Nullable;
  * {@code raftctl drill NAME} starts a local cluster and runs one failure drill on it. The cluster
  * is destroyed afterwards unless {@code --keep} is given.
  */
-final class DrillRunCommand implements Verb, Callable<Integer> {
+final class DrillRunCommand extends Verb implements Callable<Integer> {
     private static final Duration UP_TIMEOUT = Duration.ofMinutes(2);
 
-    private final Globals globals;
     private final Drill drill;
 
     private String basePort = "auto";
     private @Nullable Path dir;
     private boolean keep;
 
-    DrillRunCommand(Globals globals, Drill drill) {
-        this.globals = globals;
+    DrillRunCommand(Drill drill) {
         this.drill = drill;
     }
 
@@ -67,8 +64,8 @@ final class DrillRunCommand implements Verb, Callable<Integer> {
         RequestedLayout plan = PlaygroundCommand.plan(setup.nodes(), basePort);
         NodeLauncher.Settings settings = new NodeLauncher.Settings(
                 PlaygroundCommand.daemon(),
-                globals.timeout(UP_TIMEOUT),
-                globals::say,
+                globals().timeout(UP_TIMEOUT),
+                globals()::say,
                 setup.options(),
                 setup.joiningNodes());
         Path clusterDir = given == null ? temporary() : given;
@@ -85,8 +82,8 @@ final class DrillRunCommand implements Verb, Callable<Integer> {
     private void run(Playground playground, NodeLauncher launcher, NodeLauncher.Settings settings) {
         Interrupts interrupts = Interrupts.ofThisThread();
         try (PlaygroundCluster cluster = new PlaygroundCluster(playground, settings)) {
-            new DrillSession(drill, globals.output()).run(cluster);
-            globals.say("every claim holds");
+            new DrillSession(drill, globals().output()).run(cluster);
+            globals().say("every claim holds");
         } finally {
             interrupts.close();
             launcher.detach();
@@ -95,7 +92,7 @@ final class DrillRunCommand implements Verb, Callable<Integer> {
 
     private void cleanUp(Path clusterDir) {
         if (keep) {
-            globals.say("kept: raftctl playground status --dir " + clusterDir);
+            globals().say("kept: raftctl playground status --dir " + clusterDir);
         } else if (Playground.exists(clusterDir)) {
             Playground.in(clusterDir).destroy();
         } else {

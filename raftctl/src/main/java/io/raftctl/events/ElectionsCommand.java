@@ -1,21 +1,14 @@
 package io.raftctl.events;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code raftctl elections}: groups the subcommands that show current and past leader elections.
  */
-public final class ElectionsCommand implements Verb, VerbGroup {
-    private final Globals globals;
-
-    public ElectionsCommand(Globals globals) {
-        this.globals = globals;
-    }
-
+public final class ElectionsCommand extends VerbGroup {
     @Override
     public void describe(Syntax syntax) {
         syntax.about("Shows who timed out, who voted for whom and why not, and who won.");
@@ -26,16 +19,9 @@ public final class ElectionsCommand implements Verb, VerbGroup {
     }
 
     @Override
-    public List<String> names() {
-        return List.of("watch", "history");
-    }
-
-    @Override
-    public Verb create(String name) {
-        return switch (name) {
-            case "watch" -> new ElectionsWatchCommand(globals);
-            case "history" -> new ElectionsHistoryCommand(globals);
-            default -> throw new IllegalArgumentException(name);
-        };
+    protected @Nullable Verb find(NameMatcher name) {
+        if (name.is("watch")) return new ElectionsWatchCommand();
+        if (name.is("history")) return new ElectionsHistoryCommand();
+        return null;
     }
 }

@@ -1,6 +1,5 @@
 package io.raftctl.events;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.events.timeline.ElectionHistory;
@@ -18,21 +17,15 @@ import java.util.concurrent.Callable;
  * {@code raftctl elections history}: reads the nodes' event journals and explains each leader
  * change in one sentence.
  */
-final class ElectionsHistoryCommand implements Verb, Callable<Integer> {
+final class ElectionsHistoryCommand extends Verb implements Callable<Integer> {
     private static final int WIDTH = 80;
 
     private static final Listing.Shape<LeaderChange> SHAPE =
             new Listing.Shape<>("changes", List.of(), ElectionsHistoryCommand::json);
 
-    private final Globals globals;
-
     private final JournalSourceOptions source = new JournalSourceOptions();
 
     private final TimeRangeOptions timeRange = new TimeRangeOptions();
-
-    ElectionsHistoryCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -51,21 +44,21 @@ final class ElectionsHistoryCommand implements Verb, Callable<Integer> {
     @Override
     public Integer call() {
         TimeRangeOptions.Span span = timeRange.span(System.currentTimeMillis());
-        try (Journals journals = source.open(globals)) {
+        try (Journals journals = source.open(globals())) {
             List<LeaderChange> changes =
-                    ElectionHistory.of(source.first(globals, journals.next()).found()).stream()
+                    ElectionHistory.of(source.first(globals(), journals.next()).found()).stream()
                             .filter(change -> span.has(change.timeMs()))
                             .toList();
-            if (globals.format().isJson()) {
-                Listing<LeaderChange> listing = globals.output().listing(SHAPE);
+            if (globals().format().isJson()) {
+                Listing<LeaderChange> listing = globals().output().listing(SHAPE);
                 listing.add(changes);
                 listing.end();
             } else {
                 String today = EventRows.today();
-                changes.forEach(change -> globals.output().write(text(change, today)));
-                globals.output().flush();
+                changes.forEach(change -> globals().output().write(text(change, today)));
+                globals().output().flush();
                 if (changes.isEmpty()) {
-                    globals.say("no change of leadership is recorded");
+                    globals().say("no change of leadership is recorded");
                 }
             }
             return 0;
@@ -89,7 +82,7 @@ final class ElectionsHistoryCommand implements Verb, Callable<Integer> {
 
     private String text(LeaderChange change, String today) {
         String sentence = Text.printable(change.sentence().getBytes(StandardCharsets.UTF_8));
-        return globals.format() == OutputFormat.WIDE
+        return globals().format() == OutputFormat.WIDE
                 ? Text.time(change.timeMs()) + "  " + sentence + "\n"
                 : wrapped(EventRows.clock(change.timeMs(), today) + "  ", sentence);
     }

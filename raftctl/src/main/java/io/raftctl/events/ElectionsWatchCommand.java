@@ -1,7 +1,6 @@
 package io.raftctl.events;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.events.timeline.EventOrder;
@@ -9,16 +8,10 @@ import io.raftctl.events.timeline.EventTypes;
 import java.util.concurrent.Callable;
 
 /** {@code raftctl elections watch}: prints election events as they happen, until interrupted. */
-final class ElectionsWatchCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+final class ElectionsWatchCommand extends Verb implements Callable<Integer> {
     private final JournalSourceOptions source = new JournalSourceOptions();
 
     private final TimeRangeOptions timeRange = new TimeRangeOptions();
-
-    ElectionsWatchCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -38,15 +31,15 @@ final class ElectionsWatchCommand implements Verb, Callable<Integer> {
         }
         TimeRangeOptions.Span span = timeRange.span(System.currentTimeMillis());
         EventStream stream = new EventStream(
-                globals,
+                globals(),
                 source,
                 event -> span.has(event.timeMs()) && EventTypes.ELECTIONS.contains(event.type()));
-        try (RemoteJournals journals = JournalSourceOptions.running(globals)) {
+        try (RemoteJournals journals = JournalSourceOptions.running(globals())) {
             if (timeRange.hasBeginning()) {
                 stream.show(EventOrder.ordered(
-                        source.first(globals, journals.next()).found()));
+                        source.first(globals(), journals.next()).found()));
             } else {
-                source.first(globals, journals.skip());
+                source.first(globals(), journals.skip());
             }
             stream.follow(journals);
         }

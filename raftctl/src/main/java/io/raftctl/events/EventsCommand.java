@@ -1,7 +1,6 @@
 package io.raftctl.events;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.events.timeline.EventOrder;
@@ -14,9 +13,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 
 /** {@code raftctl events}: merges the nodes' event journals and prints them as one timeline. */
-public final class EventsCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+public final class EventsCommand extends Verb implements Callable<Integer> {
     private final JournalSourceOptions source = new JournalSourceOptions();
 
     private final TimeRangeOptions timeRange = new TimeRangeOptions();
@@ -24,10 +21,6 @@ public final class EventsCommand implements Verb, Callable<Integer> {
     private List<String> types = List.of();
 
     private boolean follow;
-
-    public EventsCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -58,15 +51,15 @@ public final class EventsCommand implements Verb, Callable<Integer> {
         TimeRangeOptions.Span span = timeRange.span(System.currentTimeMillis());
         Predicate<NodeEvent> shown = event ->
                 span.has(event.timeMs()) && (types.isEmpty() || types.contains(event.type()));
-        try (Journals journals = source.open(globals)) {
+        try (Journals journals = source.open(globals())) {
             if (follow) {
-                EventStream stream = new EventStream(globals, source, shown);
+                EventStream stream = new EventStream(globals(), source, shown);
                 stream.show(EventOrder.ordered(
-                        source.first(globals, journals.next()).found()));
+                        source.first(globals(), journals.next()).found()));
                 stream.follow(journals);
             }
-            List<NodeEvent> found = source.first(globals, journals.next()).found();
-            Listing<NodeEvent> listing = globals.output().listing(EventRows.shape());
+            List<NodeEvent> found = source.first(globals(), journals.next()).found();
+            Listing<NodeEvent> listing = globals().output().listing(EventRows.shape());
             listing.add(EventOrder.ordered(found).stream().filter(shown).toList());
             listing.end();
             return 0;

@@ -2,7 +2,6 @@ package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.client.ClusterClient;
@@ -14,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Implements {@code raftctl kv cas} (compare-and-set). It writes a key only if the user's condition
  * holds. The condition is that the key has a given value, has a given revision, or does not exist.
  */
-final class KvCasCommand implements Verb, Callable<Integer> {
+final class KvCasCommand extends Verb implements Callable<Integer> {
     /** The options that state the condition for the write. */
     private static final class Expected {
         private @Nullable String value;
@@ -42,14 +41,8 @@ final class KvCasCommand implements Verb, Callable<Integer> {
         }
     }
 
-    private final Globals globals;
-
     private final Expected expected = new Expected();
     private final KeyValueArguments arguments = new KeyValueArguments();
-
-    KvCasCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -69,13 +62,14 @@ final class KvCasCommand implements Verb, Callable<Integer> {
         if (expected.revision != null && expected.revision < 1) {
             throw Failure.usage("--expect-revision " + expected.revision + " < 1");
         }
-        try (ClusterClient client = globals.client()) {
+        try (ClusterClient client = globals().client()) {
             CompareAndSet cas = expected.of(arguments.key()).build();
-            long revision = Failure.check(client.compareAndSet(cas, arguments.value(globals)))
+            long revision = Failure.check(client.compareAndSet(cas, arguments.value(globals())))
                     .response()
                     .getWritten()
                     .getRevision();
-            globals.output()
+            globals()
+                    .output()
                     .print(String.valueOf(revision), json -> json.put("revision", revision));
             return 0;
         }

@@ -2,21 +2,14 @@ package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Implements {@code raftctl kv}, the group of verbs that read and write keys. */
-public final class KvCommand implements Verb, VerbGroup {
+public final class KvCommand extends VerbGroup {
     private static final int MAX_KEY = 4096;
-
-    private final Globals globals;
-
-    public KvCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -29,21 +22,14 @@ public final class KvCommand implements Verb, VerbGroup {
     }
 
     @Override
-    public List<String> names() {
-        return List.of("put", "get", "del", "cas", "scan", "incr");
-    }
-
-    @Override
-    public Verb create(String name) {
-        return switch (name) {
-            case "put" -> new KvPutCommand(globals);
-            case "get" -> new KvGetCommand(globals);
-            case "del" -> new KvDelCommand(globals);
-            case "cas" -> new KvCasCommand(globals);
-            case "scan" -> new KvScanCommand(globals);
-            case "incr" -> new KvIncrCommand(globals);
-            default -> throw new IllegalArgumentException(name);
-        };
+    protected @Nullable Verb find(NameMatcher name) {
+        if (name.is("put")) return new KvPutCommand();
+        if (name.is("get")) return new KvGetCommand();
+        if (name.is("del")) return new KvDelCommand();
+        if (name.is("cas")) return new KvCasCommand();
+        if (name.is("scan")) return new KvScanCommand();
+        if (name.is("incr")) return new KvIncrCommand();
+        return null;
     }
 
     /** Encodes a key as UTF-8, and checks that it has 1 to {@value #MAX_KEY} bytes. */

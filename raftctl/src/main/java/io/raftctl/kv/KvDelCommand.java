@@ -1,7 +1,6 @@
 package io.raftctl.kv;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.client.ClusterClient;
@@ -9,14 +8,8 @@ import io.raftd.protocol.wire.Written;
 import java.util.concurrent.Callable;
 
 /** Implements {@code raftctl kv del}, which deletes one key. A missing key is not an error. */
-final class KvDelCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+final class KvDelCommand extends Verb implements Callable<Integer> {
     private String key = "";
-
-    KvDelCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -29,10 +22,11 @@ final class KvDelCommand implements Verb, Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (ClusterClient client = globals.client()) {
+        try (ClusterClient client = globals().client()) {
             Written written =
                     Failure.check(client.delete(KvCommand.key(key))).response().getWritten();
-            globals.output()
+            globals()
+                    .output()
                     .print(
                             written.getExisted()
                                     ? String.valueOf(written.getRevision())

@@ -1,7 +1,6 @@
 package io.raftctl.kv;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.output.Output;
@@ -15,16 +14,10 @@ import java.util.concurrent.Callable;
  * Implements {@code raftctl kv get}, which prints the value of one key. The read is linearizable
  * unless {@code --stale} is given.
  */
-final class KvGetCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+final class KvGetCommand extends Verb implements Callable<Integer> {
     private String key = "";
     private boolean stale;
     private boolean raw;
-
-    KvGetCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -47,11 +40,11 @@ final class KvGetCommand implements Verb, Callable<Integer> {
 
     @Override
     public Integer call() {
-        Output output = globals.output();
+        Output output = globals().output();
         if (raw && output.format().isJson()) {
             throw Failure.usage("--raw and JSON exclude each other");
         }
-        try (ClusterClient client = globals.client()) {
+        try (ClusterClient client = globals().client()) {
             Outcome outcome = client.get(KvCommand.key(key), stale);
             if (outcome.code() == ErrorCode.NOT_FOUND) {
                 throw new Failure(ErrorCode.NOT_FOUND, "no key '" + key + "'");

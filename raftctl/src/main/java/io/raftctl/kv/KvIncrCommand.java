@@ -1,7 +1,6 @@
 package io.raftctl.kv;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.ParserSettings;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -16,16 +15,11 @@ import picocli.CommandLine.ParameterException;
  * Implements {@code raftctl kv incr}, which atomically increments an integer value and prints the
  * result.
  */
-final class KvIncrCommand implements Verb, Callable<Integer>, ParserSettings {
-    private final Globals globals;
+final class KvIncrCommand extends Verb implements Callable<Integer>, ParserSettings {
     private CommandSpec spec = CommandSpec.create();
 
     private String key = "";
     private long by = 1;
-
-    KvIncrCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -61,11 +55,12 @@ final class KvIncrCommand implements Verb, Callable<Integer>, ParserSettings {
     @Override
     public Integer call() {
         checkOptions();
-        try (ClusterClient client = globals.client()) {
+        try (ClusterClient client = globals().client()) {
             Written written = Failure.check(client.increment(KvCommand.key(key), by))
                     .response()
                     .getWritten();
-            globals.output()
+            globals()
+                    .output()
                     .print(
                             String.valueOf(written.getValue()),
                             json -> json.put("value", written.getValue())

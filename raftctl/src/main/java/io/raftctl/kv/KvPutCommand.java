@@ -1,21 +1,14 @@
 package io.raftctl.kv;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.client.ClusterClient;
 import java.util.concurrent.Callable;
 
 /** Implements {@code raftctl kv put}, which writes one key and prints the store's new revision. */
-final class KvPutCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+final class KvPutCommand extends Verb implements Callable<Integer> {
     private final KeyValueArguments arguments = new KeyValueArguments();
-
-    KvPutCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -30,12 +23,13 @@ final class KvPutCommand implements Verb, Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (ClusterClient client = globals.client()) {
-            long revision = Failure.check(client.put(arguments.key(), arguments.value(globals)))
+        try (ClusterClient client = globals().client()) {
+            long revision = Failure.check(client.put(arguments.key(), arguments.value(globals())))
                     .response()
                     .getWritten()
                     .getRevision();
-            globals.output()
+            globals()
+                    .output()
                     .print(String.valueOf(revision), json -> json.put("revision", revision));
             return 0;
         }

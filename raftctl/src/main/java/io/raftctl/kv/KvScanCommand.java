@@ -2,7 +2,6 @@ package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.output.Column;
@@ -16,7 +15,7 @@ import java.util.concurrent.Callable;
  * Implements {@code raftctl kv scan}, which lists the keys with a given prefix. It fetches and
  * prints one page at a time.
  */
-final class KvScanCommand implements Verb, Callable<Integer> {
+final class KvScanCommand extends Verb implements Callable<Integer> {
     private static final Listing.Shape<KeyValue> SHAPE = new Listing.Shape<>(
             "items",
             List.of(
@@ -28,15 +27,9 @@ final class KvScanCommand implements Verb, Callable<Integer> {
                     Column.wide("VALUE", KeyValue::valueText)),
             KeyValue::json);
 
-    private final Globals globals;
-
     private String prefix = "";
     private long limit = Long.MAX_VALUE;
     private boolean stale;
-
-    KvScanCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -65,8 +58,8 @@ final class KvScanCommand implements Verb, Callable<Integer> {
         if (limit < 1) {
             throw Failure.usage("--limit " + limit + " < 1");
         }
-        try (ClusterClient client = globals.client()) {
-            Listing<KeyValue> listing = globals.output().listing(SHAPE);
+        try (ClusterClient client = globals().client()) {
+            Listing<KeyValue> listing = globals().output().listing(SHAPE);
             long left = limit;
             ByteString after = ByteString.EMPTY;
             boolean more = true;

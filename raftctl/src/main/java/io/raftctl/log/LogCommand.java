@@ -1,19 +1,12 @@
 package io.raftctl.log;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl log}: groups the verbs that show, check, compare and repair Raft logs. */
-public final class LogCommand implements Verb, VerbGroup {
-    private final Globals globals;
-
-    public LogCommand(Globals globals) {
-        this.globals = globals;
-    }
-
+public final class LogCommand extends VerbGroup {
     @Override
     public void describe(Syntax syntax) {
         syntax.about("Shows, checks, compares and mends the logs of nodes, running or stopped.");
@@ -26,20 +19,13 @@ public final class LogCommand implements Verb, VerbGroup {
     }
 
     @Override
-    public List<String> names() {
-        return List.of("show", "stats", "compare", "verify", "repair", "rebuild");
-    }
-
-    @Override
-    public Verb create(String name) {
-        return switch (name) {
-            case "show" -> new LogShowCommand(globals);
-            case "stats" -> new LogStatsCommand(globals);
-            case "verify" -> new LogVerifyCommand(globals);
-            case "compare" -> new LogCompareCommand(globals);
-            case "repair" -> new LogRepairCommand(globals);
-            case "rebuild" -> new LogRebuildCommand(globals);
-            default -> throw new IllegalArgumentException(name);
-        };
+    protected @Nullable Verb find(NameMatcher name) {
+        if (name.is("show")) return new LogShowCommand();
+        if (name.is("stats")) return new LogStatsCommand();
+        if (name.is("compare")) return new LogCompareCommand();
+        if (name.is("verify")) return new LogVerifyCommand();
+        if (name.is("repair")) return new LogRepairCommand();
+        if (name.is("rebuild")) return new LogRebuildCommand();
+        return null;
     }
 }

@@ -15,21 +15,15 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 /** {@code raftctl log compare}: shows where the logs of several nodes agree and differ. */
-final class LogCompareCommand implements Verb, Callable<Integer> {
+final class LogCompareCommand extends Verb implements Callable<Integer> {
     /** The maximum number of attempts. An attempt fails if a log changes while it is read. */
     private static final int ATTEMPTS = 5;
 
     private static final Duration INTERVAL = Duration.ofMillis(100);
 
-    private final Globals globals;
-
     private List<String> names = List.of();
 
     private List<Path> directories = List.of();
-
-    LogCompareCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -55,12 +49,12 @@ final class LogCompareCommand implements Verb, Callable<Integer> {
     public Integer call() {
         List<ComparedOfflineLog> stopped =
                 directories.stream().map(ComparedOfflineLog::new).toList();
-        stopped.forEach(log -> DefectReport.check(globals, log.contents()));
-        Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
-        try (ClusterProbe probe = new ClusterProbe(globals, timeout)) {
+        stopped.forEach(log -> DefectReport.check(globals(), log.contents()));
+        Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
+        try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
             List<String> running = running(probe, timeout);
             CompareDocument document = compare(probe, running, stopped);
-            globals.output().print(document);
+            globals().output().print(document);
             if (document.found().divergesAt() > 0) {
                 throw new Failure(ErrorCode.DIVERGED, document.verdict());
             }
@@ -73,14 +67,14 @@ final class LogCompareCommand implements Verb, Callable<Integer> {
             return names;
         }
         ClusterView view = directories.isEmpty()
-                ? probe.look(ClusterProbe.MAX_LAG, timeout)
-                : probe.tryLook(ClusterProbe.MAX_LAG, timeout);
+                ? probe.view(ClusterProbe.MAX_LAG, timeout)
+                : probe.tryView(ClusterProbe.MAX_LAG, timeout);
         List<String> running = new ArrayList<>();
         for (NodeView node : view.nodes()) {
             if (node.isReachable()) {
                 running.add(node.name());
             } else {
-                globals.say(node.name() + " does not answer: " + node.error());
+                globals().say(node.name() + " does not answer: " + node.error());
             }
         }
         return running;
@@ -104,7 +98,7 @@ final class LogCompareCommand implements Verb, Callable<Integer> {
                 if (e.code() != ErrorCode.INVALID || attempt == ATTEMPTS) {
                     throw e;
                 }
-                globals.pause(INTERVAL);
+                globals().pause(INTERVAL);
             }
         }
     }

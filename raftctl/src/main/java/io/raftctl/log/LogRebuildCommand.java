@@ -1,6 +1,5 @@
 package io.raftctl.log;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -15,16 +14,10 @@ import java.util.concurrent.Callable;
  * {@code raftctl log rebuild}: deletes a stopped node's damaged log, so that the node fetches the
  * log from the leader after its next start.
  */
-final class LogRebuildCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+final class LogRebuildCommand extends Verb implements Callable<Integer> {
     private Path directory = Path.of("");
 
     private boolean dryRun;
-
-    LogRebuildCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -87,12 +80,13 @@ final class LogRebuildCommand implements Verb, Callable<Integer> {
         try (LogMaintenance log = LogMaintenance.open(directory, dryRun)) {
             LogMaintenance.Rebuild plan = log.planRebuild();
             if (plan.whyUnchanged() == null && !dryRun) {
-                globals.confirm(
-                        "drop the log of " + plan.node() + " in " + directory,
-                        plan.damage().toArray(String[]::new));
+                globals()
+                        .confirm(
+                                "drop the log of " + plan.node() + " in " + directory,
+                                plan.damage().toArray(String[]::new));
                 Interrupts.holdOff(log::drop);
             }
-            globals.output().print(new RebuildDocument(plan, dryRun));
+            globals().output().print(new RebuildDocument(plan, dryRun));
             return 0;
         }
     }

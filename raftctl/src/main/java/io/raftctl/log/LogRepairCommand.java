@@ -1,6 +1,5 @@
 package io.raftctl.log;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -11,16 +10,10 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl log repair}: cuts an incomplete last write off a stopped node's log. */
-final class LogRepairCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+final class LogRepairCommand extends Verb implements Callable<Integer> {
     private Path directory = Path.of("");
 
     private boolean dryRun;
-
-    LogRepairCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -48,7 +41,7 @@ final class LogRepairCommand implements Verb, Callable<Integer> {
             LogMaintenance.Repair plan = log.planRepair();
             TornTail torn = plan.torn();
             if (torn != null && !dryRun) {
-                globals.confirm("cut " + describeCut(torn), torn.file() + ": " + torn.reason());
+                globals().confirm("cut " + describeCut(torn), torn.file() + ": " + torn.reason());
                 Interrupts.holdOff(log::cut);
             }
             print(plan.node(), torn);
@@ -64,7 +57,8 @@ final class LogRepairCommand implements Verb, Callable<Integer> {
     private void print(@Nullable String node, @Nullable TornTail torn) {
         String line =
                 torn == null ? "unchanged" : (dryRun ? "would cut " : "cut ") + describeCut(torn);
-        globals.output()
+        globals()
+                .output()
                 .print(
                         line,
                         json -> json.put("node", node)

@@ -1,7 +1,6 @@
 package io.raftctl.log;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.offline.LogEntry;
@@ -24,7 +23,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl log show}: lists the log entries of a running or stopped node. */
-final class LogShowCommand implements Verb, Callable<Integer> {
+final class LogShowCommand extends Verb implements Callable<Integer> {
     /**
      * An entry and whether it is known to be committed. For a stopped node, {@code committed} is
      * null.
@@ -64,18 +63,12 @@ final class LogShowCommand implements Verb, Callable<Integer> {
                     Column.wide("SUMMARY", Row::summary)),
             Row::json);
 
-    private final Globals globals;
-
     private final LogSourceOptions source = new LogSourceOptions();
 
     private @Nullable Long from;
     private @Nullable Long to;
     private @Nullable Integer last;
     private boolean follow;
-
-    LogShowCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -110,13 +103,13 @@ final class LogShowCommand implements Verb, Callable<Integer> {
         if (directory != null) {
             return showStopped(directory);
         }
-        try (RemoteLog log = source.open(globals)) {
-            Listing<Row> listing = globals.output().listing(SHAPE);
+        try (RemoteLog log = source.open(globals())) {
+            Listing<Row> listing = globals().output().listing(SHAPE);
             LogStatsResult stats = log.stats();
             long end = follow ? stats.getCommitIndex() : Math.min(stats.getLastIndex(), end());
             long next = print(log, listing, first(stats), end, stats);
             while (follow) {
-                globals.pause(INTERVAL);
+                globals().pause(INTERVAL);
                 LogStatsResult now = log.stats();
                 next = print(log, listing, next, now.getCommitIndex(), now);
             }
@@ -138,7 +131,7 @@ final class LogShowCommand implements Verb, Callable<Integer> {
         if (follow && (to != null || source.directory() != null)) {
             throw Failure.usage("--follow and --to or --data-dir exclude each other");
         }
-        if (follow && globals.format() == OutputFormat.JSON) {
+        if (follow && globals().format() == OutputFormat.JSON) {
             throw Failure.usage("an endless stream is no JSON document: use -o jsonl");
         }
     }
@@ -179,7 +172,7 @@ final class LogShowCommand implements Verb, Callable<Integer> {
     }
 
     private int showStopped(Path directory) {
-        Listing<Row> listing = globals.output().listing(SHAPE);
+        Listing<Row> listing = globals().output().listing(SHAPE);
         Deque<Row> newest = new ArrayDeque<>();
         StoppedNode.Contents contents = StoppedNode.read(directory, entry -> {
             if (entry.index() >= begin() && entry.index() <= end()) {
@@ -195,7 +188,7 @@ final class LogShowCommand implements Verb, Callable<Integer> {
         });
         listing.add(new ArrayList<>(newest));
         listing.end();
-        DefectReport.check(globals, contents);
+        DefectReport.check(globals(), contents);
         return 0;
     }
 }

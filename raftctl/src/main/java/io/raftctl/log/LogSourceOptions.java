@@ -45,7 +45,7 @@ final class LogSourceOptions {
 
     private static String choose(Globals globals, ClusterProbe probe) {
         ClusterView view =
-                probe.look(ClusterProbe.MAX_LAG, globals.timeout(Globals.REQUEST_TIMEOUT));
+                probe.view(ClusterProbe.MAX_LAG, globals.timeout(Globals.REQUEST_TIMEOUT));
         NodeView leader = view.leaderNode();
         return leader != null
                 ? leader.name()

@@ -1,6 +1,5 @@
 package io.raftctl.log;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.offline.StoppedNode;
@@ -18,7 +17,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl log stats}: shows the index range, size and segment files of a node's log. */
-final class LogStatsCommand implements Verb, Callable<Integer> {
+final class LogStatsCommand extends Verb implements Callable<Integer> {
     /** The output. The commit index and the applied index are null for a stopped node. */
     private record Extent(
             @Nullable String node,
@@ -64,13 +63,7 @@ final class LogStatsCommand implements Verb, Callable<Integer> {
         }
     }
 
-    private final Globals globals;
-
     private final LogSourceOptions source = new LogSourceOptions();
-
-    LogStatsCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -86,17 +79,17 @@ final class LogStatsCommand implements Verb, Callable<Integer> {
     public Integer call() {
         Path directory = source.directory();
         if (directory == null) {
-            globals.output().print(running());
+            globals().output().print(running());
             return 0;
         }
         Contents contents = StoppedNode.check(directory);
-        globals.output().print(stopped(contents));
-        DefectReport.check(globals, contents);
+        globals().output().print(stopped(contents));
+        DefectReport.check(globals(), contents);
         return 0;
     }
 
     private Extent running() {
-        try (RemoteLog log = source.open(globals)) {
+        try (RemoteLog log = source.open(globals())) {
             LogStatsResult stats = log.stats();
             return new Extent(
                     log.node(),

@@ -1,6 +1,5 @@
 package io.raftctl.log;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.offline.StoppedNode;
@@ -12,14 +11,8 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl log verify}: checks every record in the log of a running or stopped node. */
-final class LogVerifyCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+final class LogVerifyCommand extends Verb implements Callable<Integer> {
     private final LogSourceOptions source = new LogSourceOptions();
-
-    LogVerifyCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -40,13 +33,13 @@ final class LogVerifyCommand implements Verb, Callable<Integer> {
             return verifyRunning();
         }
         Contents contents = StoppedNode.check(directory);
-        DefectReport.check(globals, contents);
+        DefectReport.check(globals(), contents);
         print(contents.node(), contents.firstIndex(), contents.lastIndex());
         return 0;
     }
 
     private int verifyRunning() {
-        try (RemoteLog log = source.open(globals)) {
+        try (RemoteLog log = source.open(globals())) {
             LogStatsResult stats = log.stats();
             long next = stats.getFirstIndex();
             boolean done = stats.getLastIndex() < next;
@@ -65,7 +58,8 @@ final class LogVerifyCommand implements Verb, Callable<Integer> {
     }
 
     private void print(@Nullable String node, long first, long last) {
-        globals.output()
+        globals()
+                .output()
                 .print(
                         "every record from " + first + " to " + last + " is sound",
                         json -> json.put("node", node)

@@ -67,7 +67,7 @@ final class CatchUp {
         Reached reached = new Reached(0, 0);
         try (ProgressReporter progress = globals.progress()) {
             while (true) {
-                ClusterView view = probe.tryLook(ClusterProbe.MAX_LAG, PROBE_TIMEOUT);
+                ClusterView view = probe.tryView(ClusterProbe.MAX_LAG, PROBE_TIMEOUT);
                 NodeView node = find(view, learner);
                 if (isCaughtUp(node)) {
                     return;
@@ -87,7 +87,7 @@ final class CatchUp {
 
     /** Polls the cluster once and returns whether the learner has caught up. */
     boolean isCaughtUp(Name learner) {
-        return isCaughtUp(find(probe.tryLook(ClusterProbe.MAX_LAG, PROBE_TIMEOUT), learner));
+        return isCaughtUp(find(probe.tryView(ClusterProbe.MAX_LAG, PROBE_TIMEOUT), learner));
     }
 
     private static @Nullable NodeView find(ClusterView view, Name learner) {

@@ -38,7 +38,7 @@ final class ChangeRequester implements Closeable {
         Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
         this.probe = new ClusterProbe(globals, timeout);
         try {
-            this.view = requireFormed(probe.look(ClusterProbe.MAX_LAG, timeout));
+            this.view = requireFormed(probe.view(ClusterProbe.MAX_LAG, timeout));
         } catch (Failure e) {
             probe.close();
             throw e;

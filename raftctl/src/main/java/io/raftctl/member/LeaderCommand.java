@@ -1,22 +1,15 @@
 package io.raftctl.member;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
 import io.raftd.client.view.ClusterView;
 import io.raftd.protocol.ErrorCode;
-import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl leader} groups the commands that show the leader or transfer leadership. */
-public final class LeaderCommand implements Verb, VerbGroup {
-    private final Globals globals;
-
-    public LeaderCommand(Globals globals) {
-        this.globals = globals;
-    }
-
+public final class LeaderCommand extends VerbGroup {
     @Override
     public void describe(Syntax syntax) {
         syntax.about("Shows the leader, or hands leadership over.");
@@ -25,18 +18,11 @@ public final class LeaderCommand implements Verb, VerbGroup {
     }
 
     @Override
-    public List<String> names() {
-        return List.of("show", "transfer", "step-down");
-    }
-
-    @Override
-    public Verb create(String name) {
-        return switch (name) {
-            case "show" -> new LeaderShowCommand(globals);
-            case "transfer" -> new LeaderTransferCommand(globals);
-            case "step-down" -> new LeaderStepDownCommand(globals);
-            default -> throw new IllegalArgumentException(name);
-        };
+    protected @Nullable Verb find(NameMatcher name) {
+        if (name.is("show")) return new LeaderShowCommand();
+        if (name.is("transfer")) return new LeaderTransferCommand();
+        if (name.is("step-down")) return new LeaderStepDownCommand();
+        return null;
     }
 
     /** Returns the leader's id, or fails if there is no leader. */

@@ -10,13 +10,7 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 
 /** {@code raftctl leader show} prints the leader that a quorum confirms. */
-final class LeaderShowCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
-    LeaderShowCommand(Globals globals) {
-        this.globals = globals;
-    }
-
+final class LeaderShowCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about("Prints the leader that a quorum confirms; exit code 4 when there is none.");
@@ -25,12 +19,13 @@ final class LeaderShowCommand implements Verb, Callable<Integer> {
 
     @Override
     public Integer call() {
-        Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
-        try (ClusterProbe probe = new ClusterProbe(globals, timeout)) {
-            ClusterView view = probe.look(ClusterProbe.MAX_LAG, timeout);
+        Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
+        try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
+            ClusterView view = probe.view(ClusterProbe.MAX_LAG, timeout);
             String leader = LeaderCommand.required(view);
             NodeView node = view.member(leader);
-            globals.output()
+            globals()
+                    .output()
                     .print(
                             leader,
                             json -> json.put("leader", leader)

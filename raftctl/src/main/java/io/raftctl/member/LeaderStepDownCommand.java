@@ -1,19 +1,12 @@
 package io.raftctl.member;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import java.util.concurrent.Callable;
 
 /** {@code raftctl leader step-down} transfers leadership to the most up-to-date follower. */
-final class LeaderStepDownCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+final class LeaderStepDownCommand extends Verb implements Callable<Integer> {
     private boolean dryRun;
-
-    LeaderStepDownCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -26,6 +19,6 @@ final class LeaderStepDownCommand implements Verb, Callable<Integer> {
 
     @Override
     public Integer call() {
-        return new LeadershipTransfer(globals, dryRun).to(null);
+        return new LeadershipTransfer(globals(), dryRun).to(null);
     }
 }

@@ -1,6 +1,5 @@
 package io.raftctl.member;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import java.util.concurrent.Callable;
@@ -10,15 +9,9 @@ import org.jspecify.annotations.Nullable;
  * {@code raftctl leader transfer} transfers leadership to a given voter, or by default to the most
  * up-to-date follower.
  */
-final class LeaderTransferCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+final class LeaderTransferCommand extends Verb implements Callable<Integer> {
     private @Nullable String target;
     private boolean dryRun;
-
-    LeaderTransferCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -34,6 +27,6 @@ final class LeaderTransferCommand implements Verb, Callable<Integer> {
 
     @Override
     public Integer call() {
-        return new LeadershipTransfer(globals, dryRun).to(target);
+        return new LeadershipTransfer(globals(), dryRun).to(target);
     }
 }

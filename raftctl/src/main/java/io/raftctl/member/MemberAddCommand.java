@@ -1,7 +1,6 @@
 package io.raftctl.member;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.client.view.NodeView;
@@ -23,9 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The leader enforces the membership rules. If the arguments conflict with an existing member,
  * this command requests a dry run and reports why the leader rejects the change.
  */
-final class MemberAddCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+final class MemberAddCommand extends Verb implements Callable<Integer> {
     private String idText = "";
     private String addressText = "";
     private boolean learner;
@@ -34,10 +31,6 @@ final class MemberAddCommand implements Verb, Callable<Integer> {
     private final JoinTimeouts timeouts = new JoinTimeouts();
 
     private final ChangeOptions options = new ChangeOptions();
-
-    MemberAddCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -71,7 +64,7 @@ final class MemberAddCommand implements Verb, Callable<Integer> {
     public Integer call() {
         String id = MemberArguments.id(idText);
         Endpoint address = MemberArguments.address(addressText);
-        try (ChangeRequester changes = new ChangeRequester(globals, options)) {
+        try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
             List<NodeView> sameId = changes.view().members().stream()
                     .filter(node -> id.equals(node.id()))
                     .toList();
@@ -101,11 +94,11 @@ final class MemberAddCommand implements Verb, Callable<Integer> {
             changes.checkConflict(ChangeRequester.addLearner(placeholder, address));
         }
         JoiningNode node =
-                JoiningNode.at(address, globals).checkId(id).checkCanJoin(changes, false);
+                JoiningNode.at(address, globals()).checkId(id).checkCanJoin(changes, false);
         if (options.isDryRun()) {
             return withPromotion(changes.plan(node.asLearner(false)), true);
         }
-        try (JoinProcedure join = timeouts.startJoin(globals, changes)) {
+        try (JoinProcedure join = timeouts.startJoin(globals(), changes)) {
             return finish(join, node.name(), join.admit(node, false));
         }
     }
@@ -118,7 +111,7 @@ final class MemberAddCommand implements Verb, Callable<Integer> {
             changes.checkConflict(ChangeRequester.addLearner(name, address));
         }
         if (!member.isReachable()) {
-            globals.say(member.id() + " is a member, but does not answer: " + member.error());
+            globals().say(member.id() + " is a member, but does not answer: " + member.error());
         }
         if (member.isVoter() || noWait) {
             return changes.unchanged();
@@ -130,7 +123,7 @@ final class MemberAddCommand implements Verb, Callable<Integer> {
         if (options.isDryRun()) {
             return withPromotion(changes.currentMembers().build(), node != null);
         }
-        try (JoinProcedure join = timeouts.startJoin(globals, changes)) {
+        try (JoinProcedure join = timeouts.startJoin(globals(), changes)) {
             join.track(name);
             return finish(join, name, changes.unchanged());
         }
@@ -142,7 +135,7 @@ final class MemberAddCommand implements Verb, Callable<Integer> {
      */
     private @Nullable JoiningNode tryConnect(Endpoint address) {
         try {
-            return JoiningNode.at(address, globals);
+            return JoiningNode.at(address, globals());
         } catch (Failure e) {
             return null;
         }

@@ -13,14 +13,8 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 
 /** {@code raftctl member can-stop} reports whether the cluster keeps its quorum without a node. */
-final class MemberCanStopCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+final class MemberCanStopCommand extends Verb implements Callable<Integer> {
     private String name = "";
-
-    MemberCanStopCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -39,9 +33,9 @@ final class MemberCanStopCommand implements Verb, Callable<Integer> {
 
     @Override
     public Integer call() {
-        Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
-        try (ClusterProbe probe = new ClusterProbe(globals, timeout)) {
-            ClusterView view = probe.look(ClusterProbe.MAX_LAG, timeout);
+        Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
+        try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
+            ClusterView view = probe.view(ClusterProbe.MAX_LAG, timeout);
             NodeView node = view.member(name);
             if (node == null) {
                 throw new Failure(ErrorCode.NOT_FOUND, "no member " + name);
@@ -52,7 +46,8 @@ final class MemberCanStopCommand implements Verb, Callable<Integer> {
             if (view.leader() == null || !left.isThere()) {
                 throw new Failure(ErrorCode.REFUSED, arithmetic + advice(view, node));
             }
-            globals.output()
+            globals()
+                    .output()
                     .print(
                             "yes: " + arithmetic,
                             json -> json.put("id", node.id())

@@ -1,19 +1,12 @@
 package io.raftctl.member;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl member} groups the commands that list and change the cluster's members. */
-public final class MemberCommand implements Verb, VerbGroup {
-    private final Globals globals;
-
-    public MemberCommand(Globals globals) {
-        this.globals = globals;
-    }
-
+public final class MemberCommand extends VerbGroup {
     @Override
     public void describe(Syntax syntax) {
         syntax.about("Shows and changes who belongs to the cluster.");
@@ -25,32 +18,16 @@ public final class MemberCommand implements Verb, VerbGroup {
     }
 
     @Override
-    public List<String> names() {
-        return List.of(
-                "list",
-                "add",
-                "promote",
-                "demote",
-                "remove",
-                "replace",
-                "update",
-                "reconfigure",
-                "can-stop");
-    }
-
-    @Override
-    public Verb create(String name) {
-        return switch (name) {
-            case "list" -> new MemberListCommand(globals);
-            case "add" -> new MemberAddCommand(globals);
-            case "promote" -> new MemberPromoteCommand(globals);
-            case "demote" -> new MemberDemoteCommand(globals);
-            case "remove" -> new MemberRemoveCommand(globals);
-            case "replace" -> new MemberReplaceCommand(globals);
-            case "update" -> new MemberUpdateCommand(globals);
-            case "reconfigure" -> new MemberReconfigureCommand(globals);
-            case "can-stop" -> new MemberCanStopCommand(globals);
-            default -> throw new IllegalArgumentException(name);
-        };
+    protected @Nullable Verb find(NameMatcher name) {
+        if (name.is("list")) return new MemberListCommand();
+        if (name.is("add")) return new MemberAddCommand();
+        if (name.is("promote")) return new MemberPromoteCommand();
+        if (name.is("demote")) return new MemberDemoteCommand();
+        if (name.is("remove")) return new MemberRemoveCommand();
+        if (name.is("replace")) return new MemberReplaceCommand();
+        if (name.is("update")) return new MemberUpdateCommand();
+        if (name.is("reconfigure")) return new MemberReconfigureCommand();
+        if (name.is("can-stop")) return new MemberCanStopCommand();
+        return null;
     }
 }

@@ -1,22 +1,15 @@
 package io.raftctl.member;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.protocol.wire.ChangeMembers;
 import java.util.concurrent.Callable;
 
 /** {@code raftctl member demote} turns a voter into a learner, after confirmation. */
-final class MemberDemoteCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+final class MemberDemoteCommand extends Verb implements Callable<Integer> {
     private String name = "";
 
     private final ChangeOptions options = new ChangeOptions();
-
-    MemberDemoteCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -33,7 +26,7 @@ final class MemberDemoteCommand implements Verb, Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (ChangeRequester changes = new ChangeRequester(globals, options)) {
+        try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
             ChangeMembers.Name voter = MemberArguments.of(changes.view(), name);
             String id = voter.getNode();
             return changes.confirmAndExecute(

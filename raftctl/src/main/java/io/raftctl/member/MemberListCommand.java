@@ -17,7 +17,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl member list} prints each member with its role and replication progress. */
-final class MemberListCommand implements Verb, Callable<Integer> {
+final class MemberListCommand extends Verb implements Callable<Integer> {
     private static final List<Column<NodeView>> COLUMNS = List.of(
             Column.of("ID", NodeView::id),
             Column.of("ADDRESS", NodeView::address),
@@ -32,12 +32,6 @@ final class MemberListCommand implements Verb, Callable<Integer> {
                     node -> node.progress() == null ? null : node.progress().lag()),
             Column.wide("DISK", NodeView::diskId));
 
-    private final Globals globals;
-
-    MemberListCommand(Globals globals) {
-        this.globals = globals;
-    }
-
     @Override
     public void describe(Syntax syntax) {
         syntax.about("Lists the members of the current configuration.");
@@ -46,11 +40,11 @@ final class MemberListCommand implements Verb, Callable<Integer> {
 
     @Override
     public Integer call() {
-        Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
-        try (ClusterProbe probe = new ClusterProbe(globals, timeout)) {
+        Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
+        try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
             ClusterView view =
-                    ChangeRequester.requireFormed(probe.look(ClusterProbe.MAX_LAG, timeout));
-            globals.output().print(new Document() {
+                    ChangeRequester.requireFormed(probe.view(ClusterProbe.MAX_LAG, timeout));
+            globals().output().print(new Document() {
                 @Override
                 public void text(TextPage page) {
                     page.table(COLUMNS, view.members());

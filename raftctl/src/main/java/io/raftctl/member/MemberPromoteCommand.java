@@ -1,22 +1,15 @@
 package io.raftctl.member;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.protocol.wire.ChangeMembers;
 import java.util.concurrent.Callable;
 
 /** {@code raftctl member promote} turns a learner that has caught up into a voter. */
-final class MemberPromoteCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+final class MemberPromoteCommand extends Verb implements Callable<Integer> {
     private String name = "";
 
     private final ChangeOptions options = new ChangeOptions();
-
-    MemberPromoteCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -36,7 +29,7 @@ final class MemberPromoteCommand implements Verb, Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (ChangeRequester changes = new ChangeRequester(globals, options)) {
+        try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
             ChangeMembers.Name learner = MemberArguments.of(changes.view(), name);
             String id = learner.getNode();
             return changes.execute(

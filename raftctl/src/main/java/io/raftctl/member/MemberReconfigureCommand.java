@@ -1,7 +1,6 @@
 package io.raftctl.member;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.client.view.ClusterView;
@@ -23,18 +22,12 @@ import java.util.stream.Collectors;
  * {@code raftctl member reconfigure} makes the listed nodes the voters and removes all other
  * members in one change. New nodes first join as learners and catch up.
  */
-final class MemberReconfigureCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+final class MemberReconfigureCommand extends Verb implements Callable<Integer> {
     private String list = "";
 
     private final JoinTimeouts timeouts = new JoinTimeouts();
 
     private final ChangeOptions options = new ChangeOptions();
-
-    MemberReconfigureCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -58,7 +51,7 @@ final class MemberReconfigureCommand implements Verb, Callable<Integer> {
     @Override
     public Integer call() {
         Map<String, Endpoint> wanted = parse(list);
-        try (ChangeRequester changes = new ChangeRequester(globals, options)) {
+        try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
             List<JoiningNode> joiningNodes = joiningNodes(changes, wanted);
             List<Name> learners = changes.view().members().stream()
                     .filter(node -> node.isLearner() && wanted.containsKey(node.name()))
@@ -72,8 +65,8 @@ final class MemberReconfigureCommand implements Verb, Callable<Integer> {
                 changes.print(description, plan(changes, wanted, joiningNodes));
                 return 0;
             }
-            globals.confirm(description.toDo());
-            try (JoinProcedure join = timeouts.startJoin(globals, changes)) {
+            globals().confirm(description.toDo());
+            try (JoinProcedure join = timeouts.startJoin(globals(), changes)) {
                 learners.forEach(join::track);
                 joiningNodes.forEach(node -> join.admit(node, false));
                 changes.print(description, join.complete(request(wanted)));
@@ -106,8 +99,9 @@ final class MemberReconfigureCommand implements Verb, Callable<Integer> {
         List<JoiningNode> joiningNodes = new ArrayList<>();
         wanted.forEach((id, address) -> {
             if (changes.view().members().stream().noneMatch(node -> id.equals(node.id()))) {
-                joiningNodes.add(
-                        JoiningNode.at(address, globals).checkId(id).checkCanJoin(changes, false));
+                joiningNodes.add(JoiningNode.at(address, globals())
+                        .checkId(id)
+                        .checkCanJoin(changes, false));
             }
         });
         return joiningNodes;

@@ -1,22 +1,15 @@
 package io.raftctl.member;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.protocol.wire.ChangeMembers;
 import java.util.concurrent.Callable;
 
 /** {@code raftctl member remove} removes a member permanently, after confirmation. */
-final class MemberRemoveCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+final class MemberRemoveCommand extends Verb implements Callable<Integer> {
     private String name = "";
 
     private final ChangeOptions options = new ChangeOptions();
-
-    MemberRemoveCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -39,7 +32,7 @@ final class MemberRemoveCommand implements Verb, Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (ChangeRequester changes = new ChangeRequester(globals, options)) {
+        try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
             ChangeMembers.Name member = MemberArguments.of(changes.view(), name);
             String id = member.getNode();
             return changes.confirmAndExecute(

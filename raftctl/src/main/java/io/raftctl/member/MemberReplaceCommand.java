@@ -1,7 +1,6 @@
 package io.raftctl.member;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.client.view.ClusterView;
@@ -19,9 +18,7 @@ import org.jspecify.annotations.Nullable;
  * {@code raftctl member replace} swaps a voter for another node in one change. The successor first
  * joins as a learner and catches up. A node that lost its disk can replace itself.
  */
-final class MemberReplaceCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+final class MemberReplaceCommand extends Verb implements Callable<Integer> {
     private String oldName = "";
     private String newName = "";
     private @Nullable String addressText;
@@ -39,10 +36,6 @@ final class MemberReplaceCommand implements Verb, Callable<Integer> {
      */
     private record Successor(
             Name name, boolean isLearner, @Nullable JoiningNode joining) {}
-
-    MemberReplaceCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -76,7 +69,7 @@ final class MemberReplaceCommand implements Verb, Callable<Integer> {
     @Override
     public Integer call() {
         Endpoint address = addressText == null ? null : MemberArguments.address(addressText);
-        try (ChangeRequester changes = new ChangeRequester(globals, options)) {
+        try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
             ClusterView view = changes.view();
             NodeView old = voter(view, oldName);
             String id = successorId(view);
@@ -142,7 +135,7 @@ final class MemberReplaceCommand implements Verb, Callable<Integer> {
             throw Failure.usage(id + " is not a member yet: give its address, too");
         }
         Endpoint at = address == null ? MemberArguments.address(old.address()) : address;
-        JoiningNode joining = JoiningNode.at(at, globals).checkId(id);
+        JoiningNode joining = JoiningNode.at(at, globals()).checkId(id);
         if (!joining.diskId().equals(old.diskId())) {
             joining.checkCanJoin(changes, sameId);
         }
@@ -169,10 +162,11 @@ final class MemberReplaceCommand implements Verb, Callable<Integer> {
                     joining == null ? changes.plan(exchange) : plan(changes, old, joining, sameId));
             return 0;
         }
-        globals.confirm(
-                description.toDo(),
-                MemberArguments.described(changes.view(), old) + " leaves for good");
-        try (JoinProcedure join = timeouts.startJoin(globals, changes)) {
+        globals()
+                .confirm(
+                        description.toDo(),
+                        MemberArguments.described(changes.view(), old) + " leaves for good");
+        try (JoinProcedure join = timeouts.startJoin(globals(), changes)) {
             if (joining != null) {
                 join.admit(joining, sameId);
             } else if (successor.isLearner()) {

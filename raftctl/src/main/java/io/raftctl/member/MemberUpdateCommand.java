@@ -1,7 +1,6 @@
 package io.raftctl.member;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.client.view.NodeView;
@@ -14,17 +13,11 @@ import java.util.concurrent.Callable;
  * {@code raftctl member update} changes a member's address. It also works when the cluster has lost
  * its leader because the members moved.
  */
-final class MemberUpdateCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+final class MemberUpdateCommand extends Verb implements Callable<Integer> {
     private String name = "";
     private String addressText = "";
 
     private final ChangeOptions options = new ChangeOptions();
-
-    MemberUpdateCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -51,7 +44,7 @@ final class MemberUpdateCommand implements Verb, Callable<Integer> {
     @Override
     public Integer call() {
         Endpoint address = MemberArguments.address(addressText);
-        try (ChangeRequester changes = new ChangeRequester(globals, options)) {
+        try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
             ChangeMembers.Name member = MemberArguments.of(changes.view(), name);
             NodeView node = changes.view().member(name);
             String description = member.getNode() + " to " + address;
@@ -77,7 +70,7 @@ final class MemberUpdateCommand implements Verb, Callable<Integer> {
             ChangeMembers.Builder change,
             ChangeDescription moved) {
         try (LeaderlessAddressUpdate update =
-                new LeaderlessAddressUpdate(globals, changes.view(), node, address)) {
+                new LeaderlessAddressUpdate(globals(), changes.view(), node, address)) {
             update.announceAddresses();
             changes.print(moved, changes.send(update.client(), change));
             update.printRemainingUpdates(node);
@@ -95,10 +88,10 @@ final class MemberUpdateCommand implements Verb, Callable<Integer> {
         }
         JoiningNode joining;
         try {
-            joining = JoiningNode.at(address, globals);
+            joining = JoiningNode.at(address, globals());
         } catch (Failure e) {
-            if (!globals.format().isJson()) {
-                globals.say(String.valueOf(e.getMessage()));
+            if (!globals().format().isJson()) {
+                globals().say(String.valueOf(e.getMessage()));
             }
             return false;
         }

@@ -1,22 +1,15 @@
 package io.raftctl.member;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code raftctl read-lease} groups the commands that show and set the read lease. The lease lets a
  * leader serve linearizable reads without contacting a quorum for each one.
  */
-public final class ReadLeaseCommand implements Verb, VerbGroup {
-    private final Globals globals;
-
-    public ReadLeaseCommand(Globals globals) {
-        this.globals = globals;
-    }
-
+public final class ReadLeaseCommand extends VerbGroup {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
@@ -29,17 +22,10 @@ public final class ReadLeaseCommand implements Verb, VerbGroup {
     }
 
     @Override
-    public List<String> names() {
-        return List.of("show", "on", "off");
-    }
-
-    @Override
-    public Verb create(String name) {
-        return switch (name) {
-            case "show" -> new ReadLeaseShowCommand(globals);
-            case "on" -> new ReadLeaseOnCommand(globals);
-            case "off" -> new ReadLeaseOffCommand(globals);
-            default -> throw new IllegalArgumentException(name);
-        };
+    protected @Nullable Verb find(NameMatcher name) {
+        if (name.is("show")) return new ReadLeaseShowCommand();
+        if (name.is("on")) return new ReadLeaseOnCommand();
+        if (name.is("off")) return new ReadLeaseOffCommand();
+        return null;
     }
 }

@@ -1,20 +1,13 @@
 package io.raftctl.member;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.protocol.wire.ChangeMembers;
 import java.util.concurrent.Callable;
 
 /** {@code raftctl read-lease off} makes the leader contact a quorum for every linearizable read. */
-final class ReadLeaseOffCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+final class ReadLeaseOffCommand extends Verb implements Callable<Integer> {
     private final ChangeOptions options = new ChangeOptions();
-
-    ReadLeaseOffCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -29,8 +22,9 @@ final class ReadLeaseOffCommand implements Verb, Callable<Integer> {
     public Integer call() {
         ChangeMembers.Builder change =
                 ChangeMembers.newBuilder().setSetLease(ChangeMembers.SetLease.getDefaultInstance());
-        try (ChangeRequester changes = new ChangeRequester(globals, options)) {
-            globals.output()
+        try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
+            globals()
+                    .output()
                     .print(new ReadLeaseChangeDocument(
                             changes.isDryRun(), changes.attempt(change)));
         }

@@ -1,6 +1,5 @@
 package io.raftctl.member;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.output.Text;
@@ -13,23 +12,17 @@ import java.util.concurrent.Callable;
  * {@code raftctl read-lease on} enables the read lease. While a leader holds the lease, it serves
  * linearizable reads without contacting a quorum.
  */
-final class ReadLeaseOnCommand implements Verb, Callable<Integer> {
+final class ReadLeaseOnCommand extends Verb implements Callable<Integer> {
     /** The default heartbeat interval of raftd. */
     private static final Duration HEARTBEAT = Duration.ofMillis(100);
 
     private static final int FEW_HEARTBEATS = 3;
-
-    private final Globals globals;
 
     private Duration duration = Duration.ofSeconds(1);
 
     private String maxDrift = "1%";
 
     private final ChangeOptions options = new ChangeOptions();
-
-    ReadLeaseOnCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -73,15 +66,17 @@ final class ReadLeaseOnCommand implements Verb, Callable<Integer> {
                 .getLeaseBuilder()
                 .setDurationMs(lease.durationMs())
                 .setMaxDriftPpm(lease.maxDriftPpm());
-        try (ChangeRequester changes = new ChangeRequester(globals, options)) {
-            globals.output()
+        try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
+            globals()
+                    .output()
                     .print(new ReadLeaseChangeDocument(
                             changes.isDryRun(), changes.attempt(change)));
         }
         if (duration.compareTo(HEARTBEAT.multipliedBy(FEW_HEARTBEATS)) < 0
-                && !globals.format().isJson()) {
-            globals.say("that is short: heartbeats renew the lease, and come every "
-                    + Text.exactly(HEARTBEAT.toMillis()) + " by default");
+                && !globals().format().isJson()) {
+            globals()
+                    .say("that is short: heartbeats renew the lease, and come every "
+                            + Text.exactly(HEARTBEAT.toMillis()) + " by default");
         }
         return 0;
     }

@@ -18,19 +18,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl read-lease show} prints the cluster's current read lease settings. */
-final class ReadLeaseShowCommand implements Verb, Callable<Integer> {
+final class ReadLeaseShowCommand extends Verb implements Callable<Integer> {
     private static final List<Column<ClusterView>> COLUMNS = List.of(
             Column.of("LEASE", view -> view.lease() == null ? "off" : "on"),
             Column.of("DURATION", of(lease -> Text.exactly(lease.durationMs()))),
             Column.of("MAX-DRIFT", of(lease -> ReadLeaseTerms.percentage(lease.maxDriftPpm()))),
             Column.of("TRUSTED", of(lease -> Text.exactly(lease.trustedMs()))),
             Column.of("CONFIG", ClusterView::configIndex));
-
-    private final Globals globals;
-
-    ReadLeaseShowCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -43,11 +37,11 @@ final class ReadLeaseShowCommand implements Verb, Callable<Integer> {
 
     @Override
     public Integer call() {
-        Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
-        try (ClusterProbe probe = new ClusterProbe(globals, timeout)) {
+        Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
+        try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
             ClusterView view =
-                    ChangeRequester.requireFormed(probe.look(ClusterProbe.MAX_LAG, timeout));
-            globals.output().print(new Document() {
+                    ChangeRequester.requireFormed(probe.view(ClusterProbe.MAX_LAG, timeout));
+            globals().output().print(new Document() {
                 @Override
                 public void text(TextPage page) {
                     page.table(COLUMNS, List.of(view));

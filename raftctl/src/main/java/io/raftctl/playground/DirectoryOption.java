@@ -5,6 +5,7 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 public final class DirectoryOption {
     private static final Duration UP_TIMEOUT = Duration.ofSeconds(60);
 
-    private final Globals globals;
+    private final Supplier<Globals> globals;
 
     private @Nullable Path path;
 
-    public DirectoryOption(Globals globals) {
+    public DirectoryOption(Supplier<Globals> globals) {
         this.globals = globals;
     }
 
@@ -35,7 +36,7 @@ public final class DirectoryOption {
         if (path != null) {
             return path.toAbsolutePath().normalize();
         }
-        Path state = globals.console().stateDirectory();
+        Path state = globals.get().console().stateDirectory();
         if (state == null) {
             throw Failure.usage("neither XDG_STATE_HOME nor HOME is set: give --dir");
         }
@@ -49,15 +50,17 @@ public final class DirectoryOption {
 
     /** Prints {@code what} if something changed, otherwise "unchanged". */
     void print(boolean changed, String what) {
-        globals.output().print(changed ? what : "unchanged", json -> json.put("changed", changed));
+        globals.get()
+                .output()
+                .print(changed ? what : "unchanged", json -> json.put("changed", changed));
     }
 
     FaultInjector injector() {
-        return new FaultInjector(open(), globals.timeout(Globals.REQUEST_TIMEOUT));
+        return new FaultInjector(open(), globals.get().timeout(Globals.REQUEST_TIMEOUT));
     }
 
     NodeLauncher.Settings settings() {
         return new NodeLauncher.Settings(
-                PlaygroundCommand.daemon(), globals.timeout(UP_TIMEOUT), globals::say);
+                PlaygroundCommand.daemon(), globals.get().timeout(UP_TIMEOUT), globals.get()::say);
     }
 }

@@ -1,30 +1,22 @@
 package io.raftctl.playground;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
 import io.raftctl.playground.PlaygroundNodeCommand.NodeAction;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code raftctl playground} groups the commands that run a cluster on this machine. Without a
  * subcommand, it acts as {@code playground up}.
  */
-public final class PlaygroundCommand implements Verb, VerbGroup, Callable<Integer> {
-    private final Globals globals;
-
-    private final DirectoryOption directory;
+public final class PlaygroundCommand extends VerbGroup implements Callable<Integer> {
+    private final DirectoryOption directory = new DirectoryOption(this::globals);
 
     private final UpOptions options = new UpOptions();
-
-    public PlaygroundCommand(Globals globals) {
-        this.globals = globals;
-        this.directory = new DirectoryOption(globals);
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -42,39 +34,20 @@ public final class PlaygroundCommand implements Verb, VerbGroup, Callable<Intege
     }
 
     @Override
-    public List<String> names() {
-        return List.of(
-                "up",
-                "down",
-                "status",
-                "env",
-                "kill",
-                "start",
-                "pause",
-                "resume",
-                "partition",
-                "slow",
-                "heal",
-                "destroy");
-    }
-
-    @Override
-    public Verb create(String name) {
-        return switch (name) {
-            case "up" -> new PlaygroundUpCommand(globals, directory);
-            case "down" -> new PlaygroundDownCommand(directory);
-            case "status" -> new PlaygroundStatusCommand(globals, directory);
-            case "env" -> new PlaygroundEnvCommand(globals, directory);
-            case "kill" -> new PlaygroundNodeCommand(directory, NodeAction.KILL);
-            case "start" -> new PlaygroundNodeCommand(directory, NodeAction.START);
-            case "pause" -> new PlaygroundNodeCommand(directory, NodeAction.PAUSE);
-            case "resume" -> new PlaygroundNodeCommand(directory, NodeAction.RESUME);
-            case "partition" -> new PlaygroundPartitionCommand(globals, directory);
-            case "slow" -> new PlaygroundSlowCommand(directory);
-            case "heal" -> new PlaygroundHealCommand(directory);
-            case "destroy" -> new PlaygroundDestroyCommand(globals, directory);
-            default -> throw new IllegalArgumentException(name);
-        };
+    protected @Nullable Verb find(NameMatcher name) {
+        if (name.is("up")) return new PlaygroundUpCommand(directory);
+        if (name.is("down")) return new PlaygroundDownCommand(directory);
+        if (name.is("status")) return new PlaygroundStatusCommand(directory);
+        if (name.is("env")) return new PlaygroundEnvCommand(directory);
+        if (name.is("kill")) return new PlaygroundNodeCommand(directory, NodeAction.KILL);
+        if (name.is("start")) return new PlaygroundNodeCommand(directory, NodeAction.START);
+        if (name.is("pause")) return new PlaygroundNodeCommand(directory, NodeAction.PAUSE);
+        if (name.is("resume")) return new PlaygroundNodeCommand(directory, NodeAction.RESUME);
+        if (name.is("partition")) return new PlaygroundPartitionCommand(directory);
+        if (name.is("slow")) return new PlaygroundSlowCommand(directory);
+        if (name.is("heal")) return new PlaygroundHealCommand(directory);
+        if (name.is("destroy")) return new PlaygroundDestroyCommand(directory);
+        return null;
     }
 
     /**
@@ -98,6 +71,6 @@ public final class PlaygroundCommand implements Verb, VerbGroup, Callable<Intege
 
     @Override
     public Integer call() {
-        return options.up(globals, directory);
+        return options.up(globals(), directory);
     }
 }

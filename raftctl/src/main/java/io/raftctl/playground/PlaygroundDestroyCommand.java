@@ -1,17 +1,14 @@
 package io.raftctl.playground;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import java.util.concurrent.Callable;
 
 /** {@code raftctl playground destroy} stops a local cluster and deletes its data. */
-final class PlaygroundDestroyCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
+final class PlaygroundDestroyCommand extends Verb implements Callable<Integer> {
     private final DirectoryOption directory;
 
-    PlaygroundDestroyCommand(Globals globals, DirectoryOption directory) {
-        this.globals = globals;
+    PlaygroundDestroyCommand(DirectoryOption directory) {
         this.directory = directory;
     }
 
@@ -27,7 +24,7 @@ final class PlaygroundDestroyCommand implements Verb, Callable<Integer> {
     public Integer call() {
         boolean exists = Playground.exists(directory.path());
         if (exists) {
-            globals.confirm("destroy " + directory.path());
+            globals().confirm("destroy " + directory.path());
             directory.open().destroy();
         }
         directory.print(exists, "destroyed");

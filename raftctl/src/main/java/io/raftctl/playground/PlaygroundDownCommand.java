@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 /** {@code raftctl playground down} stops nodes of a local cluster and keeps their data. */
-final class PlaygroundDownCommand implements Verb, Callable<Integer> {
+final class PlaygroundDownCommand extends Verb implements Callable<Integer> {
     private final DirectoryOption directory;
 
     private List<String> ids = List.of();

@@ -1,17 +1,14 @@
 package io.raftctl.playground;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import java.util.concurrent.Callable;
 
 /** {@code raftctl playground env} prints a shell command that points raftctl at a local cluster. */
-final class PlaygroundEnvCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
+final class PlaygroundEnvCommand extends Verb implements Callable<Integer> {
     private final DirectoryOption directory;
 
-    PlaygroundEnvCommand(Globals globals, DirectoryOption directory) {
-        this.globals = globals;
+    PlaygroundEnvCommand(DirectoryOption directory) {
         this.directory = directory;
     }
 
@@ -24,7 +21,8 @@ final class PlaygroundEnvCommand implements Verb, Callable<Integer> {
     @Override
     public Integer call() {
         String endpoints = directory.open().endpoints();
-        globals.output()
+        globals()
+                .output()
                 .print(
                         "export RAFTCTL_ENDPOINTS=" + endpoints,
                         json -> json.put("endpoints", endpoints));

@@ -6,7 +6,7 @@ import io.raftd.protocol.wire.Faults;
 import java.util.concurrent.Callable;
 
 /** {@code raftctl playground heal} removes all injected faults from a local cluster. */
-final class PlaygroundHealCommand implements Verb, Callable<Integer> {
+final class PlaygroundHealCommand extends Verb implements Callable<Integer> {
     private final DirectoryOption directory;
 
     PlaygroundHealCommand(DirectoryOption directory) {

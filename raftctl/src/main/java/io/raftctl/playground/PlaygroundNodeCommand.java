@@ -9,7 +9,7 @@ import java.util.concurrent.Callable;
  * Implements {@code raftctl playground kill}, {@code start}, {@code pause} and {@code resume}. Each
  * acts on the process of one node in a local cluster.
  */
-final class PlaygroundNodeCommand implements Verb, Callable<Integer> {
+final class PlaygroundNodeCommand extends Verb implements Callable<Integer> {
     enum NodeAction {
         KILL("killed", "Kills a node as a crash would, with SIGKILL."),
         START("started", "Starts a node again, and returns when it is ready."),

@@ -1,20 +1,17 @@
 package io.raftctl.playground;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import java.util.List;
 import java.util.concurrent.Callable;
 
 /** {@code raftctl playground partition} simulates a network partition in a local cluster. */
-final class PlaygroundPartitionCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
+final class PlaygroundPartitionCommand extends Verb implements Callable<Integer> {
     private final DirectoryOption directory;
 
     private List<String> words = List.of();
 
-    PlaygroundPartitionCommand(Globals globals, DirectoryOption directory) {
-        this.globals = globals;
+    PlaygroundPartitionCommand(DirectoryOption directory) {
         this.directory = directory;
     }
 
@@ -39,7 +36,7 @@ final class PlaygroundPartitionCommand implements Verb, Callable<Integer> {
         try (FaultInjector injector = directory.injector()) {
             directory.print(injector.put(groups::partition), "partitioned: " + groups);
             for (String id : injector.stopped()) {
-                globals.say(id + " is stopped, and starts without faults");
+                globals().say(id + " is stopped, and starts without faults");
             }
         }
         return 0;

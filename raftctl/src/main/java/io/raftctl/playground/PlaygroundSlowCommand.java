@@ -10,7 +10,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl playground slow} delays the messages or fsyncs of a node in a local cluster. */
-final class PlaygroundSlowCommand implements Verb, Callable<Integer> {
+final class PlaygroundSlowCommand extends Verb implements Callable<Integer> {
     /** The longest delay that raftd accepts. */
     private static final Duration LONGEST = Duration.ofMinutes(1);
 

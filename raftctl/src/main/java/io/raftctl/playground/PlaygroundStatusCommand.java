@@ -1,6 +1,5 @@
 package io.raftctl.playground;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.playground.LocalNode.State;
@@ -10,15 +9,13 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 
 /** {@code raftctl playground status} shows a local cluster's processes and injected faults. */
-final class PlaygroundStatusCommand implements Verb, Callable<Integer> {
+final class PlaygroundStatusCommand extends Verb implements Callable<Integer> {
     /** This timeout is short because a paused node never answers. */
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
-    private final Globals globals;
     private final DirectoryOption directory;
 
-    PlaygroundStatusCommand(Globals globals, DirectoryOption directory) {
-        this.globals = globals;
+    PlaygroundStatusCommand(DirectoryOption directory) {
         this.directory = directory;
     }
 
@@ -39,7 +36,7 @@ final class PlaygroundStatusCommand implements Verb, Callable<Integer> {
                 faults = injector.activeFaults(PROBE_TIMEOUT);
             }
         }
-        globals.output().print(new PlaygroundDocument(playground, "", faults));
+        globals().output().print(new PlaygroundDocument(playground, "", faults));
         return 0;
     }
 }

@@ -1,19 +1,16 @@
 package io.raftctl.playground;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import java.util.concurrent.Callable;
 
 /** {@code raftctl playground up} starts a local cluster, creating it if necessary. */
-final class PlaygroundUpCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
+final class PlaygroundUpCommand extends Verb implements Callable<Integer> {
     private final DirectoryOption directory;
 
     private final UpOptions options = new UpOptions();
 
-    PlaygroundUpCommand(Globals globals, DirectoryOption directory) {
-        this.globals = globals;
+    PlaygroundUpCommand(DirectoryOption directory) {
         this.directory = directory;
     }
 
@@ -33,6 +30,6 @@ final class PlaygroundUpCommand implements Verb, Callable<Integer> {
 
     @Override
     public Integer call() {
-        return options.up(globals, directory);
+        return options.up(globals(), directory);
     }
 }

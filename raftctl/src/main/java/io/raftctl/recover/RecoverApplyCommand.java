@@ -1,6 +1,5 @@
 package io.raftctl.recover;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -12,18 +11,12 @@ import java.util.concurrent.Callable;
  * {@code raftctl recover apply}: applies a recovery plan to the data directory of a node that
  * survived a loss of quorum.
  */
-final class RecoverApplyCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+final class RecoverApplyCommand extends Verb implements Callable<Integer> {
     private Path file = Path.of("");
 
     private Path directory = Path.of("");
 
     private boolean dryRun;
-
-    RecoverApplyCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -58,10 +51,10 @@ final class RecoverApplyCommand implements Verb, Callable<Integer> {
         try (RecoverApply recovery = RecoverApply.open(plan.instructions(), directory)) {
             ApplyDocument document = new ApplyDocument(plan, recovery, dryRun);
             if (!dryRun && recovery.step() != Step.NOTHING) {
-                globals.confirm(document.action(), document.consequences());
+                globals().confirm(document.action(), document.consequences());
                 Interrupts.holdOff(recovery::execute);
             }
-            globals.output().print(document);
+            globals().output().print(document);
         }
         return 0;
     }

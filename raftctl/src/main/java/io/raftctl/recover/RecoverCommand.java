@@ -1,19 +1,12 @@
 package io.raftctl.recover;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl recover}: groups the verbs that recover from a permanent loss of quorum. */
-public final class RecoverCommand implements Verb, VerbGroup {
-    private final Globals globals;
-
-    public RecoverCommand(Globals globals) {
-        this.globals = globals;
-    }
-
+public final class RecoverCommand extends VerbGroup {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
@@ -28,17 +21,10 @@ public final class RecoverCommand implements Verb, VerbGroup {
     }
 
     @Override
-    public List<String> names() {
-        return List.of("survey", "plan", "apply");
-    }
-
-    @Override
-    public Verb create(String name) {
-        return switch (name) {
-            case "survey" -> new RecoverSurveyCommand(globals);
-            case "plan" -> new RecoverPlanCommand(globals);
-            case "apply" -> new RecoverApplyCommand(globals);
-            default -> throw new IllegalArgumentException(name);
-        };
+    protected @Nullable Verb find(NameMatcher name) {
+        if (name.is("survey")) return new RecoverSurveyCommand();
+        if (name.is("plan")) return new RecoverPlanCommand();
+        if (name.is("apply")) return new RecoverApplyCommand();
+        return null;
     }
 }

@@ -2,7 +2,6 @@ package io.raftctl.recover;
 
 import io.raftctl.cli.AtomicFile;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.ParserSettings;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -21,18 +20,12 @@ import picocli.CommandLine.Model.OptionSpec;
  * and writes a plan file. The input is one survey per node: the summary of its data directory that
  * {@code raftctl recover survey} prints.
  */
-final class RecoverPlanCommand implements Verb, Callable<Integer>, ParserSettings {
-    private final Globals globals;
-
+final class RecoverPlanCommand extends Verb implements Callable<Integer>, ParserSettings {
     private List<Path> files = List.of();
 
     private Path file = Path.of("");
 
     private boolean overwrite;
-
-    RecoverPlanCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -94,7 +87,7 @@ final class RecoverPlanCommand implements Verb, Callable<Integer>, ParserSetting
             out.write(PlanFile.of(plan, cluster).getBytes(StandardCharsets.UTF_8));
             out.publish();
         }
-        globals.output().print(new PlanDocument(plan, cluster, file.toString()));
+        globals().output().print(new PlanDocument(plan, cluster, file.toString()));
         return 0;
     }
 }

@@ -1,7 +1,6 @@
 package io.raftctl.recover;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.protocol.ErrorCode;
@@ -12,14 +11,8 @@ import java.util.concurrent.Callable;
  * {@code raftctl recover survey}: prints a JSON summary of a stopped node's data directory, as
  * input for {@code raftctl recover plan}.
  */
-final class RecoverSurveyCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+final class RecoverSurveyCommand extends Verb implements Callable<Integer> {
     private Path directory = Path.of("");
-
-    RecoverSurveyCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -42,8 +35,8 @@ final class RecoverSurveyCommand implements Verb, Callable<Integer> {
     @Override
     public Integer call() {
         Survivor survivor = Survivor.read(directory);
-        globals.output().write(SurveyFile.of(survivor));
-        globals.output().flush();
+        globals().output().write(SurveyFile.of(survivor));
+        globals().output().flush();
         if (!survivor.isIntact()) {
             throw new Failure(
                     ErrorCode.CORRUPT,

@@ -83,7 +83,7 @@ final class ClusterViewCache implements Closeable {
             long done = 0;
             while (true) {
                 long next = awaitRequest(done);
-                ClusterView latest = probe.tryLook(ClusterProbe.MAX_LAG, PROBE_TIMEOUT);
+                ClusterView latest = probe.tryView(ClusterProbe.MAX_LAG, PROBE_TIMEOUT);
                 publish(next, latest);
                 done = next;
                 changed.run();

@@ -1,6 +1,5 @@
 package io.raftctl.shell;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
@@ -27,22 +26,15 @@ import java.util.regex.Pattern;
  * <p>The default time limit is 200 ms. A user should wait at most 300 ms, and the JVM needs about
  * 100 ms to start.
  */
-public final class CompleteCommand implements Verb, Callable<Integer> {
+public final class CompleteCommand extends Verb implements Callable<Integer> {
     /** Matches text that is safe to print on a terminal. */
     private static final Pattern PRINTABLE = Pattern.compile("[!-~]+");
-
-    private final Globals globals;
 
     private String kind = "";
 
     private Duration budget = Duration.ofMillis(200);
 
-    private final DirectoryOption directory;
-
-    public CompleteCommand(Globals globals) {
-        this.globals = globals;
-        directory = new DirectoryOption(globals);
-    }
+    private final DirectoryOption directory = new DirectoryOption(this::globals);
 
     @Override
     public void describe(Syntax syntax) {
@@ -67,9 +59,9 @@ public final class CompleteCommand implements Verb, Callable<Integer> {
         thread.start();
         try {
             for (String line : lines.get(budget.toMillis(), TimeUnit.MILLISECONDS)) {
-                globals.output().write(line + "\n");
+                globals().output().write(line + "\n");
             }
-            globals.output().flush();
+            globals().output().flush();
             return 0;
         } catch (ExecutionException | TimeoutException e) {
             return 0;
@@ -101,8 +93,8 @@ public final class CompleteCommand implements Verb, Callable<Integer> {
      */
     private List<String> members(Predicate<NodeView> wanted) {
         Duration timeout = Quantities.fraction(budget, 4, 5);
-        try (ClusterProbe probe = new ClusterProbe(globals, timeout)) {
-            return probe.tryLook(ClusterProbe.MAX_LAG, timeout).members().stream()
+        try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
+            return probe.tryView(ClusterProbe.MAX_LAG, timeout).members().stream()
                     .filter(wanted)
                     .filter(node -> NodeId.isValid(node.name()))
                     .map(CompleteCommand::line)

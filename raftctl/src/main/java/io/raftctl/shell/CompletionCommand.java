@@ -1,7 +1,6 @@
 package io.raftctl.shell;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import java.io.IOException;
@@ -13,14 +12,8 @@ import java.util.concurrent.Callable;
  * Implements {@code raftctl completion}, which prints the bundled completion script for bash, zsh
  * or fish.
  */
-public final class CompletionCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+public final class CompletionCommand extends Verb implements Callable<Integer> {
     private String shell = "";
-
-    public CompletionCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -39,7 +32,8 @@ public final class CompletionCommand implements Verb, Callable<Integer> {
 
     @Override
     public Integer call() {
-        globals.output()
+        globals()
+                .output()
                 .write(script(
                         switch (shell) {
                             case "bash" -> "raftctl.bash";
@@ -48,7 +42,7 @@ public final class CompletionCommand implements Verb, Callable<Integer> {
                             default ->
                                 throw Failure.usage("'" + shell + "' is none of bash, zsh, fish");
                         }));
-        globals.output().flush();
+        globals().output().flush();
         return 0;
     }
 

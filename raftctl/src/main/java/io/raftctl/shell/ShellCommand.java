@@ -2,7 +2,6 @@ package io.raftctl.shell;
 
 import io.raftctl.cli.Console;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.files.FileProblem;
@@ -20,15 +19,9 @@ import org.jspecify.annotations.Nullable;
  * Implements {@code raftctl shell}, which runs many verbs in one process. It reads them from a
  * terminal, a script file or standard input.
  */
-public final class ShellCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+public final class ShellCommand extends Verb implements Callable<Integer> {
     private @Nullable Path file;
     private boolean noHistory;
-
-    public ShellCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -60,15 +53,15 @@ public final class ShellCommand implements Verb, Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (globals.isNested()) {
+        if (globals().isNested()) {
             throw Failure.usage("this is a shell already: verbs need no other");
         }
-        try (ShellSession session = new ShellSession(globals)) {
+        try (ShellSession session = new ShellSession(globals())) {
             if (file != null && !file.toString().equals("-")) {
                 return runFile(session, file);
             }
-            if (file != null || !globals.console().isTerminal("STDIN")) {
-                Console console = withSharedInput(globals.console());
+            if (file != null || !globals().console().isTerminal("STDIN")) {
+                Console console = withSharedInput(globals().console());
                 return new ScriptRunner(session, "stdin", console.in(), console).run();
             }
             return InteractiveShell.runOnSystemTerminal(session, !noHistory);

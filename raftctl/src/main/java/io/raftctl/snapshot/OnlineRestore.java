@@ -54,7 +54,7 @@ final class OnlineRestore {
 
     private RestoreDocument plan(ClusterProbe probe, RestoreSource source) {
         ClusterView view =
-                probe.look(ClusterProbe.MAX_LAG, globals.timeout(Globals.REQUEST_TIMEOUT));
+                probe.view(ClusterProbe.MAX_LAG, globals.timeout(Globals.REQUEST_TIMEOUT));
         UUID cluster = view.clusterId();
         if (cluster == null) {
             throw new Failure(ErrorCode.NO_QUORUM, view.reasons().get(0).message());

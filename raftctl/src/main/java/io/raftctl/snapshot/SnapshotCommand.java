@@ -1,19 +1,12 @@
 package io.raftctl.snapshot;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl snapshot}: groups the verbs that take, save, check and restore snapshots. */
-public final class SnapshotCommand implements Verb, VerbGroup {
-    private final Globals globals;
-
-    public SnapshotCommand(Globals globals) {
-        this.globals = globals;
-    }
-
+public final class SnapshotCommand extends VerbGroup {
     @Override
     public void describe(Syntax syntax) {
         syntax.about("Takes snapshots of the state, keeps them as files, and restores them.");
@@ -26,21 +19,14 @@ public final class SnapshotCommand implements Verb, VerbGroup {
     }
 
     @Override
-    public List<String> names() {
-        return List.of("take", "list", "save", "inspect", "verify", "restore", "install");
-    }
-
-    @Override
-    public Verb create(String name) {
-        return switch (name) {
-            case "take" -> new SnapshotTakeCommand(globals);
-            case "list" -> new SnapshotListCommand(globals);
-            case "save" -> new SnapshotSaveCommand(globals);
-            case "inspect" -> new SnapshotInspectCommand(globals);
-            case "verify" -> new SnapshotVerifyCommand(globals);
-            case "restore" -> new SnapshotRestoreCommand(globals);
-            case "install" -> new SnapshotInstallCommand(globals);
-            default -> throw new IllegalArgumentException(name);
-        };
+    protected @Nullable Verb find(NameMatcher name) {
+        if (name.is("take")) return new SnapshotTakeCommand();
+        if (name.is("list")) return new SnapshotListCommand();
+        if (name.is("save")) return new SnapshotSaveCommand();
+        if (name.is("inspect")) return new SnapshotInspectCommand();
+        if (name.is("verify")) return new SnapshotVerifyCommand();
+        if (name.is("restore")) return new SnapshotRestoreCommand();
+        if (name.is("install")) return new SnapshotInstallCommand();
+        return null;
     }
 }

@@ -1,6 +1,5 @@
 package io.raftctl.snapshot;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.offline.SnapshotFile;
@@ -8,14 +7,8 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
 /** {@code raftctl snapshot inspect}: verifies a snapshot file and prints its metadata. */
-final class SnapshotInspectCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+final class SnapshotInspectCommand extends Verb implements Callable<Integer> {
     private Path file = Path.of("");
-
-    SnapshotInspectCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -32,7 +25,7 @@ final class SnapshotInspectCommand implements Verb, Callable<Integer> {
 
     @Override
     public Integer call() {
-        globals.output().print(new SnapshotDocument(file.toString(), SnapshotFile.read(file)));
+        globals().output().print(new SnapshotDocument(file.toString(), SnapshotFile.read(file)));
         return 0;
     }
 }

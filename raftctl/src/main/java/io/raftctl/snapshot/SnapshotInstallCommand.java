@@ -28,18 +28,12 @@ import org.jspecify.annotations.Nullable;
  * {@code raftctl snapshot install}: makes the leader send its newest snapshot to a member, and
  * waits until the member has caught up to that snapshot.
  */
-final class SnapshotInstallCommand implements Verb, Callable<Integer> {
+final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
     private static final Duration INTERVAL = Duration.ofMillis(200);
-
-    private final Globals globals;
 
     private String name = "";
 
     private final SnapshotTimeouts timeouts = new SnapshotTimeouts();
-
-    SnapshotInstallCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -59,9 +53,9 @@ final class SnapshotInstallCommand implements Verb, Callable<Integer> {
 
     @Override
     public Integer call() {
-        Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
-        try (ClusterProbe probe = new ClusterProbe(globals, timeout)) {
-            ClusterView view = probe.look(ClusterProbe.MAX_LAG, timeout);
+        Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
+        try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
+            ClusterView view = probe.view(ClusterProbe.MAX_LAG, timeout);
             NodeView member = view.member(name);
             if (member == null) {
                 throw new Failure(ErrorCode.NOT_FOUND, "no member " + name + " is known");
@@ -70,7 +64,7 @@ final class SnapshotInstallCommand implements Verb, Callable<Integer> {
             if (!sent.getUnchanged()) {
                 await(probe, member, sent.getSnapshot());
             }
-            globals.output().print(document(member.name(), sent));
+            globals().output().print(document(member.name(), sent));
             return 0;
         }
     }
@@ -91,13 +85,13 @@ final class SnapshotInstallCommand implements Verb, Callable<Integer> {
      * asked to send its own newest snapshot.
      */
     private void await(ClusterProbe probe, NodeView member, SnapshotInfo snapshot) {
-        Deadline deadline = timeouts.begin(globals);
+        Deadline deadline = timeouts.begin(globals());
         String askedLeader = null;
         Long askedTerm = null;
         long reached = -1;
-        try (ProgressReporter progress = globals.progress()) {
+        try (ProgressReporter progress = globals().progress()) {
             while (true) {
-                ClusterView view = probe.tryLook(ClusterProbe.MAX_LAG, deadline.requestTimeout());
+                ClusterView view = probe.tryView(ClusterProbe.MAX_LAG, deadline.requestTimeout());
                 NodeView now = view.member(member.name());
                 NodeView.Progress match = now == null ? null : now.progress();
                 if (match != null && match.matchIndex() >= snapshot.getIndex()) {
@@ -121,7 +115,7 @@ final class SnapshotInstallCommand implements Verb, Callable<Integer> {
                         ErrorCode.WAIT_TIMED_OUT,
                         member.name() + " has not acknowledged all up to index "
                                 + snapshot.getIndex()));
-                globals.pause(INTERVAL);
+                globals().pause(INTERVAL);
             }
         }
     }

@@ -19,15 +19,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl snapshot list}: lists the snapshots of running nodes or of a data directory. */
-final class SnapshotListCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+final class SnapshotListCommand extends Verb implements Callable<Integer> {
     private @Nullable String node;
     private @Nullable Path directory;
-
-    SnapshotListCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -63,21 +57,21 @@ final class SnapshotListCommand implements Verb, Callable<Integer> {
     }
 
     private void listRunning() {
-        Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
-        try (ClusterProbe probe = new ClusterProbe(globals, timeout)) {
-            ClusterView view = probe.look(ClusterProbe.MAX_LAG, timeout);
+        Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
+        try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
+            ClusterView view = probe.view(ClusterProbe.MAX_LAG, timeout);
             List<NodeView> nodes =
                     node == null ? view.nodes() : List.of(SnapshotNodeSelector.named(view, node));
-            Listing<SnapshotRow> listing = globals.output().listing(SnapshotRow.SHAPE);
+            Listing<SnapshotRow> listing = globals().output().listing(SnapshotRow.SHAPE);
             for (NodeView each : nodes) {
                 if (each.isReachable()) {
                     RemoteSnapshots snapshots = new RemoteSnapshots(
-                            probe, each.name(), new Deadline(globals, timeout, timeout));
+                            probe, each.name(), new Deadline(globals(), timeout, timeout));
                     listing.add(snapshots.list().stream()
                             .map(info -> SnapshotRow.of(each.name(), info))
                             .toList());
                 } else {
-                    globals.say(each.name() + " does not answer: " + each.error());
+                    globals().say(each.name() + " does not answer: " + each.error());
                 }
             }
             listing.end();
@@ -86,7 +80,7 @@ final class SnapshotListCommand implements Verb, Callable<Integer> {
 
     private void listStopped(Path from) {
         StoppedNode.Contents contents = StoppedNode.check(from);
-        Listing<SnapshotRow> listing = globals.output().listing(SnapshotRow.SHAPE);
+        Listing<SnapshotRow> listing = globals().output().listing(SnapshotRow.SHAPE);
         listing.add(contents.snapshots().stream()
                 .map(entry -> SnapshotRow.of(contents.node(), entry))
                 .toList());

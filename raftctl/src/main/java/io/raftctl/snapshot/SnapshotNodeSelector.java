@@ -27,9 +27,9 @@ final class SnapshotNodeSelector {
     static ClusterView confirmed(Globals globals, ClusterProbe probe, Deadline deadline) {
         Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
         while (true) {
-            ClusterView before = probe.look(ClusterProbe.MAX_LAG, timeout);
+            ClusterView before = probe.view(ClusterProbe.MAX_LAG, timeout);
             Failure.check(probe.client().barrier());
-            ClusterView after = probe.look(ClusterProbe.MAX_LAG, timeout);
+            ClusterView after = probe.view(ClusterProbe.MAX_LAG, timeout);
             if (after.leaderNode() != null
                     && Objects.equals(after.leader(), before.leader())
                     && Objects.equals(after.term(), before.term())) {

@@ -1,7 +1,6 @@
 package io.raftctl.snapshot;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.offline.RestoreSource;
@@ -13,9 +12,7 @@ import org.jspecify.annotations.Nullable;
  * {@code raftctl snapshot restore}: restores a snapshot file into a running cluster, or into the
  * data directory of a new cluster.
  */
-final class SnapshotRestoreCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
     private Path file = Path.of("");
 
     private @Nullable Path directory;
@@ -24,10 +21,6 @@ final class SnapshotRestoreCommand implements Verb, Callable<Integer> {
     private boolean dryRun;
 
     private final SnapshotTimeouts timeouts = new SnapshotTimeouts();
-
-    SnapshotRestoreCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -71,13 +64,14 @@ final class SnapshotRestoreCommand implements Verb, Callable<Integer> {
                 throw Failure.usage("--data-dir needs --id and --listen: who is to be the voter");
             }
             OfflineRestore.run(
-                    globals, new OfflineRestore.Arguments(file, directory, id, listen, dryRun));
+                    globals(), new OfflineRestore.Arguments(file, directory, id, listen, dryRun));
         } else if (id != null || listen != null) {
             throw Failure.usage("--id and --listen are of a new cluster, in --data-dir");
         } else {
             RestoreSource source = RestoreSource.read(file);
-            globals.output()
-                    .print(new OnlineRestore(globals, timeouts, file).execute(source, dryRun));
+            globals()
+                    .output()
+                    .print(new OnlineRestore(globals(), timeouts, file).execute(source, dryRun));
         }
         return 0;
     }

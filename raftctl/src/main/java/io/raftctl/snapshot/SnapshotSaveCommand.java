@@ -20,13 +20,11 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl snapshot save}: downloads and verifies a current snapshot as a backup file. */
-final class SnapshotSaveCommand implements Verb, Callable<Integer> {
+final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
     /**
      * The most download attempts. A download is retried if the node deletes the snapshot midway.
      */
     private static final int ATTEMPTS = 5;
-
-    private final Globals globals;
 
     private Path file = Path.of("");
 
@@ -34,10 +32,6 @@ final class SnapshotSaveCommand implements Verb, Callable<Integer> {
     private boolean overwrite;
 
     private final SnapshotTimeouts timeouts = new SnapshotTimeouts();
-
-    SnapshotSaveCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -61,14 +55,15 @@ final class SnapshotSaveCommand implements Verb, Callable<Integer> {
     @Override
     public Integer call() {
         Path target = AtomicFile.target(file, overwrite);
-        Deadline deadline = timeouts.begin(globals);
-        try (ClusterProbe probe = new ClusterProbe(globals, Globals.REQUEST_TIMEOUT)) {
-            ClusterView view = SnapshotNodeSelector.confirmed(globals, probe, deadline);
+        Deadline deadline = timeouts.begin(globals());
+        try (ClusterProbe probe = new ClusterProbe(globals(), Globals.REQUEST_TIMEOUT)) {
+            ClusterView view = SnapshotNodeSelector.confirmed(globals(), probe, deadline);
             String source = SnapshotNodeSelector.orFollower(view, node).name();
             RemoteSnapshots snapshots = new RemoteSnapshots(probe, source, deadline);
             Contents saved = save(snapshots, SnapshotNodeSelector.commit(view), target);
             SnapshotDocument document = new SnapshotDocument(file.toString(), saved);
-            globals.output()
+            globals()
+                    .output()
                     .print(
                             "saved " + source + "'s snapshot to " + file + ": "
                                     + document.summary(),
@@ -82,7 +77,7 @@ final class SnapshotSaveCommand implements Verb, Callable<Integer> {
      * snapshot with a newer one. This method then starts over.
      */
     private Contents save(RemoteSnapshots snapshots, long commit, Path target) {
-        try (ProgressReporter progress = globals.progress()) {
+        try (ProgressReporter progress = globals().progress()) {
             snapshots.awaitApplied(commit, progress);
             for (int attempt = 1; ; attempt++) {
                 SnapshotInfo taken = snapshots.take(commit, progress);
@@ -98,7 +93,7 @@ final class SnapshotSaveCommand implements Verb, Callable<Integer> {
                     if (e.code() != ErrorCode.NOT_FOUND || attempt == ATTEMPTS) {
                         throw e;
                     }
-                    globals.say(e.getMessage() + "; begins anew");
+                    globals().say(e.getMessage() + "; begins anew");
                 }
             }
         }

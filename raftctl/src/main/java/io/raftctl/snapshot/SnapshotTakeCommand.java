@@ -17,18 +17,12 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl snapshot take}: makes one node or all members take a snapshot now. */
-final class SnapshotTakeCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+final class SnapshotTakeCommand extends Verb implements Callable<Integer> {
     private @Nullable String node;
     private boolean all;
     private boolean dryRun;
 
     private final SnapshotTimeouts timeouts = new SnapshotTimeouts();
-
-    SnapshotTakeCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -57,9 +51,9 @@ final class SnapshotTakeCommand implements Verb, Callable<Integer> {
         if (all && node != null) {
             throw Failure.usage("--node and --all exclude each other");
         }
-        try (ClusterProbe probe = new ClusterProbe(globals, Globals.REQUEST_TIMEOUT)) {
+        try (ClusterProbe probe = new ClusterProbe(globals(), Globals.REQUEST_TIMEOUT)) {
             ClusterView view =
-                    probe.look(ClusterProbe.MAX_LAG, globals.timeout(Globals.REQUEST_TIMEOUT));
+                    probe.view(ClusterProbe.MAX_LAG, globals().timeout(Globals.REQUEST_TIMEOUT));
             List<NodeView> nodes =
                     all ? view.members() : List.of(SnapshotNodeSelector.orLeader(view, node));
             if (nodes.isEmpty()) {
@@ -69,7 +63,7 @@ final class SnapshotTakeCommand implements Verb, Callable<Integer> {
                 plan(nodes);
                 return 0;
             }
-            Listing<SnapshotRow> listing = globals.output().listing(SnapshotRow.SHAPE);
+            Listing<SnapshotRow> listing = globals().output().listing(SnapshotRow.SHAPE);
             if (all) {
                 takeAll(probe, view, listing);
             } else {
@@ -81,15 +75,15 @@ final class SnapshotTakeCommand implements Verb, Callable<Integer> {
     }
 
     private void plan(List<NodeView> nodes) {
-        Listing<PlannedSnapshot> listing = globals.output().listing(PlannedSnapshot.SHAPE);
+        Listing<PlannedSnapshot> listing = globals().output().listing(PlannedSnapshot.SHAPE);
         listing.add(nodes.stream().map(PlannedSnapshot::of).toList());
         listing.end();
     }
 
     private SnapshotRow take(ClusterProbe probe, NodeView from) {
         RemoteSnapshots snapshots =
-                new RemoteSnapshots(probe, from.name(), timeouts.begin(globals));
-        try (ProgressReporter progress = globals.progress()) {
+                new RemoteSnapshots(probe, from.name(), timeouts.begin(globals()));
+        try (ProgressReporter progress = globals().progress()) {
             SnapshotInfo taken = snapshots.take(SnapshotNodeSelector.applied(from), progress);
             return SnapshotRow.of(from.name(), taken);
         }

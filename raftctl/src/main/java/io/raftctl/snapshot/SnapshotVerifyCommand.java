@@ -1,6 +1,5 @@
 package io.raftctl.snapshot;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.offline.SnapshotFile;
@@ -8,14 +7,8 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
 /** {@code raftctl snapshot verify}: checks that a snapshot file is intact. */
-final class SnapshotVerifyCommand implements Verb, Callable<Integer> {
-    private final Globals globals;
-
+final class SnapshotVerifyCommand extends Verb implements Callable<Integer> {
     private Path file = Path.of("");
-
-    SnapshotVerifyCommand(Globals globals) {
-        this.globals = globals;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -31,7 +24,7 @@ final class SnapshotVerifyCommand implements Verb, Callable<Integer> {
     @Override
     public Integer call() {
         SnapshotDocument intact = new SnapshotDocument(file.toString(), SnapshotFile.read(file));
-        globals.output().print(file + " is sound: " + intact.summary(), intact::json);
+        globals().output().print(file + " is sound: " + intact.summary(), intact::json);
         return 0;
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class BenchFailoverCommandTest {
     private static final long MS = MILLISECONDS.toNanos(1);
 
-    private final BenchFailoverCommand failover = new BenchFailoverCommand(new Cli().globals());
+    private final BenchFailoverCommand failover = new Cli().attach(new BenchFailoverCommand());
     private final List<String> faults = new ArrayList<>();
 
     /** The fault occurs at 1 s. Writes pending at that time succeed later but must not count. */

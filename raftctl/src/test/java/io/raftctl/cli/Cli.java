@@ -75,4 +75,10 @@ public final class Cli {
         return new Console(
                 new ByteArrayInputStream(in), out, new PrintStream(err, true, UTF_8), environment);
     }
+
+    /** Gives a verb the global options, so that a test can call its methods directly. */
+    public <V extends Verb> V attach(V verb) {
+        verb.with(globals());
+        return verb;
+    }
 }

@@ -17,7 +17,12 @@ class SyntaxTest {
     private final List<Object> received = new ArrayList<>();
 
     private static CommandLine line(Consumer<Syntax> description) {
-        Verb verb = description::accept;
+        Verb verb = new Verb() {
+            @Override
+            public void describe(Syntax syntax) {
+                description.accept(syntax);
+            }
+        };
         CommandLine line = new CommandLine(Syntax.of(verb)).setCommandName("verb");
         line.registerConverter(Path.class, new Syntax.PathConverter());
         return line;
@@ -121,7 +126,7 @@ class SyntaxTest {
     @Test
     void subcommandAcceptsInheritedOption() {
         CommandLine line = line(syntax -> syntax.option("--deep").inherited().flag(received::add));
-        line.addSubcommand("below", Syntax.of(syntax -> syntax.about("Below.")));
+        line.addSubcommand("below", line(syntax -> syntax.about("Below.")).setCommandName("below"));
 
         line.parseArgs("below", "--deep");
         assertThat(received).containsExactly(true);

@@ -204,7 +204,7 @@ class LayeringTest {
     void commandsDoNotUseDaemonCodeDirectly() {
         check(noClasses()
                 .that()
-                .implement(Verb.class)
+                .areAssignableTo(Verb.class)
                 .should()
                 .dependOnClassesThat(in(RAFT, NODE, STORAGE, KV)));
     }
