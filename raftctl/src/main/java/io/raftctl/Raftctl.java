@@ -24,6 +24,7 @@ import io.raftctl.shell.CompleteCommand;
 import io.raftctl.shell.CompletionCommand;
 import io.raftctl.shell.ShellCommand;
 import io.raftctl.snapshot.SnapshotCommand;
+
 import org.jspecify.annotations.Nullable;
 
 /** The top-level command, which lists the verbs. A new verb needs one line in {@link #find}. */

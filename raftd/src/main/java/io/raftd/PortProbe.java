@@ -6,6 +6,7 @@ import io.raftd.protocol.FrameLimits;
 import io.raftd.protocol.FramePrefix;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.protocol.wire.Welcome;
+
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;

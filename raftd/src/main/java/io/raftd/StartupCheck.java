@@ -10,6 +10,7 @@ import io.raftd.storage.FsyncMark;
 import io.raftd.storage.Identity;
 import io.raftd.storage.LogVisitor;
 import io.raftd.storage.SegmentHeader;
+
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;

@@ -1,6 +1,7 @@
 package io.raftd.client;
 
 import io.raftd.protocol.wire.Session;
+
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;

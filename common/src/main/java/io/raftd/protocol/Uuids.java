@@ -1,6 +1,7 @@
 package io.raftd.protocol;
 
 import com.google.protobuf.ByteString;
+
 import java.nio.ByteBuffer;
 import java.util.UUID;
 

@@ -1,6 +1,7 @@
 package io.raftctl.cli;
 
 import io.raftd.protocol.ErrorCode;
+
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;

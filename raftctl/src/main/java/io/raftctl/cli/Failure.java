@@ -4,6 +4,7 @@ import io.raftctl.output.Json;
 import io.raftctl.output.OutputException;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
+
 import java.nio.file.InvalidPathException;
 import java.util.List;
 

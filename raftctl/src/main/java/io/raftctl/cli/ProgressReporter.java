@@ -1,6 +1,7 @@
 package io.raftctl.cli;
 
 import io.raftctl.output.ProgressBar;
+
 import java.io.Closeable;
 import java.io.PrintStream;
 import java.util.concurrent.TimeUnit;

@@ -6,6 +6,7 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.output.Output;
 import io.raftctl.output.OutputFormat;
+
 import java.time.Duration;
 import java.util.concurrent.Callable;
 

@@ -3,6 +3,7 @@ package io.raftctl.dashboard;
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.dashboard.terminal.UiEventQueue;
+
 import java.util.concurrent.TimeUnit;
 
 /** Feeds the polls of a recording to the dashboard at their original pace. */

@@ -2,6 +2,7 @@ package io.raftctl.doctor;
 
 import io.raftctl.output.Tone;
 import io.raftd.protocol.ErrorCode;
+
 import java.util.List;
 
 /**

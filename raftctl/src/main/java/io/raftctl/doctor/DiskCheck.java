@@ -3,6 +3,7 @@ package io.raftctl.doctor;
 import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftctl.output.Text;
 import io.raftd.protocol.wire.Status;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,7 @@
 package io.raftctl.doctor;
 
 import io.raftd.client.view.ClusterView.Alarm;
+
 import java.util.List;
 
 /**

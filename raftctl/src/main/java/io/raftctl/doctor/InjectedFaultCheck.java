@@ -3,6 +3,7 @@ package io.raftctl.doctor;
 import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.protocol.wire.Faults;
 import io.raftd.protocol.wire.Faults.Link;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

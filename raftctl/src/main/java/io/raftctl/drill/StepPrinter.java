@@ -4,6 +4,7 @@ import io.raftctl.drill.Evidence.Fact;
 import io.raftctl.output.Json;
 import io.raftctl.output.Listing;
 import io.raftctl.output.Output;
+
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -8,6 +8,7 @@ import io.raftctl.output.Json;
 import io.raftctl.output.Listing;
 import io.raftctl.output.OutputFormat;
 import io.raftctl.output.Text;
+
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;

@@ -7,6 +7,7 @@ import io.raftctl.events.timeline.EventOrder;
 import io.raftctl.events.timeline.EventTypes;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.output.Listing;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -4,6 +4,7 @@ import io.raftctl.offline.LogEntry;
 import io.raftctl.offline.StoppedNode;
 import io.raftctl.offline.StoppedNode.SnapshotEntry;
 import io.raftctl.offline.StoppedNode.SnapshotMetadata;
+
 import java.nio.file.Path;
 import java.util.Arrays;
 

@@ -2,6 +2,7 @@ package io.raftctl.log;
 
 import io.raftctl.offline.LogEntry;
 import io.raftd.protocol.wire.LogStatsResult;
+
 import java.util.HashMap;
 import java.util.Map;
 

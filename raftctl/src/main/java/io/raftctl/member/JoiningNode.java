@@ -12,6 +12,7 @@ import io.raftd.protocol.wire.ChangeMembers.Name;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -11,6 +11,7 @@ import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.MemberMoved;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
+
 import java.io.Closeable;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,6 +11,7 @@ import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.ChangeMembers.Name;
 import io.raftd.protocol.wire.ChangeMembers.Seat;
 import io.raftd.protocol.wire.MembersChanged;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -6,6 +6,7 @@ import io.raftctl.output.Text;
 import io.raftctl.output.TextPage;
 import io.raftd.client.view.Lease;
 import io.raftd.protocol.wire.MembersChanged;
+
 import org.jspecify.annotations.Nullable;
 
 /** Prints the result of turning the read lease on or off, or of a dry run of that change. */

@@ -5,6 +5,7 @@ import io.raftctl.cli.Verb;
 import io.raftctl.output.Text;
 import io.raftd.client.view.Lease;
 import io.raftd.protocol.wire.ChangeMembers;
+
 import java.time.Duration;
 import java.util.concurrent.Callable;
 

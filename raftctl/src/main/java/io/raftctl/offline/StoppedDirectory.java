@@ -4,6 +4,7 @@ import io.raftd.files.FileProblem;
 import io.raftd.node.StorageFailure;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.storage.DamagedSnapshotException;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -13,6 +13,7 @@ import io.raftd.protocol.wire.InjectFaults;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
+
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayList;

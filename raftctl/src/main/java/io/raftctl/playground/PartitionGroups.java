@@ -2,6 +2,7 @@ package io.raftctl.playground;
 
 import io.raftctl.cli.Failure;
 import io.raftd.protocol.wire.Faults;
+
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -7,6 +7,7 @@ import io.raftctl.recover.RecoverApply.Instructions;
 import io.raftctl.recover.RecoverApply.Step;
 import io.raftctl.recover.Survivor.MemberInfo;
 import io.raftctl.recover.Survivor.Position;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -5,6 +5,7 @@ import io.raftctl.output.Json;
 import io.raftctl.output.JsonFields;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

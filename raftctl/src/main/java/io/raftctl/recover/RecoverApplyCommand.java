@@ -4,6 +4,7 @@ import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.recover.RecoverApply.Step;
+
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 

@@ -3,6 +3,7 @@ package io.raftctl.recover;
 import io.raftctl.cli.Failure;
 import io.raftctl.recover.Survivor.MemberInfo;
 import io.raftd.protocol.ErrorCode;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

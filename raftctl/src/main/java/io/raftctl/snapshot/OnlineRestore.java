@@ -11,6 +11,7 @@ import io.raftd.client.view.ClusterView;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Page;
 import io.raftd.protocol.wire.Scan;
+
 import java.nio.file.Path;
 import java.util.UUID;
 

@@ -5,6 +5,7 @@ import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.Text;
 import io.raftctl.output.TextPage;
+
 import org.jspecify.annotations.Nullable;
 
 /**

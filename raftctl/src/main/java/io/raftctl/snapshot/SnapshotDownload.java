@@ -4,6 +4,7 @@ import io.raftctl.cli.AtomicFile;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.output.Text;
 import io.raftd.protocol.wire.SnapshotInfo;
+
 import java.io.InputStream;
 import java.util.Objects;
 

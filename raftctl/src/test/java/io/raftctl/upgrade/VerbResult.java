@@ -5,7 +5,9 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+
 import io.raftctl.e2e.Launchers.Ended;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

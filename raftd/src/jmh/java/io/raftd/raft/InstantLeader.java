@@ -6,6 +6,7 @@ import io.raftd.raft.Message.PreVote;
 import io.raftd.raft.Message.PreVoteReply;
 import io.raftd.raft.Message.RequestVote;
 import io.raftd.raft.Message.VoteReply;
+
 import java.util.List;
 import java.util.SplittableRandom;
 

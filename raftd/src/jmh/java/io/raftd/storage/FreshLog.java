@@ -4,6 +4,7 @@ import io.raftd.raft.Batches;
 import io.raftd.raft.EntryChain;
 import io.raftd.raft.ThreeVoters;
 import io.raftd.storage.DataDirectory.Options;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;

@@ -6,6 +6,7 @@ import io.raftd.kv.Query.Scan;
 import io.raftd.node.StateMachine;
 import io.raftd.raft.Entry;
 import io.raftd.raft.EntryType;
+
 import java.io.IOException;
 import java.io.InputStream;
 

@@ -1,6 +1,7 @@
 package io.raftd.kv;
 
 import io.raftd.kv.Items.Cell;
+
 import java.util.UUID;
 
 /**

@@ -4,6 +4,7 @@ import io.raftd.node.StateMachine.Answer;
 import io.raftd.node.StateMachine.Query;
 import io.raftd.node.StateMachine.Result;
 import io.raftd.raft.Entry;
+
 import org.jspecify.annotations.Nullable;
 
 /** Holds the node's state machine, and tracks the last log entry applied to it. */

@@ -3,6 +3,7 @@ package io.raftd.node;
 import io.raftd.raft.Configuration;
 import io.raftd.raft.Member;
 import io.raftd.raft.ReplicaId;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package io.raftd.node;
 
 import io.raftd.client.view.Quorum;
 import io.raftd.raft.Configuration;
+
 import java.util.List;
 
 /**

@@ -1,6 +1,7 @@
 package io.raftd.node;
 
 import io.raftd.raft.Member;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,6 +2,7 @@ package io.raftd.node;
 
 import io.raftd.raft.Member;
 import io.raftd.raft.Message;
+
 import java.util.List;
 
 /**

@@ -3,6 +3,7 @@ package io.raftd.raft;
 import io.raftd.raft.Message.AppendEntries;
 import io.raftd.raft.Message.AppendReply;
 import io.raftd.raft.Message.InstallSnapshot;
+
 import org.jspecify.annotations.Nullable;
 
 /**

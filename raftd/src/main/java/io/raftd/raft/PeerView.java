@@ -1,6 +1,7 @@
 package io.raftd.raft;
 
 import io.raftd.raft.Progress.Installation;
+
 import org.jspecify.annotations.Nullable;
 
 /**

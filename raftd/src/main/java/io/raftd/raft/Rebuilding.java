@@ -3,6 +3,7 @@ package io.raftd.raft;
 import io.raftd.raft.Message.LogEnd;
 import io.raftd.raft.Message.LogLost;
 import io.raftd.raft.Role.Follower;
+
 import java.util.function.LongUnaryOperator;
 
 /**

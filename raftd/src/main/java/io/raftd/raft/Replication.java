@@ -5,6 +5,7 @@ import io.raftd.raft.Message.AppendRejected;
 import io.raftd.raft.Message.AppendReply;
 import io.raftd.raft.Message.InstallSnapshot;
 import io.raftd.raft.Role.Follower;
+
 import java.util.List;
 
 /**

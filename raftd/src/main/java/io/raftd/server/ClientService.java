@@ -5,6 +5,7 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import io.raftd.node.NodeStatus;
 import io.raftd.protocol.wire.Welcome;
+
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.raftd.storage;
 
 import io.raftd.raft.Entry;
+
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 

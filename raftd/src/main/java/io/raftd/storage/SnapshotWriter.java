@@ -3,6 +3,7 @@ package io.raftd.storage;
 import io.raftd.files.Sha256;
 import io.raftd.raft.Snapshot;
 import io.raftd.raft.SnapshotPoint;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;

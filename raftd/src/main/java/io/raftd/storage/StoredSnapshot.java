@@ -1,6 +1,7 @@
 package io.raftd.storage;
 
 import io.raftd.raft.Snapshot;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,11 +2,13 @@ package io.raftd.transport;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+
 import io.raftd.raft.Configuration;
 import io.raftd.raft.ConfigurationCodec;
 import io.raftd.raft.Snapshot;
 import io.raftd.raft.SnapshotPoint;
 import io.raftd.transport.wire.InstallSnapshot;
+
 import java.util.HexFormat;
 
 /** Converts a snapshot's metadata to and from the fields of an InstallSnapshot message. */

@@ -2,6 +2,7 @@ package io.raftd.kv;
 
 import io.raftd.kv.Command.Put;
 import io.raftd.raft.Entry;
+
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.SplittableRandom;

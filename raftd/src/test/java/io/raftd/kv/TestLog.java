@@ -2,6 +2,7 @@ package io.raftd.kv;
 
 import io.raftd.raft.Entry;
 import io.raftd.raft.EntryType;
+
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;

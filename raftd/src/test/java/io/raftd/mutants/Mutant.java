@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
@@ -35,7 +36,7 @@ record Mutant(String name, String fault, List<String> killers, List<Diff> diffs)
 
     /** Matches the code that the simulator does not run: sockets, framing and real disk access. */
     private static final Pattern UNSIMULATED =
-            Pattern.compile(".*/(transport|server|protocol)/.*|.*/DiskFiles\\.java");
+            Pattern.compile(".*/(transport|server|protocol|client)/.*|.*/DiskFiles\\.java");
 
     private static final JavaCompiler COMPILER =
             Objects.requireNonNull(ToolProvider.getSystemJavaCompiler(), "needs a JDK");

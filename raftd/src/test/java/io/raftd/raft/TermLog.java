@@ -1,6 +1,7 @@
 package io.raftd.raft;
 
 import io.raftd.raft.LogSummary.TermStart;
+
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package io.raftd.sim;
 
 import io.raftd.sim.SimFiles.Operation;
+
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

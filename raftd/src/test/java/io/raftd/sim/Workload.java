@@ -3,6 +3,7 @@ package io.raftd.sim;
 import io.raftd.history.Call;
 import io.raftd.history.Linearizability;
 import io.raftd.history.Operation;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

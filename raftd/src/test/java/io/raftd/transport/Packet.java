@@ -5,6 +5,7 @@ import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
 import io.raftd.raft.Entry;
 import io.raftd.raft.Message;
+
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 

@@ -5,8 +5,10 @@ import com.googlecode.lanterna.TextCharacter;
 import com.googlecode.lanterna.TextColor;
 import com.googlecode.lanterna.graphics.BasicTextImage;
 import com.googlecode.lanterna.graphics.TextImage;
+
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.dashboard.ui.Dashboard;
+
 import java.nio.charset.StandardCharsets;
 
 /** Renders one dashboard screen to a string, for {@code raftctl dashboard --once}. */

@@ -10,6 +10,7 @@ import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Health;
 import io.raftd.client.view.Quorum;
 import io.raftd.client.view.StateSize;
+
 import java.util.List;
 import java.util.Locale;
 

@@ -9,6 +9,7 @@ import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.events.timeline.EventTypes;
 import io.raftctl.events.timeline.LeaderChange;
 import io.raftctl.events.timeline.NodeEvent;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -5,6 +5,7 @@ import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Grid;
 import io.raftctl.dashboard.canvas.GridColumn;
 import io.raftctl.dashboard.model.DashboardState;
+
 import java.util.List;
 
 /** The dashboard's Events view: a table of the recent journal events of all nodes. */

@@ -11,6 +11,7 @@ import io.raftctl.dashboard.view.LogRow.Kind;
 import io.raftctl.dashboard.view.LogRow.NodeEntry;
 import io.raftctl.log.LogTail;
 import io.raftctl.output.Text;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -11,6 +11,7 @@ import io.raftctl.events.timeline.NodeEvent;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Reason;
 import io.raftd.protocol.wire.Status;
+
 import java.util.List;
 import java.util.function.Function;
 

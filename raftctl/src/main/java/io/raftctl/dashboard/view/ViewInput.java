@@ -1,6 +1,7 @@
 package io.raftctl.dashboard.view;
 
 import io.raftctl.dashboard.model.DashboardState;
+
 import java.util.List;
 
 /**

@@ -3,6 +3,7 @@ package io.raftd.sim.campaign;
 import io.raftd.sim.RunStatistics;
 import io.raftd.sim.SimPlan;
 import io.raftd.sim.Simulator;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
