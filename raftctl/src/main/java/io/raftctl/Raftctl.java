@@ -29,12 +29,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The top-level command, which lists the verbs. A new verb needs one line in {@link #find}. */
 public final class Raftctl extends VerbGroup {
-    /**
-     * An alias of {@code read-lease}. The help omits the alias, because "lease" means an expiring
-     * key in other systems.
-     */
-    private static final String READ_LEASE_ALIAS = "lease";
-
     @Override
     protected @Nullable Verb find(NameMatcher name) {
         if (name.is("status")) return new StatusCommand();

@@ -50,18 +50,20 @@ class MembershipChangesTest {
 
     @BeforeEach
     void leadAlone() {
-        lead(FIRST);
+        start(FIRST);
+        raft.advance(2 * ELECTION_TIMEOUT, 0);
+        persist();
+        commitUpToIndex7();
     }
 
     /** Starts a cluster of these voters. Node n1 leads and has committed up to index 7. */
     private void lead(Member... voters) {
         start(voters);
-        if (voters.length == 1) {
-            raft.advance(2 * ELECTION_TIMEOUT, 0);
-            persist();
-        } else {
-            elect();
-        }
+        elect();
+        commitUpToIndex7();
+    }
+
+    private void commitUpToIndex7() {
         raft.propose(Collections.nCopies(5, new byte[1]));
         replicate();
         assertThat(raft.commit()).isEqualTo(7);
