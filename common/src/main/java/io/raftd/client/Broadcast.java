@@ -12,9 +12,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends one request to every node, which means the configured endpoints and the members that they
- * report. It connects to all nodes in parallel, and at most once to each. If a connection left from
- * an earlier request closes without an answer, it reconnects once.
+ * Sends one request to every node: the configured endpoints, and the cluster members that those
+ * endpoints report. A broadcast reuses open connections and opens the missing connections in
+ * parallel. It makes at most one connection attempt per endpoint. So it reconnects after a lost
+ * connection only if an earlier request had opened that connection.
  */
 final class Broadcast implements RequestDriver {
     private final RoutingTable routes;

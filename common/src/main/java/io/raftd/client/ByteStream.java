@@ -1,7 +1,6 @@
 package io.raftd.client;
 
 import io.raftd.protocol.Endpoint;
-
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,7 +15,8 @@ interface ByteStream extends Closeable {
     /** Creates streams. */
     interface Factory {
         /**
-         * Returns an unconnected stream that will register with the selector under the attachment.
+         * Returns an unconnected stream. The stream will register with the selector and attach
+         * {@code attachment} to its selection key.
          */
         ByteStream create(Endpoint endpoint, Selector selector, Object attachment);
     }

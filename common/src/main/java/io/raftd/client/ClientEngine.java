@@ -19,12 +19,13 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The event loop under both clients. It runs {@link RequestPipeline}s on one selector.
+ * The event loop of {@link ClusterClient} and {@link LoadClient}. It runs {@link RequestPipeline}s
+ * on one selector.
  *
- * <p>The engine has no thread of its own. One of the threads that wait in {@link #execute} polls
- * for all of them. When that thread's request finishes, another waiting thread takes over. One lock
- * guards the pipelines, their requests and the routing table. The polling thread releases the lock
- * while it waits in the selector. Times are System.nanoTime values.
+ * <p>The engine has no thread of its own. Callers wait in {@link #execute}, and one of them polls
+ * on behalf of all. When the polling thread's request finishes, another waiting thread takes over.
+ * One lock guards the pipelines, their requests and the routing table. The polling thread releases
+ * the lock while it waits in the selector. Times are System.nanoTime values.
  */
 final class ClientEngine implements Closeable {
     final Hello hello;
@@ -44,8 +45,10 @@ final class ClientEngine implements Closeable {
     private long now = System.nanoTime();
 
     /**
-     * Creates an engine for the cluster {@code only}, or for the endpoints' cluster if that is
-     * null.
+     * Creates an engine.
+     *
+     * @param only the id of the required cluster, or null for the cluster that the endpoints lead
+     *     to
      */
     ClientEngine(
             ClientOptions options,
@@ -204,7 +207,7 @@ final class ClientEngine implements Closeable {
         }
     }
 
-    /** Returns whether the pipeline has sent a change whose outcome is still pending. */
+    /** Returns whether a request other than a read has been sent and has no outcome yet. */
     boolean isChanging(RequestPipeline pipeline) {
         lock.lock();
         try {

@@ -1,7 +1,6 @@
 package io.raftd.client;
 
 import io.raftd.protocol.Endpoint;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -29,8 +28,9 @@ public record ClientOptions(List<Endpoint> endpoints, Duration timeout, Duration
     }
 
     /**
-     * Converts a request's remaining time in ns to the timeout in ms that the node is given. The
-     * result is 10% shorter, so that the node's answer arrives in time, and is at least 1.
+     * Returns the timeout to send to the node, in ms, for a request with {@code left} ns remaining.
+     * The timeout is 10% shorter than the remaining time, so that the node's answer arrives in
+     * time. The minimum is 1 ms.
      */
     static int timeoutAtNode(long left) {
         long ms = TimeUnit.NANOSECONDS.toMillis(left);

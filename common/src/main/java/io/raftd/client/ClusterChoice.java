@@ -1,12 +1,10 @@
 package io.raftd.client;
 
 import com.google.protobuf.ByteString;
-
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Welcome;
-
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,8 +13,9 @@ import java.util.Set;
 
 /**
  * Chooses one cluster when a client's endpoints lead to several. A cluster that the user specified
- * always wins. Otherwise the choice is the cluster whose members account for every endpoint that
- * answered. The choice is final once a request has been sent. This class does no I/O.
+ * always wins. Otherwise the choice is the cluster that fits. A cluster fits if it lists as a
+ * member every configured endpoint that reported a different cluster. The choice is final once a
+ * request has been sent. This class does no I/O.
  */
 final class ClusterChoice {
     private final Set<Endpoint> given;
@@ -70,7 +69,10 @@ final class ClusterChoice {
                 .toList();
     }
 
-    /** Returns whether several clusters answered and there is no single best fit. */
+    /**
+     * Returns whether the choice is not final, several clusters answered, and either none or more
+     * than one of them fits.
+     */
     boolean isAmbiguous() {
         if (isFinal || answers.size() < 2) {
             return false;
@@ -110,8 +112,8 @@ final class ClusterChoice {
     }
 
     /**
-     * Returns whether every configured endpoint that answered belongs to this cluster, belongs to
-     * no cluster, or has a member's address.
+     * Returns whether this cluster fits. Each configured endpoint that answered must report this
+     * cluster, report no cluster, or appear in this cluster's member list.
      */
     private boolean explainsAll(ByteString cluster) {
         for (Endpoint endpoint : given) {

@@ -110,8 +110,8 @@ public final class ClusterClient implements Closeable {
     }
 
     /**
-     * Changes the membership. The response holds {@code members_changed}. It may report
-     * {@code unchanged} if an earlier attempt made the change and its answer was lost.
+     * Changes the membership. The response holds {@code members_changed}. If an attempt makes the
+     * change but its answer is lost, the retry may report {@code unchanged}.
      */
     public Outcome changeMembers(ChangeMembers change) {
         return call(Request.newBuilder().setChangeMembers(change).build(), ByteString.EMPTY);

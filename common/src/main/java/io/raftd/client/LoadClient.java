@@ -14,12 +14,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client for benchmarks that keeps many requests in flight over a fixed number of connections. It
- * retries refused and lost requests until their timeout.
+ * A benchmark client that keeps many requests in flight over a fixed number of connections. If a
+ * request is lost or gets a temporary error, the client retries it until the timeout.
  *
- * <p>One thread must own the client and call {@link #turn} in a loop. Completions run inside that
- * call. The requests that they submit are sent at the end of the turn, with one write per
- * connection.
+ * <p>One thread must own the client and call {@link #turn} in a loop. {@link Completion} callbacks
+ * run inside that call and may submit more requests. Those requests are sent at the end of the
+ * turn, with one socket write per connection.
  */
 public final class LoadClient implements Closeable {
     private final List<PinnedConnection> pinned = new ArrayList<>();
@@ -31,9 +31,7 @@ public final class LoadClient implements Closeable {
         LEADER,
         /** The connections are spread evenly over the nodes. */
         SPREAD,
-        /**
-         * The connections are spread evenly over the nodes, and refused requests are not retried.
-         */
+        /** Like {@link #SPREAD}, but a request is not retried if the node answers with an error. */
         EACH
     }
 
@@ -48,7 +46,10 @@ public final class LoadClient implements Closeable {
         this(options, null, connections, aim);
     }
 
-    /** Creates a client for the given cluster, or for the endpoints' cluster if that is null. */
+    /**
+     * Creates a client for the given cluster. If {@code cluster} is null, the client uses the
+     * cluster that the endpoints lead to.
+     */
     public LoadClient(ClientOptions options, @Nullable UUID cluster, int connections, Aim aim) {
         engine = new ClientEngine(options, cluster, new ClusterMemory(), TcpStream.FACTORY);
         long timeout = options.timeout().toNanos();

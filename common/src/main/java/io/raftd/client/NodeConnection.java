@@ -156,7 +156,8 @@ final class NodeConnection {
     }
 
     /**
-     * Replaces the general code meant for older clients with the precise code, if that is known.
+     * A response may carry a general error code for older clients and a precise code for newer
+     * clients. This method switches to the precise code if this version recognizes it.
      */
     private static Response withPreciseCode(Response response) {
         int code = response.getPreciseCode();
@@ -184,7 +185,7 @@ final class NodeConnection {
         return lastAnswerAt;
     }
 
-    /** Records that the client has stopped waiting for the request that it sent at this time. */
+    /** Records that the client has given up on an unanswered request sent at {@code sentAt}. */
     void abandoned(long sentAt) {
         if (sentAt >= lastAnswerAt) {
             silentSince = Math.min(silentSince, sentAt);
@@ -192,7 +193,8 @@ final class NodeConnection {
     }
 
     /**
-     * Returns whether the node has answered nothing since an abandoned request sent by this time.
+     * Returns whether the node has been silent since {@code time} or earlier. Silence counts from
+     * the send time of an {@link #abandoned} request, and any answer ends the silence.
      */
     boolean isSilentSince(long time) {
         return silentSince <= time;

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * Keeps one pipeline of a {@link LoadClient} connected to a single node, so that a benchmark
  * controls how many connections it uses. The {@link Aim} selects the node.
  *
- * <p>When the leader changes, the connection waits for its pending answers and then moves. When it
- * fails or stays silent for half the timeout, the unanswered requests are retried on the next node.
- * All requests back off together. Times are in ns.
+ * <p>To follow a new leader, the pipeline waits for its pending answers and then reconnects. If the
+ * connection fails, or stays silent for half the request timeout, the unanswered requests are
+ * retried on the next node. All requests back off together. Times are in ns.
  */
 final class PinnedConnection {
     final RequestPipeline pipeline;

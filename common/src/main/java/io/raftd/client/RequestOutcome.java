@@ -1,17 +1,19 @@
 package io.raftd.client;
 
 import io.raftd.protocol.ErrorCode;
-
 import org.jspecify.annotations.Nullable;
 
 /**
  * Combines the results of all attempts at one request, and decides whether to retry.
  *
- * <p>A change is in doubt if an attempt is unanswered, was lost after it was sent, or was answered
- * with UNKNOWN_OUTCOME. Only a result from the replicated log removes the doubt, because the log
- * applies a write once, whichever attempt delivered it. For an idempotent request only success
- * removes the doubt, because a refusal says nothing about earlier attempts. A request that finishes
- * in doubt has an unknown outcome, regardless of its last answer.
+ * <p>A request other than a read is in doubt if an attempt is unanswered, was lost after it was
+ * sent, or was answered with UNKNOWN_OUTCOME. A request that finishes in doubt has an unknown
+ * outcome, regardless of its last answer.
+ *
+ * <p>Only the result of applying a write removes the doubt: OK, NOT_FOUND or COMPARE_FAILED. The
+ * cluster applies each write once, so that result holds for all attempts. With
+ * {@link RetryPolicy#IDEMPOTENT}, only OK removes the doubt, because an error says nothing about
+ * earlier attempts.
  */
 final class RequestOutcome {
     /** The consequence of an attempt for its request. */
@@ -54,7 +56,11 @@ final class RequestOutcome {
         return Verdict.AGAIN;
     }
 
-    /** Records an answer. The code {@code known} is null if this version does not recognize it. */
+    /**
+     * Records an answer.
+     *
+     * @param known the answer's code, or null if this version does not recognize the code
+     */
     Verdict answered(@Nullable ErrorCode known, String text) {
         unanswered--;
         if (known == null) {
@@ -97,7 +103,7 @@ final class RequestOutcome {
         return policy != RetryPolicy.READ && !logged && (doubt != null || unanswered > 0);
     }
 
-    /** Returns whether nodes have answered and no attempt can have been accepted. */
+    /** Returns whether at least one node has answered and all attempts have definitely failed. */
     boolean isRefused() {
         return code != ErrorCode.UNREACHABLE && doubt == null && unanswered == 0;
     }

@@ -67,7 +67,7 @@ final class RequestPipeline {
         return calls.size();
     }
 
-    /** Returns whether a change has been sent and has no outcome yet. */
+    /** Returns whether a request other than a read has been sent and has no outcome yet. */
     boolean isChanging() {
         for (PendingCall call : calls.values()) {
             if (call.sent && call.policy != RetryPolicy.READ) {
@@ -97,7 +97,7 @@ final class RequestPipeline {
         while (!blocked.isEmpty() && (session == null || session.hasRoom())) {
             anyFinished |= advance(blocked.remove(), now);
         }
-        // The count is fixed first, because each call that finishes may submit another.
+        // A call that finishes may submit a new call, which must wait for the next run.
         for (int left = due.size(); left > 0; left--) {
             anyFinished |= advance(due.remove(), now);
         }
@@ -186,7 +186,7 @@ final class RequestPipeline {
     }
 
     /**
-     * Cleans up when a caller stops waiting. Interrupts the call if it is unfinished, and closes
+     * Cleans up when a caller stops waiting. Interrupts the call if it is unfinished. Closes any
      * silent connections, because TCP takes about 15 minutes to notice that a peer has vanished.
      */
     void release(PendingCall call, long now) {

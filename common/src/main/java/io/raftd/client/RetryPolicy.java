@@ -13,7 +13,7 @@ enum RetryPolicy {
     WRITE,
     /**
      * The request goes to the leader and is safe to retry, because repeating it changes nothing.
-     * Only success resolves the outcome of an earlier attempt.
+     * After an unanswered attempt, the outcome stays unknown unless a retry succeeds.
      */
     IDEMPOTENT,
     /**

@@ -13,17 +13,20 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Retries one request across the nodes of a cluster until a node serves it or it times out.
+ * Retries one request across the nodes of a cluster until the request is served or times out.
  *
- * <p>If no suitable connection is open, the request connects to all nodes in parallel. It backs off
- * from a node that refuses it. If a node is slow, the request keeps waiting and also tries other
- * nodes, provided that its {@link RetryPolicy} allows this. Times are in ns.
+ * <p>If no suitable connection is open, the request connects to all nodes in parallel. A node that
+ * answers with a temporary error is asked again only after a backoff. If a node is slow, the
+ * request tries other nodes while waiting, provided that the {@link RetryPolicy} allows parallel
+ * attempts. Times are in ns.
  */
 final class RetryingRequest implements RequestDriver {
     /** The time without an answer after which other nodes are tried too. */
     static final long HEDGE_DELAY = TimeUnit.SECONDS.toNanos(1);
 
-    /** The time that a change waits for a connection to the leader before it tries other nodes. */
+    /**
+     * How long to wait for a connection to the leader before trying other nodes. Reads do not wait.
+     */
     static final long LEADER_WAIT = TimeUnit.MILLISECONDS.toNanos(250);
 
     /**
@@ -200,9 +203,9 @@ final class RetryingRequest implements RequestDriver {
     }
 
     /**
-     * Returns the time until which the request waits for endpoints that could change the choice of
-     * cluster. The wait starts at the first answer, because a busy machine may read that answer
-     * late.
+     * Returns the deadline of the wait for endpoints that could change the choice of cluster. The
+     * wait counts from when the client read the first cluster id. If it counted from the start of
+     * the request, it could be over before a busy machine had read any answer.
      */
     private long clusterUndecidedUntil() {
         return target == null && routes.isClusterUndecided()

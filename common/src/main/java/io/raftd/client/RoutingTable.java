@@ -72,8 +72,8 @@ final class RoutingTable {
         }
 
         /**
-         * Returns whether the node has rejected this client since the given time, which makes
-         * reconnecting pointless.
+         * Returns whether the node rejected this client's connection at or after the time
+         * {@code from}. If so, reconnecting is pointless.
          */
         boolean isBarred(long from) {
             return state == LinkState.CLOSED
@@ -268,8 +268,9 @@ final class RoutingTable {
     }
 
     /**
-     * Records a failed or closed connection. The code is UNREACHABLE unless the node refused the
-     * connection with its own code.
+     * Records a failed or closed connection.
+     *
+     * @param code UNREACHABLE, or the specific error if the handshake was rejected
      */
     void failed(Endpoint to, ErrorCode code, String cause, long now) {
         Peer peer = peer(to);
@@ -319,8 +320,8 @@ final class RoutingTable {
     }
 
     /**
-     * Returns the delay after this many consecutive failures. The limit doubles from 20 ms up to
-     * 250 ms. The delay is a random value between half the limit and the limit.
+     * Returns the delay after this many consecutive failures. The delay is random, between 50% and
+     * 100% of a limit. The limit starts at 20 ms and doubles with each failure, up to 250 ms.
      */
     long backoff(int failures) {
         long most = failures > 8 ? MAX_BACKOFF : Math.min(MAX_BACKOFF, MIN_BACKOFF << failures);

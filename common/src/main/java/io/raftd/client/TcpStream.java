@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A non-blocking TCP connection. It resolves the host and tries each address until one accepts. */
 final class TcpStream implements ByteStream {
-    /** This is a class because a lambda would slow down the start of a command. */
+    /** An anonymous class, because a lambda would slow down the start of a CLI command. */
     static final Factory FACTORY = new Factory() {
         @Override
         public ByteStream create(Endpoint endpoint, Selector selector, Object attachment) {

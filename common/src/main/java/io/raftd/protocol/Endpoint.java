@@ -74,7 +74,7 @@ public record Endpoint(String host, int port) {
         return host.indexOf(':') < 0 ? host + ":" + port : "[" + host + "]:" + port;
     }
 
-    /** Replaces the generated method, which adds tens of ms to the start of a command. */
+    /** Written by hand, because a record's generated equals adds tens of ms to CLI start-up. */
     @Override
     public boolean equals(Object other) {
         return other instanceof Endpoint e && port == e.port && host.equals(e.host);

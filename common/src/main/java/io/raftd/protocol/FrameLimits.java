@@ -21,8 +21,8 @@ public record FrameLimits(int maxHeader, int maxBody) {
 
     /**
      * Returns the limits for client requests whose key and value take at most {@code maxRequest}
-     * bytes. The header gets that much extra room because it carries the expected value of a
-     * compare-and-set.
+     * bytes. The header limit includes {@code maxRequest} extra bytes, because the header of a
+     * compare-and-set carries the expected value.
      */
     public static FrameLimits request(int maxRequest) {
         return new FrameLimits((64 << 10) + maxRequest, maxRequest);

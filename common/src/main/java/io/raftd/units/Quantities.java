@@ -29,8 +29,8 @@ public final class Quantities {
     }
 
     /**
-     * Parses a duration that can serve as a timeout: above zero, and with nanoseconds that fit a
-     * long.
+     * Parses a duration for use as a timeout. The duration must be above zero. It is limited to
+     * 999,999,999 seconds, so that its nanoseconds fit in a long.
      */
     public static Duration positiveDuration(String text) {
         long ms = parse(text, TIMES, MAX_TIMEOUT_DIGITS, "is no duration such as 500ms, 2s or 1m");

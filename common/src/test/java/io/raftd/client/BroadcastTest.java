@@ -167,8 +167,8 @@ class BroadcastTest {
     }
 
     /**
-     * Returns a WELCOME that lists one member. The member at a:1 is the node itself, and the member
-     * at c:3 is named nc.
+     * Returns a WELCOME that lists one member, whose address is {@code member}. The member's id is
+     * {@code node} for the address "a:1", and "nc" for the address "c:3".
      */
     private static Welcome welcome(String node, String member) {
         String id = member.equals("a:1") ? node : "n" + member.charAt(0);

@@ -15,8 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests how the client handles STATE_FULL. Nodes send that code in a separate field, because
- * version 0.1 does not know it.
+ * Tests how the client handles STATE_FULL, the error for a store that has reached its size limit.
+ * Clients of version 0.1 do not know this error, so nodes send it in a separate field, the precise
+ * code.
  */
 class FullStateTest {
     private static final ByteString TEXT = ByteString.copyFromUtf8("k");
@@ -39,7 +40,10 @@ class FullStateTest {
         }
     }
 
-    /** Without the retry, one slow node would turn the refusal into an unknown outcome. */
+    /**
+     * STATE_FULL is not final while another attempt is unanswered. Finishing at that point would
+     * give an unknown outcome instead of a definite failure.
+     */
     @Test
     void retriesUntilAllAttemptsAreAnswered() {
         RequestOutcome outcome = new RequestOutcome(RetryPolicy.WRITE);

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A temporary three-node cluster on free local ports, for benchmarks that kill or restart nodes.
- * Closing it stops the nodes and deletes their data. A signal interrupts the thread that started
- * the cluster, so that this thread can close it.
+ * Closing it stops the nodes and deletes their data. A signal such as Ctrl-C interrupts the thread
+ * that started the cluster, which gives that thread a chance to clean up.
  */
 final class BenchCluster implements Closeable {
     private static final Duration UP_TIMEOUT = Duration.ofMinutes(2);
@@ -198,7 +198,7 @@ final class BenchCluster implements Closeable {
         }
     }
 
-    /** Sleeps for a pause that the workload prescribes. */
+    /** Sleeps for the given time. Fails if the thread is interrupted. */
     static void sleep(Duration time) {
         long end = System.nanoTime() + time.toNanos();
         for (long left = time.toNanos(); left > 0; left = end - System.nanoTime()) {

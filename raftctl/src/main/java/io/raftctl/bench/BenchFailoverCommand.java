@@ -118,7 +118,7 @@ final class BenchFailoverCommand extends Verb implements Callable<Integer> {
 
     /**
      * Sends writes at a steady rate and injects the fault after {@code faultDelay} ns. Returns the
-     * time from the fault until a write sent after it succeeds.
+     * time from the fault to the first successful write. Writes sent before the fault do not count.
      */
     Duration nextSuccess(Traffic traffic, long faultDelay, Runnable fault) {
         long begin = traffic.now();

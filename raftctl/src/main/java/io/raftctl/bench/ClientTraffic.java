@@ -27,7 +27,10 @@ final class ClientTraffic implements Traffic, Closeable {
         this(options, null, connections, aim);
     }
 
-    /** Connects to the given cluster, or to the endpoints' cluster if that is null. */
+    /**
+     * Uses the given cluster. If {@code cluster} is null, uses the cluster that the endpoints lead
+     * to.
+     */
     ClientTraffic(ClientOptions options, @Nullable UUID cluster, int connections, Aim aim) {
         client = new LoadClient(options, cluster, connections, aim);
         alarm.setDaemon(true);

@@ -79,8 +79,8 @@ record LoadPlan(
     }
 
     /**
-     * Returns a copy without warm-up that has this request limit, connection count, value size and
-     * key count.
+     * Returns a copy with the given request limit, connection count, value size and key count. The
+     * copy has no warm-up.
      */
     LoadPlan of(long requests, int connections, int bytes, int keyCount) {
         return new LoadPlan(

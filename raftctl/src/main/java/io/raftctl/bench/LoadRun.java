@@ -16,8 +16,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One benchmark run against a cluster. It applies a series of loads to the same keys, records their
- * writes, and verifies them at the end.
+ * One benchmark run against a cluster. A run is a series of loads on the same keys, such as a
+ * warm-up followed by a measurement. The run records the writes of every load and verifies those
+ * writes at the end.
  */
 final class LoadRun {
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -87,7 +88,7 @@ final class LoadRun {
         }
     }
 
-    /** Runs a load to completion. The label {@code label} appears in the progress display. */
+    /** Runs a load to completion. The progress display shows {@code label}. */
     LoadResult apply(LoadPlan plan, String label) {
         return apply(plan, label, SECOND, soFar -> {});
     }

@@ -3,7 +3,6 @@ package io.raftctl.bench;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
-
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -33,7 +32,7 @@ record TimingReport(
         page.line(workload + ", " + op + ": " + text);
     }
 
-    /** Writes the JSON object. The fields that only load benchmarks fill are present and null. */
+    /** Writes the JSON object. It includes the fields of a throughput report, set to null. */
     @Override
     public void json(Json json) {
         json.put("op", op).put("workload", workload);

@@ -30,12 +30,12 @@ final class ValueGenerator {
         random.nextBytes(pattern);
     }
 
-    /** Returns a new value whose header {@link #stamp} has yet to fill in. */
+    /** Returns a new value. Call {@link #stamp} to fill in its header. */
     byte[] blank() {
         return pattern.clone();
     }
 
-    /** Writes the header for this write number into a value from {@link #blank}. */
+    /** Fills in the header of a value from {@link #blank}: the run's id and the write's number. */
     void stamp(byte[] value, long write) {
         ByteBuffer.wrap(scratch).putLong(run).putLong(write);
         System.arraycopy(scratch, 0, value, 0, Math.min(HEADER, value.length));

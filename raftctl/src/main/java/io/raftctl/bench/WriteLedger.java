@@ -26,7 +26,9 @@ final class WriteLedger {
         RIGHT,
         /** Another run has overwritten the value. */
         OVERWRITTEN,
-        /** No permitted write explains the value. */
+        /**
+         * The key is missing, or its value is stale or matches no write that may have succeeded.
+         */
         WRONG
     }
 

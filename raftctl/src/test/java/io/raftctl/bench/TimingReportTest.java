@@ -27,7 +27,7 @@ class TimingReportTest {
         assertThat(page).hasToString("W7, failover: 5 ms\n");
     }
 
-    /** The fields that only load benchmarks fill are present and null. */
+    /** The object includes the fields of a throughput report, set to null. */
     @Test
     void jsonIsOneObject() {
         assertThat(Json.object(REPORT::json))

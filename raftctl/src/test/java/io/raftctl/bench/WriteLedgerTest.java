@@ -109,7 +109,10 @@ class WriteLedgerTest {
         assertThat(new WriteLedger(WriteLedger.MAX_TRACKED, values).isSample()).isFalse();
     }
 
-    /** Past its limit, the ledger accepts any newer value of the key to avoid a false alarm. */
+    /**
+     * The ledger stores a limited number of writes with unknown outcomes. Once it has dropped such
+     * a write, it accepts any newer value of that key, to avoid a false alarm.
+     */
     @Test
     void unknownOutcomesAreKeptWithinBounds() {
         ledger.acknowledged(3, 0, 1);

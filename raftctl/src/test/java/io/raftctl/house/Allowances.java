@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * removed.
  */
 final class Allowances {
-    /** The measured size of a location, which is written as {@code file} or {@code file#member}. */
+    /** The measured size of a piece of code. {@code where} is a path or {@code path#method}. */
     record Measure(String where, long size) {}
 
     private record Allowance(String rule, Measure measure) {}

@@ -58,8 +58,8 @@ class JavaFlagsIT {
             done""";
 
     /**
-     * A script fragment that answers {@code -version}. The launcher asks if the {@code release}
-     * file has no version.
+     * The part of a fake {@code java} that answers {@code -version}. The launcher runs {@code java
+     * -version} when the JDK's {@code release} file gives no version.
      */
     private static final String VERSION = """
             if [ "$*" = -version ]; then

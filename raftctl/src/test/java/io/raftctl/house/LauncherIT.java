@@ -298,7 +298,8 @@ class LauncherIT {
     void reportsUnwritableCheckout() throws Exception {
         checkout.java("jvm/a", "17", PRINT_ARGS);
         checkout.maven(BUILD);
-        // A file in the way simulates a read-only checkout. Permissions would not stop root.
+        // A file in place of the target directory simulates a read-only checkout. Permissions would
+        // not stop the root user.
         Files.createFile(checkout.root.resolve("raftctl/target"));
         assertRefused(checkout.run(CTL), "can't be written");
     }
@@ -307,8 +308,8 @@ class LauncherIT {
     void reportsUnwritableTargetDirectory() throws Exception {
         checkout.java("jvm/a", "17", PRINT_ARGS);
         checkout.maven(BUILD);
-        // A directory in the way simulates an unwritable lock file. Permissions would not stop
-        // root.
+        // A directory in place of the lock file makes the lock unwritable. Permissions would not
+        // stop the root user.
         Files.createDirectories(checkout.root.resolve("raftctl/target/build.lock"));
         assertRefused(checkout.run(CTL), "can't be written");
     }

@@ -95,7 +95,10 @@ class LayeringTest {
     /** The subpackages of the dashboard, which draw it and handle its keys. */
     private static final String DASHBOARD_UI = "io.raftctl.dashboard.*";
 
-    /** The layers that each layer may use. Packages of verbs are covered by the next two tables. */
+    /**
+     * The layers that each layer may use. The next two tables cover the packages of verbs, which
+     * implement raftctl's subcommands.
+     */
     private static final Map<String, Set<String>> LAYERS = Map.ofEntries(
             Map.entry(RAFT, Set.of()),
             Map.entry(METRICS, Set.of()),
@@ -150,7 +153,7 @@ class LayeringTest {
             "com.googlecode.lanterna", in(DASHBOARD_UI),
             "org.tomlj", in(DAEMON),
             "org.openjdk.jmh", in(),
-            // raftctl runs without the daemon's libraries, so code that it shares must not log.
+            // raftctl runs without the logging libraries, so code shared with raftctl must not log.
             "org.slf4j", in(TRANSPORT, SERVER, DAEMON),
             "ch.qos.logback", in(DAEMON));
 

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the script {@code publish}, the last step of a build. It copies the jars of both programs
- * to a new directory and points the link {@code target/stage} at that directory.
+ * Tests the script {@code publish}, the last step of a build. The script copies the jars of raftd
+ * and raftctl to a new directory and points the link {@code target/stage} at that directory.
  */
 class PublishIT {
     @TempDir

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * Skips a test if an external program that it needs is not installed. With
+ * Skips a test when a required external program is not installed. With
  * {@code -Drequire.shells=true}, the test fails instead.
  */
 public final class RequiredPrograms {

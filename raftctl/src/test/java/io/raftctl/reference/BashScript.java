@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Generates the bash completion script of a program, by filling a template with tables of its
- * verbs, options and values.
+ * Generates the bash completion script of a program. It fills a template with tables of the
+ * program's verbs (subcommands), options and values.
  */
 final class BashScript {
     private BashScript() {}

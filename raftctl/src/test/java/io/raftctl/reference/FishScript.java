@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Generates the fish completion script of a program, by filling a template with tables of its
- * verbs, options and values.
+ * Generates the fish completion script of a program. It fills a template with tables of the
+ * program's verbs (subcommands), options and values.
  */
 final class FishScript {
     private FishScript() {}

@@ -61,8 +61,8 @@ class GeneratedFilesTest {
     }
 
     /**
-     * Compares the manual page with the environment variables that the source of {@code Globals}
-     * reads.
+     * Searches Globals.java for the environment variables that raftctl reads, and compares them
+     * with the manual page.
      */
     @Test
     void manualPageListsEveryEnvironmentVariable() throws IOException {

@@ -41,8 +41,8 @@ class ShellsIT {
         """;
 
     /**
-     * Pairs of typed keys and the arguments that raftctl must receive. File names must be completed
-     * only where a file is expected.
+     * Each entry maps keystrokes to the arguments that raftctl must receive. File names must be
+     * completed only where a file is expected.
      */
     private static final List<Map.Entry<String, String>> TYPED = List.of(
             Map.entry("mem\tli\t", "<member><list>"),
@@ -128,7 +128,10 @@ class ShellsIT {
         keys.flush();
     }
 
-    /** Types a line, waits for call number {@code count} of raftctl, and returns its arguments. */
+    /**
+     * Types a line and waits until raftctl has been called {@code count} times in total. Returns
+     * the arguments of the last call.
+     */
     private String called(OutputStream keys, String line, int count) throws IOException {
         type(keys, line);
         await(line)

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Generates the zsh completion script of a program. Each verb gets a function that calls zsh's
- * {@code _arguments}.
+ * Generates the zsh completion script of a program. Each verb (subcommand) gets a function that
+ * calls zsh's {@code _arguments}.
  */
 final class ZshScript {
     private final Program program;

@@ -1,24 +1,23 @@
 package io.raftctl.upgrade;
 
 import com.google.protobuf.ByteString;
-
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.CompareAndSet;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A test program that keeps a cluster busy during an upgrade, until it receives a line on stdin. It
- * prints {@code put KEY VALUE}, {@code cas KEY OLD NEW} or {@code sum KEY SUM} for each
- * acknowledged write. Every value is unique. The program exits with code 1 and a message if an
- * operation fails despite retries, or if a read does not return its last write.
+ * A test program that keeps a cluster busy during an upgrade. The program stops when it receives a
+ * line on stdin. It prints {@code put KEY VALUE}, {@code cas KEY OLD NEW} or {@code sum KEY SUM}
+ * for each acknowledged write. Every value is unique. The program exits with code 1 and a message
+ * if an operation fails despite retries, or if a read of one of its own keys does not return the
+ * value last written.
  */
 public final class ClientLoad {
     /** The placeholder value for a missing key. */

@@ -15,8 +15,8 @@ import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
 /**
- * Compiles a test program against the previous release's client library, and runs it as a process
- * with the library of a chosen release.
+ * Compiles a test program against the previous release's client library. Then runs the program as a
+ * process, with the library of a chosen release.
  */
 final class ClientProgram implements AutoCloseable {
     private static final Path SOURCES =

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Tests that a node can join a cluster that runs the other release. The log is compacted, so the
- * node must install a snapshot. The node then becomes leader, sends a snapshot itself, and is
- * removed.
+ * Tests that a node of the current release can join a cluster of the previous release, and vice
+ * versa. The log is compacted, so the node must install a snapshot. The node then becomes leader,
+ * sends a snapshot itself, and is removed.
  */
 @Tag("upgrade")
 class JoinIT {

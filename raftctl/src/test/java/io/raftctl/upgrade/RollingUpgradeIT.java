@@ -17,8 +17,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests rolling upgrades and downgrades. The nodes restart one at a time with the other release,
- * while clients of both releases use the cluster. No request may fail and no write may be lost.
+ * Tests rolling upgrades and downgrades between the previous and the current release. The nodes
+ * switch release one at a time, while clients of both releases use the cluster. No request may fail
+ * and no write may be lost.
  */
 @Tag("upgrade")
 class RollingUpgradeIT {

@@ -18,14 +18,15 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the raftctl of each release against the nodes of the other release. Exit codes, errors and
- * JSON keys must match those of the previous release running against its own nodes.
+ * Tests the previous release's raftctl against current nodes, and the current raftctl against nodes
+ * of the previous release. Exit codes, errors and JSON keys must match a baseline, in which both
+ * raftctl and the nodes are from the previous release.
  */
 @Tag("upgrade")
 class VerbsIT {
     /**
-     * One command per line. Values are compared only for kv commands, because the others print
-     * times and sizes.
+     * One command per line. JSON values are compared only for kv commands, because other commands
+     * print times and sizes that vary.
      */
     private static final String VERBS = """
             kv put a 1

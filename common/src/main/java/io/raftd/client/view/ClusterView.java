@@ -61,7 +61,10 @@ public record ClusterView(
         return of(null, sightings, maxLag);
     }
 
-    /** Builds a view of the given cluster. Null selects the cluster with the most answers. */
+    /**
+     * Builds a view of the given cluster. If {@code cluster} is null or none of its nodes answered,
+     * the view shows the cluster with the most answers.
+     */
     public static ClusterView of(@Nullable UUID cluster, List<Sighting> sightings, long maxLag) {
         return new ClusterViewBuilder(cluster, sightings, maxLag).view();
     }
@@ -118,9 +121,9 @@ public record ClusterView(
     }
 
     /**
-     * Returns the member that {@link NodeView#isCalled} matches, or null. Two members can match
-     * while a learner replaces a voter that lost its disk. Reachable members then come first, and
-     * voters come before learners.
+     * Returns the member with this name (see {@link NodeView#isCalled}), or null. Two members can
+     * share a name while a learner replaces a voter that lost its disk. In that case the reachable
+     * member wins. If both or neither are reachable, the voter wins.
      */
     public @Nullable NodeView member(String name) {
         NodeView found = null;

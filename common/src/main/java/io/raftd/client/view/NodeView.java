@@ -1,7 +1,6 @@
 package io.raftd.client.view;
 
 import io.raftd.protocol.wire.Status;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,8 +75,9 @@ public record NodeView(
     }
 
     /**
-     * Returns whether the name is this node's id, address or disk id. The form {@code id/disk} that
-     * messages use also matches, given at least 8 characters of the disk id.
+     * Returns whether the name is this node's id, address or disk id. The name may also have the
+     * form {@code id/disk}, as printed in messages. In that form, the disk id may be shortened to
+     * its first 8 or more characters.
      */
     public boolean isCalled(String name) {
         return name.equals(id)

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param node the affected node, or null if the whole cluster is affected
  */
 public record Reason(Code code, @Nullable String node, String message) {
-    /** The kind of problem. The codes up to NOT_SERVING make the cluster unavailable. */
+    /** The kind of problem. NOT_SERVING and all codes before it make the cluster unavailable. */
     public enum Code {
         NOT_FORMED,
         NO_QUORUM,
@@ -23,8 +23,8 @@ public record Reason(Code code, @Nullable String node, String message) {
         ALARM,
         DIVERGED,
         /**
-         * The state is close to its limit, or a second copy would not fit in the heap. The cluster
-         * still works normally.
+         * The replicated state is close to its size limit, or a second copy of the state would not
+         * fit in a node's heap. The cluster still works normally.
          */
         STATE_SIZE,
         OTHER_CLUSTER;
