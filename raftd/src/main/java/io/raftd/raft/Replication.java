@@ -65,7 +65,7 @@ final class Replication {
                             m.prevIndex(),
                             hint,
                             log.term(hint),
-                            f.round,
+                            confirmedRound(f),
                             raft.isRebuilding()));
             return false;
         }
@@ -231,7 +231,8 @@ final class Replication {
             long match = Math.min(f.verified, raft.log().durable());
             boolean full = raft.diskSpace().isFull(raft.self());
             raft.outbox()
-                    .send(new AppendReply(raft.self(), leader, raft.term(), match, f.round, full));
+                    .send(new AppendReply(
+                            raft.self(), leader, raft.term(), match, confirmedRound(f), full));
         }
         raft.rebuilding().flush(f, leader);
         if (f.mustAsk(raft.now())) {
@@ -239,5 +240,13 @@ final class Replication {
             raft.outbox()
                     .send(new Message.ReadIndexRequest(raft.self(), leader, raft.term(), context));
         }
+    }
+
+    /**
+     * Returns the round to put into a reply. A rebuilding replica confirms no reads, because it may
+     * have forgotten a newer leader.
+     */
+    private long confirmedRound(Follower f) {
+        return raft.isRebuilding() ? 0 : f.round;
     }
 }

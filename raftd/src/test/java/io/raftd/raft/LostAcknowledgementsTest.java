@@ -142,4 +142,21 @@ class LostAcknowledgementsTest {
         cluster.settle();
         assertThat(events).noneMatch(e -> e instanceof Event.EntriesLost);
     }
+
+    @Case("S45")
+    @Test
+    void confirmsNoReadUntilEntriesAreRecovered() {
+        committedByTwo();
+        cluster.lose(m -> m.to().node().equals("n2")
+                || m instanceof Message.AppendEntries a && !a.entries().isEmpty());
+        putBack(4);
+        long read = cluster.read("n1");
+        cluster.elapse(3 * TestCluster.HEARTBEAT);
+        assertThat(cluster.raft("n3").isRebuilding()).isTrue();
+        assertThat(cluster.answer("n1", read)).isNull();
+        cluster.heal();
+        cluster.isolate("n2");
+        cluster.elapse(4 * TestCluster.HEARTBEAT);
+        assertThat(cluster.answer("n1", read)).isEqualTo(new Ready.ReadGrant(read, 6L));
+    }
 }
