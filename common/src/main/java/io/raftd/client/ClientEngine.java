@@ -150,6 +150,8 @@ final class ClientEngine implements Closeable {
         }
         selector.selectedKeys().clear();
         for (RequestPipeline pipeline : pipelines) {
+            // An answer can cause a retry, which must not wait for the caller's next request.
+            pipeline.flush();
             pipeline.checkDialTimeouts(now);
         }
     }

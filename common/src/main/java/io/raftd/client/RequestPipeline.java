@@ -216,6 +216,12 @@ final class RequestPipeline {
         throw new IllegalStateException("no open connection to " + endpoint);
     }
 
+    void flush() {
+        for (NodeConnection connection : connections) {
+            connection.flush();
+        }
+    }
+
     void checkDialTimeouts(long now) {
         for (NodeConnection connection : connections) {
             connection.checkDialTimeout(now);

@@ -111,7 +111,7 @@ final class RetryingRequest implements RequestDriver {
     /** Returns the final outcome. Call this only after {@link RequestStep.End}. */
     Outcome outcome() {
         if (outcome == null) {
-            throw new IllegalStateException("the request is still under state");
+            throw new IllegalStateException("the request is still in progress");
         }
         return outcome;
     }
