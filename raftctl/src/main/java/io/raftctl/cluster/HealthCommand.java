@@ -108,7 +108,7 @@ public final class HealthCommand extends Verb implements Callable<Integer> {
                 page.line(page.toned(StatusDocument.tone(view.health()), health)
                         + (quorum == null || !quorum.isThere()
                                 ? ""
-                                : ": " + quorum + ", can lose " + quorum.canLose()));
+                                : ": " + quorum + ", can lose " + view.canLose()));
                 view.reasons().forEach(reason -> page.line("  " + reason.message()));
             }
 
@@ -121,7 +121,7 @@ public final class HealthCommand extends Verb implements Callable<Integer> {
 
     private static void jsonFields(Json json, ClusterView view) {
         StatusDocument.health(json, view);
-        StatusDocument.quorum(json, view.quorum());
+        StatusDocument.quorum(json, view);
     }
 
     private static String nagiosLine(ClusterView view) {

@@ -108,7 +108,7 @@ public record StatusDocument(ClusterView view, long timeMs) implements Document 
                         view.alarms(),
                         (entry, alarm) ->
                                 entry.put("code", alarm.code()).put("node", alarm.node()));
-        quorum(json, view.quorum());
+        quorum(json, view);
         json.array("nodes", view.nodes(), StatusDocument::node);
     }
 
@@ -135,13 +135,14 @@ public record StatusDocument(ClusterView view, long timeMs) implements Document 
     }
 
     /** Writes the key {@code quorum}. */
-    static void quorum(Json json, @Nullable Quorum quorum) {
+    static void quorum(Json json, ClusterView view) {
+        Quorum quorum = view.quorum();
         json.object(
                 "quorum",
                 () -> json.put("voters", quorum == null ? null : quorum.voters())
                         .put("needed", quorum == null ? null : quorum.needed())
                         .put("reachable", quorum == null ? null : quorum.reachable())
-                        .put("canLose", quorum == null ? null : quorum.canLose()));
+                        .put("canLose", quorum == null ? null : view.canLose()));
     }
 
     private static void node(Json json, NodeView node) {

@@ -57,7 +57,8 @@ final class DiskCheck implements DoctorCheck {
                         "of the forces to the disk of " + member.name()
                                 + ", one in a hundred takes " + ClusterFacts.duration(p99 / 1000)
                                 + " or longer: more than a heartbeat, and whatever waits for"
-                                + " that disk waits so long",
+                                + " that disk waits so long; if leaders change, raise"
+                                + " --election-timeout",
                         "status -o wide")
                 .with("forceP99Us", p99)
                 .with("limitUs", SLOW_FSYNC_US);

@@ -148,7 +148,8 @@ public record ClusterView(
 
     /**
      * Returns the quorum that would remain if the given node stopped. A voter counts if it answers,
-     * is in contact with the leader, is able to vote, and lags by at most {@code maxLag} entries.
+     * is in contact with the leader, is able to vote and write, and lags by at most {@code maxLag}
+     * entries.
      */
     public Quorum without(NodeView stopped, long maxLag) {
         int voters = 0;
@@ -157,8 +158,7 @@ public record ClusterView(
             if (node.isVoter()) {
                 voters++;
                 NodeView.Progress progress = node.progress();
-                boolean holds = node.isReachable()
-                        && !node.isRebuilding()
+                boolean holds = isUsable(node)
                         && progress != null
                         && progress.reachable()
                         && progress.lagEntries() <= maxLag;
@@ -166,5 +166,26 @@ public record ClusterView(
             }
         }
         return new Quorum(voters, live);
+    }
+
+    /**
+     * Returns how many more voters may fail before writes stop. Unlike {@link Quorum#canLose}, this
+     * does not count on voters that are rebuilding or have a full disk.
+     */
+    public int canLose() {
+        int usable = 0;
+        for (NodeView node : nodes) {
+            usable += node.isVoter() && isUsable(node) ? 1 : 0;
+        }
+        return quorum == null ? 0 : new Quorum(quorum.voters(), usable).canLose();
+    }
+
+    private boolean isUsable(NodeView node) {
+        for (Alarm alarm : alarms) {
+            if (alarm.isFull() && alarm.node().equals(node.id())) {
+                return false;
+            }
+        }
+        return node.isReachable() && !node.isRebuilding();
     }
 }

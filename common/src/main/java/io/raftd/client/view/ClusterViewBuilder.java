@@ -399,7 +399,11 @@ final class ClusterViewBuilder {
     private void check(List<ClusterView.Alarm> alarms) {
         for (ClusterView.Alarm alarm : alarms) {
             Code code = alarm.isDiverged() ? Code.DIVERGED : Code.ALARM;
-            add(code, alarm.node(), alarm.node() + " raises " + alarm.code());
+            add(
+                    code,
+                    alarm.node(),
+                    alarm.node() + " raises " + alarm.code()
+                            + (alarm.isFull() ? ": free some space on its disk" : ""));
         }
     }
 

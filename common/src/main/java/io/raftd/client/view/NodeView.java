@@ -1,6 +1,7 @@
 package io.raftd.client.view;
 
 import io.raftd.protocol.wire.Status;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -84,6 +84,7 @@ class ClusterViewTest {
                 viewOf(leader("n1", 3), follower("n2", 3, "n1"), answer(n3.setState("rebuilding")));
         assertThat(view.health()).isEqualTo(Health.DEGRADED);
         assertThat(codes(view)).containsExactly(Code.REBUILDING);
+        assertThat(view.canLose()).isZero();
         NodeView n2 = requireNonNull(view.member("n2"));
         assertThat(view.without(n2, MAX_LAG)).isEqualTo(new Quorum(3, 1));
         NodeView rebuilding = requireNonNull(view.member("n3"));
@@ -536,5 +537,17 @@ class ClusterViewTest {
 
     private static ByteString disk(String node) {
         return Uuids.bytes(new UUID(0, node.hashCode()));
+    }
+
+    @Test
+    void voterWithAFullDiskIsNoSpare() {
+        Status.Builder n2 = status("n2", 3).setLeader("n1");
+        assertThat(viewOf(leader("n1", 3), answer(n2), follower("n3", 3, "n1")).canLose())
+                .isEqualTo(1);
+        ClusterView view =
+                viewOf(leader("n1", 3), answer(n2.addAlarms("NO_SPACE")), follower("n3", 3, "n1"));
+        assertThat(view.canLose()).isZero();
+        assertThat(view.without(requireNonNull(view.member("n3")), MAX_LAG).isThere())
+                .isFalse();
     }
 }

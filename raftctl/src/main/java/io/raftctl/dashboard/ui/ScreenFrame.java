@@ -9,7 +9,6 @@ import io.raftctl.output.Text;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Health;
 import io.raftd.client.view.Quorum;
-import io.raftd.client.view.StateSize;
 
 import java.util.List;
 import java.util.Locale;
@@ -127,17 +126,15 @@ final class ScreenFrame {
         if (!quorum.isThere()) {
             return new Piece(who + ", needs " + quorum.needed(), CellStyle.BAD);
         }
-        int spare = quorum.canLose();
+        int spare = cluster.canLose();
         return new Piece(
                 who + ", " + spare + " may fail",
                 spare == 0 && quorum.voters() > 1 ? CellStyle.WARNING : CellStyle.PLAIN);
     }
 
     private static String more(ClusterView cluster) {
-        StateSize size = StateSize.of(cluster);
         return (cluster.quorum() == null ? "" : cluster.quorum().needed() + " needed  ")
                 + (cluster.commitIndex() == null ? "" : "commit " + cluster.commitIndex() + "  ")
-                + (size == null ? "" : "state " + size + "  ")
                 + (cluster.joint() ? "joint configuration" : "");
     }
 

@@ -10,6 +10,7 @@ import io.raftctl.events.timeline.EventText;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Reason;
+import io.raftd.client.view.StateSize;
 import io.raftd.protocol.wire.Status;
 
 import java.util.List;
@@ -78,6 +79,11 @@ final class Overview implements View<NodeItem> {
     private static int reasons(Canvas canvas, DashboardState state) {
         List<String> reasons = problems(state);
         canvas.put(0, 0, "Health", CellStyle.STRONG);
+        ClusterView cluster = state.polled();
+        StateSize size = cluster == null ? null : StateSize.of(cluster);
+        if (size != null) {
+            canvas.put("Health  ".length(), 0, "state " + size, CellStyle.PLAIN);
+        }
         if (reasons.isEmpty()) {
             canvas.put(2, 1, "nothing to complain of", CellStyle.PLAIN);
             return 3;

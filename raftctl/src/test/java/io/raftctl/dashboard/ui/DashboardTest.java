@@ -334,4 +334,14 @@ class DashboardTest {
             }
         }
     }
+
+    @Test
+    void showsStateSizeAndLimitOnTheSmallestScreen() {
+        PollFixture nodes = new PollFixture(3)
+                .change(
+                        "n1",
+                        s -> s.setStateSize(1 << 20).setStateLimit(4 << 20).setStateTwice(4 << 20));
+        TestScreen smallest = new TestScreen(TestScreen.plain(), new FakeActionRunner(), 60, 15);
+        assertThat(smallest.on(nodes.poll()).text()).contains("state 1.0 of 4.0 MiB (25%)");
+    }
 }
