@@ -67,7 +67,7 @@ final class Daemon {
 
     private static final long TRANSFER_MS = 2000;
     private static final long DRAIN_MS = 1000;
-    private static final long WARNINGS_MS = 500;
+    private static final long CHECK_MS = 500;
 
     /** How long a stopping node waits for its event journal to be written. */
     private static final long JOURNAL_FLUSH_MS = 300;
@@ -83,6 +83,7 @@ final class Daemon {
     private final EventJournal journal;
     private final Listener listener;
     private final SlowDiskDetector slowDisk;
+    private final UpgradeGrace grace;
     private final String version;
 
     /** Describes the repairs that were made when the data directory was opened. */
@@ -138,7 +139,9 @@ final class Daemon {
         disk = new DiskThread("raftd-disk", this.fatal);
         ExecutorService background =
                 Executors.newSingleThreadExecutor(DaemonThreads.named("raftd-bg"));
-        NodeOptions options = options(config, opened.recovered().cluster() != null);
+        boolean member = opened.recovered().cluster() != null;
+        grace = new UpgradeGrace(config.data(), member, background);
+        NodeOptions options = options(config, member, grace);
         int maxRequest = config.limits().maxRequest();
         Duration timeout = config.timing().electionTimeout();
         HandshakeInfo local =
@@ -252,7 +255,7 @@ final class Daemon {
         return address;
     }
 
-    private static NodeOptions options(DaemonConfig config, boolean member) {
+    private static NodeOptions options(DaemonConfig config, boolean member, UpgradeGrace grace) {
         Settings settings = Settings.of(
                 config.timing().electionTimeout().toNanos(),
                 config.timing().heartbeat().toNanos());
@@ -265,7 +268,12 @@ final class Daemon {
                 new PeerCapabilities(
                         PeerCapabilities.THIS_RELEASE.featureLevel(),
                         config.limits().state().maxBytes()),
-                config.limits().state());
+                config.limits().state().withGrace(grace::isActive));
+    }
+
+    private void checkStatus() {
+        grace.observe(status().log(), status().machine().size());
+        logWarnings();
     }
 
     /** Binds the port, then connects to the peers and starts the node. */
@@ -276,7 +284,7 @@ final class Daemon {
                 recordStart();
                 nodeLoop.request();
                 loop.scheduleWithFixedDelay(
-                                this::logWarnings, WARNINGS_MS, WARNINGS_MS, TimeUnit.MILLISECONDS)
+                                this::checkStatus, CHECK_MS, CHECK_MS, TimeUnit.MILLISECONDS)
                         .addListener(ended -> fatal.accept(ended.cause()));
             }
         });

@@ -120,6 +120,11 @@ public final class KeyValueStore implements StateMachine {
     }
 
     @Override
+    public long sessionBytes() {
+        return sessions.bytes();
+    }
+
+    @Override
     public long growth(byte[] command) {
         Proposal proposal = CommandCodec.decode(command, 0, command.length);
         return sessions.has(proposal.stamp())

@@ -1,5 +1,7 @@
 package io.raftd.node;
 
+import java.util.function.BooleanSupplier;
+
 /**
  * The share of one node's heap that the replicated state may use. Sizes are measured by
  * {@link StateMachine#heapBytes}.
@@ -8,11 +10,21 @@ package io.raftd.node;
  * @param chosen true if an operator set the limit, false if it is the default
  * @param twiceBytes the largest state that fits into the heap twice. A second copy exists while a
  *     snapshot is written, installed or restored.
+ * @param grace whether the default limit is currently doubled, because the state was written by a
+ *     release that had no limit
  */
-public record StateBudget(long maxBytes, boolean chosen, long twiceBytes) {
+public record StateBudget(long maxBytes, boolean chosen, long twiceBytes, BooleanSupplier grace) {
     /** A budget that is never exhausted. */
     public static final StateBudget UNLIMITED =
             new StateBudget(Long.MAX_VALUE / 4, true, Long.MAX_VALUE / 4);
+
+    public StateBudget(long maxBytes, boolean chosen, long twiceBytes) {
+        this(maxBytes, chosen, twiceBytes, () -> false);
+    }
+
+    public StateBudget withGrace(BooleanSupplier active) {
+        return new StateBudget(maxBytes, chosen, twiceBytes, active);
+    }
 
     /** Returns the heap size needed to hold a state of the given size twice. */
     public static long heapFor(long twiceBytes) {

@@ -11,17 +11,17 @@ import org.jspecify.annotations.Nullable;
  * command here before proposing it. Commands that are proposed but not yet applied count with their
  * full size.
  *
- * <pre>
- *   state size: 0 -------------- limit ---------- limit + 1/16 -------------- 2 x limit
- *   accepted:      every write          writes that             every write
- *                                       add no data
- * </pre>
+ * <ul>
+ *   <li>A write that adds data must fit within the limit.
+ *   <li>A write that leaves the size of the data unchanged may still open a session. It may exceed
+ *       the limit by a sixteenth.
+ *   <li>A write that removes data is accepted at any size.
+ * </ul>
  *
- * <p>A write that adds no data may still open a session, so such writes may exceed the limit by a
- * sixteenth. Writes cannot push the state past that point. A larger state must therefore predate
- * the limit, for example after an upgrade or after a node with a smaller heap has joined. Such a
- * cluster accepts writes until the heap is really full, unless an operator set the leader's limit
- * explicitly.
+ * <p>A state can be older than its limit, for example after a node with a smaller heap has joined.
+ * The leader assumes this if the data exceeds the limit by more than a sixteenth, or if
+ * {@link StateBudget#grace} says so. It then allows twice the limit, unless an operator set the
+ * leader's limit explicitly.
  */
 final class StateLimit {
     /**
@@ -73,12 +73,13 @@ final class StateLimit {
         long growth = machine.state().growth(request.command());
         boolean fits = growth > 0
                 ? before + growth <= most
-                : growth <= -WRITE_BYTES || state + writes <= limitWithoutGrowth(state, max);
+                : growth < 0 || state + writes <= limitWithoutGrowth(state, max);
         return fits ? null : new Refusal(Reason.STATE_FULL, message(state, max));
     }
 
-    private static boolean predatesLimit(long state, long max) {
-        return state > max + max / 16;
+    private boolean predatesLimit(long state, long max) {
+        return own.grace().getAsBoolean()
+                || state - machine.state().sessionBytes() > max + max / 16;
     }
 
     private long limitForGrowth(long state, long max) {

@@ -40,6 +40,11 @@ public interface StateMachine {
      */
     long heapBytes();
 
+    /** Returns the part of {@link #heapBytes} that client sessions use. */
+    default long sessionBytes() {
+        return 0;
+    }
+
     /**
      * Returns how many bytes the command would add if it were applied now, not counting sessions.
      * The result may be zero or negative.

@@ -30,6 +30,7 @@
  *
  * <pre>
  *   lock, .raftd                    locked while a process uses the directory
+ *   .state-limited                  empty; the default state limit applies (see UpgradeGrace)
  *   identity                        the directory's format, node id, disk id, cluster id and parent
  *                                   cluster; whether the replica is removed or rebuilding
  *   hardstate                       the term and vote, in two copies

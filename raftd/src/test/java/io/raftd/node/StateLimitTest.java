@@ -38,12 +38,19 @@ class StateLimitTest {
             0);
     private final SizedMachine state = new SizedMachine();
     private final AppliedState machine = new AppliedState(state, 0);
+    private boolean grace;
     private long others = Long.MAX_VALUE;
 
     /** A state machine whose size and growth per command are set by the test. */
     private static final class SizedMachine implements StateMachine {
         long heapBytes;
         long growth;
+        long sessionBytes;
+
+        @Override
+        public long sessionBytes() {
+            return sessionBytes;
+        }
 
         @Override
         public Result apply(Entry entry) {
@@ -87,7 +94,7 @@ class StateLimitTest {
         if (machine.applied() == 0) {
             machine.apply(GENESIS);
         }
-        StateBudget budget = new StateBudget(MAX, chosen, MAX);
+        StateBudget budget = new StateBudget(MAX, chosen, MAX, () -> grace);
         Refusal refusal = new StateLimit(raft, machine, budget, () -> others)
                 .refusal(
                         new Input.Propose(new byte[(int) Math.max(10, growth)], new Ignored()),
@@ -130,10 +137,27 @@ class StateLimitTest {
     void writesWithoutGrowthMayExceedLimitByASixteenth() {
         assertThat(refused(MAX + MIB / 2, 0)).isNull();
         assertThat(refused(MAX + MIB, 0)).isEqualTo(Reason.STATE_FULL);
-        assertThat(refused(MAX + MIB, -100))
-                .as("less than its session")
-                .isEqualTo(Reason.STATE_FULL);
-        assertThat(refused(MAX + MIB, -1000)).as("it frees more than it takes").isNull();
+    }
+
+    @Test
+    void deletesAlwaysWork() {
+        assertThat(refused(MAX + MIB, -100)).isNull();
+        assertThat(refused(MAX + MIB, -1000)).isNull();
+        assertThat(refused(2 * MAX, -100)).isNull();
+    }
+
+    @Test
+    void sessionsDoNotDoubleTheLimit() {
+        state.sessionBytes = 2 * MIB;
+        assertThat(refused(MAX + 2 * MIB, 1000)).isEqualTo(Reason.STATE_FULL);
+    }
+
+    @Test
+    void graceDoublesOnlyTheDefaultLimit() {
+        grace = true;
+        assertThat(refused(MAX, 1000)).isNull();
+        assertThat(refused(2 * MAX, 1000)).isEqualTo(Reason.STATE_FULL);
+        assertThat(refused(true, MAX, 1000, 0)).isEqualTo(Reason.STATE_FULL);
     }
 
     @Test

@@ -60,6 +60,11 @@ final class WatchedStore implements StateMachine {
     }
 
     @Override
+    public long sessionBytes() {
+        return store.sessionBytes();
+    }
+
+    @Override
     public long growth(byte[] command) {
         return store.growth(command);
     }

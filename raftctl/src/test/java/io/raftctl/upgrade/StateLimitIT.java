@@ -1,0 +1,61 @@
+package io.raftctl.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftctl.e2e.LaunchedDaemon;
+import io.raftctl.e2e.LaunchedDaemons;
+import io.raftctl.e2e.NumberedKeys;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * Tests the limit on the state's size with data and clients of the first release, which had no
+ * limit.
+ */
+@Tag("upgrade")
+class StateLimitIT {
+    private static final int VALUE_BYTES = 64 << 10;
+
+    @RegisterExtension
+    final LaunchedDaemons old = new LaunchedDaemons(Release.PREVIOUS.checkout());
+
+    @RegisterExtension
+    final LaunchedDaemons small = new LaunchedDaemons("--max-state=1MiB");
+
+    @Test
+    void upgradedNodeJustAboveTheDefaultLimitAcceptsWrites() {
+        old.bootstrap(1);
+        NumberedKeys keys = new NumberedKeys(old, "key-", VALUE_BYTES);
+        // 182 MiB, where the default heap gives a limit of about 178 MiB.
+        keys.write(182 * 16);
+        LaunchedDaemon node = old.get("n1");
+        node.use(Release.CURRENT.checkout());
+        for (int start = 0; start < 2; start++) {
+            node.stop();
+            node.start();
+            keys.write(2);
+            assertThat(Release.CURRENT.ctl(old, "status").out())
+                    .containsPattern("MiB \\(10[0-5]%\\)");
+            keys.write(2);
+        }
+    }
+
+    @Test
+    void oldClientReportsAFullStateAsFailed() {
+        small.bootstrap(1);
+        NumberedKeys keys = new NumberedKeys(small, "key-", VALUE_BYTES);
+        for (int i = 0; i < 15; i++) {
+            keys.write(1);
+        }
+        assertRefused(Release.PREVIOUS, "FAILED");
+        assertRefused(Release.CURRENT, "STATE_FULL");
+    }
+
+    private void assertRefused(Release client, String error) {
+        VerbResult result = VerbResult.of(
+                client.ctl(small, "kv", "put", "k", "x".repeat(VALUE_BYTES), "-o", "json"));
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.error()).isEqualTo(error);
+    }
+}

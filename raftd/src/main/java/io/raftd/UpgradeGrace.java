@@ -1,0 +1,68 @@
+package io.raftd;
+
+import io.raftd.files.FileProblem;
+import io.raftd.node.NodeStatus.LogPosition;
+import io.raftd.node.NodeStatus.StateSize;
+import io.raftd.storage.directory.OwnerOnly;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps an upgrade from making a cluster refuse writes. The first release did not limit the size of
+ * the state, so an upgraded node may start near or above the default limit.
+ *
+ * <p>Such a node gets a grace period, during which the state may grow to twice the limit. The
+ * period ends when the state is below 80 % of the limit. An empty file in the data directory
+ * records that it has ended. Only the event loop uses this class.
+ */
+final class UpgradeGrace {
+    private static final Logger log = LoggerFactory.getLogger(UpgradeGrace.class);
+
+    private final Path ended;
+    private final Executor background;
+    private boolean active;
+
+    /** The size of the stored state is known once the log is applied up to this index. */
+    private long replayTo = Long.MAX_VALUE;
+
+    /** Starts the grace period if the directory has data and has never ended that period. */
+    UpgradeGrace(Path directory, boolean hasData, Executor background) {
+        this.ended = directory.resolve(".state-limited");
+        this.background = background;
+        active = !Files.exists(ended);
+        if (active && !hasData) {
+            active = false;
+            recordEnd();
+        }
+    }
+
+    boolean isActive() {
+        return active;
+    }
+
+    /** Ends the grace period if the state is small enough. Call this periodically. */
+    void observe(LogPosition position, StateSize size) {
+        replayTo = Math.min(replayTo, position.lastIndex());
+        if (active
+                && position.appliedIndex() >= replayTo
+                && size.bytes() < size.maxBytes() / 5 * 4) {
+            active = false;
+            background.execute(this::recordEnd);
+        }
+    }
+
+    private void recordEnd() {
+        try {
+            Files.createFile(ended, OwnerOnly.FILE);
+        } catch (IOException e) {
+            log.warn(
+                    "can't create {}: {}; the next start tries again",
+                    ended,
+                    FileProblem.reason(e));
+        }
+    }
+}
