@@ -1,6 +1,7 @@
 package io.raftd.client;
 
 import io.raftd.protocol.Endpoint;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

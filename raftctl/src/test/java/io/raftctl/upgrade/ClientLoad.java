@@ -1,12 +1,14 @@
 package io.raftctl.upgrade;
 
 import com.google.protobuf.ByteString;
+
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.CompareAndSet;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
