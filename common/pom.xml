@@ -71,6 +71,12 @@
                     </includes>
                     <excludes>
                       <exclude>io.raftd.protocol.wire</exclude>
+                      <!-- These records look public, but their enclosing interface was package-private. -->
+                      <exclude>io.raftd.client.Step$Dial</exclude>
+                      <exclude>io.raftd.client.Step$End</exclude>
+                      <exclude>io.raftd.client.Step$Renew</exclude>
+                      <exclude>io.raftd.client.Step$Send</exclude>
+                      <exclude>io.raftd.client.Step$Wait</exclude>
                     </excludes>
                     <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
                   </parameter>

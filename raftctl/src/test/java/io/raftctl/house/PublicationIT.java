@@ -43,7 +43,7 @@ class PublicationIT {
     }
 
     @Test
-    void buildCreatesCachesForBothProgramsAndKvVerbs() throws Exception {
+    void buildCreatesAllThreeCaches() throws Exception {
         Path stage = Sources.ROOT.resolve("raftctl/target/stage");
         for (String name : new String[] {"raftctl", "raftctl-kv", "raftd"}) {
             assertThat(stage.resolve(name + "." + java + ".aot"))
