@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 
-/** Implements {@code raftctl help}, which prints the help of a verb or the table of exit codes. */
+/**
+ * Implements {@code raftctl help}, which prints either the help text of a subcommand (a "verb") or
+ * the table of exit codes.
+ */
 final class HelpCommand extends Verb implements Callable<Integer> {
     private static final Document EXIT_CODES = new Document() {
         private final List<ErrorCode> codes = List.of(ErrorCode.values());

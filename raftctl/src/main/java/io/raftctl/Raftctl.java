@@ -27,7 +27,10 @@ import io.raftctl.snapshot.SnapshotCommand;
 
 import org.jspecify.annotations.Nullable;
 
-/** The top-level command, which lists the verbs. A new verb needs one line in {@link #find}. */
+/**
+ * The top-level command. It lists the subcommands, which are called verbs. A new verb needs one
+ * line in {@link #find}.
+ */
 public final class Raftctl extends VerbGroup {
     @Override
     protected @Nullable Verb find(NameMatcher name) {
@@ -38,7 +41,7 @@ public final class Raftctl extends VerbGroup {
         if (name.is("member")) return new MemberCommand();
         if (name.is("leader")) return new LeaderCommand();
         if (name.is("read-lease")) return new ReadLeaseCommand();
-        // Unlisted, because in other systems "lease" means an expiring key.
+        // The help omits this alias, because in other systems "lease" means an expiring key.
         if (name.isAlias("lease")) return new ReadLeaseCommand();
         if (name.is("elections")) return new ElectionsCommand();
         if (name.is("events")) return new EventsCommand();

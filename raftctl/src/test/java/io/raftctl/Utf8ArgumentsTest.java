@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.charset.CharacterCodingException;
 import org.junit.jupiter.api.Test;
 
-/** Tests that command-line arguments are decoded as UTF-8 from the raw bytes of the process. */
+/** Tests that arguments are decoded as UTF-8 from the raw bytes of the process's command line. */
 class Utf8ArgumentsTest {
     @Test
     void takesArgumentsFromEndOfProcessCommandLine() throws Exception {

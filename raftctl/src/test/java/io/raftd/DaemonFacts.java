@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Exposes raftd's package-private flags, settings and exit codes for generating documentation. */
+/**
+ * Gives the documentation generator access to raftd's flags, settings and exit codes, which are
+ * package-private.
+ */
 public final class DaemonFacts {
     /**
      * One setting of raftd.
@@ -76,12 +79,14 @@ public final class DaemonFacts {
                 .toList();
     }
 
-    /** Returns the units of durations, shortest first. */
+    /** Returns the units that a duration can have, shortest first. */
     public static List<String> timeUnits() {
         return ascending(Quantities.TIMES);
     }
 
-    /** Returns the units of sizes, smallest first. A number without a unit means bytes. */
+    /**
+     * Returns the units that a size can have, smallest first. A number without a unit means bytes.
+     */
     public static List<String> sizeUnits() {
         return ascending(Quantities.SIZES);
     }

@@ -51,16 +51,17 @@ import org.slf4j.LoggerFactory;
 /**
  * Assembles a running node from its parts, and shuts the parts down in order.
  *
- * <p>The event loop runs the sockets, the Raft core and the state machine. The log, snapshots, the
- * event journal and background tasks each have their own thread. This class is created and used on
- * the event loop, unless a method says otherwise.
+ * <p>The event loop runs the sockets, the Raft core and the state machine. Four more threads handle
+ * the Raft log, snapshots, background tasks and the event journal (the node's on-disk history of
+ * events such as elections). This class is created and used on the event loop, unless a method says
+ * otherwise.
  */
 final class Daemon {
     private static final Logger log = LoggerFactory.getLogger(Daemon.class);
 
     /**
-     * The size limit for pending commands. It is lower on a small heap, to leave space for the
-     * replicated state.
+     * The limit on the total size of pending commands. The limit is lower on a small heap, to leave
+     * space for the replicated state.
      */
     private static final long INBOX_BYTES =
             Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 12);
@@ -99,7 +100,10 @@ final class Daemon {
     private volatile long term;
 
     /**
-     * The opened data directory, and a second handle on its files for the event journal's thread.
+     * The storage that the node starts with.
+     *
+     * @param opened the opened data directory
+     * @param events a second handle on the directory's files, used by the event journal's thread
      */
     record Start(DataDirectory.Opened opened, Files events) {}
 
@@ -122,7 +126,8 @@ final class Daemon {
             Histogram fsyncs, Counters counters, @Nullable InjectedFaults faults) {}
 
     /**
-     * Creates the node. Any error that stops the node is passed to {@code fatal}, on any thread.
+     * Creates the node. Any error that stops the node is passed to {@code fatal}, which may be
+     * called on any thread.
      */
     Daemon(
             DaemonConfig config,
@@ -224,8 +229,8 @@ final class Daemon {
     }
 
     /**
-     * Waits briefly for the event journal to be written, and passes the fatal error to
-     * {@code then}. If the error is a storage failure, it is first added to the journal.
+     * Handles a fatal error. Records the error in the event journal if it is a storage failure.
+     * Waits briefly for the journal to be written, and finally passes the error to {@code then}.
      */
     private void fail(Throwable cause, Consumer<Throwable> then) {
         if (cause instanceof StorageFailure failure) {
@@ -364,8 +369,9 @@ final class Daemon {
     }
 
     /**
-     * Stops the node gracefully. It transfers leadership, waits briefly for accepted writes, and
-     * closes the storage. The returned future then completes. Any thread may call this.
+     * Stops the node gracefully: transfers leadership, waits briefly for accepted writes to finish,
+     * and closes the storage. The returned future completes after these steps. Any thread may call
+     * this method.
      */
     CompletableFuture<Void> stop() {
         loop.execute(this::beginShutdown);

@@ -42,17 +42,17 @@ record DaemonConfig(
      * The node's own addresses.
      *
      * @param listen the address to bind
-     * @param advertise where other nodes reach this node, according to its settings
+     * @param advertise the configured address at which other nodes reach this node
      * @param advertised whether {@code --advertise} was given
      */
     record Addresses(Endpoint listen, Endpoint advertise, boolean advertised) {}
 
     /**
-     * The nodes that a node without data contacts to form or join a cluster. At least one of the
-     * two lists is empty.
+     * The peers to contact if this node has no data yet and must form or join a cluster. At least
+     * one of the two lists is empty.
      *
      * @param bootstrap all nodes of a new cluster
-     * @param join nodes of the existing cluster that will admit this node
+     * @param join nodes of the existing cluster that this node is to join
      */
     record Seeds(List<Listed> bootstrap, List<Endpoint> join) {}
 
@@ -71,9 +71,7 @@ record DaemonConfig(
     /** The optional files that exist only while the node runs. */
     record Markers(@Nullable Path pidFile, @Nullable Path readyFile) {}
 
-    /**
-     * Parses and validates the settings. Throws an ExitException that names the first invalid one.
-     */
+    /** Parses and validates the settings. Throws ExitException for the first invalid setting. */
     static DaemonConfig of(SettingValues options) {
         String id = options.get(Setting.ID, NodeId::parse);
         Endpoint listen = options.get(Setting.LISTEN, Endpoint::parse);
@@ -116,9 +114,11 @@ record DaemonConfig(
     /**
      * Returns the address at which other nodes reach this node.
      *
-     * <p>Once this node belongs to a cluster, its {@code --bootstrap} entry may be out of date. If
-     * {@code --listen} names the same host with a different port, the node is assumed to have moved
-     * to that port. An explicit {@code --advertise} always wins, because the port may be forwarded.
+     * <p>Once this node belongs to a cluster, the address that {@code --bootstrap} lists for the
+     * node may be out of date. If {@code --listen} has the same host as that address but a
+     * different port, the node is assumed to have moved to the {@code --listen} port. An explicit
+     * {@code --advertise} always takes precedence, because the ports may differ on purpose (port
+     * forwarding).
      *
      * @param member whether this node already belongs to a cluster
      */
@@ -142,7 +142,7 @@ record DaemonConfig(
 
     /**
      * Returns an error message if neither {@code --bootstrap} nor {@code --join} is set, otherwise
-     * null. Only a node without a cluster needs one of them.
+     * null. The error applies only to a node that does not belong to a cluster yet.
      */
     @Nullable
     String missingSeeds() {

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts requests and elections, and supplies disk and network figures for status reports. It is
- * used on the event loop.
+ * Counts requests and elections, and supplies disk and network statistics for status reports. This
+ * class is used on the event loop.
  */
 final class DaemonMetrics implements Gauges, RequestDispatcher.CompletionListener, Consumer<Event> {
     private final DataDirectory storage;

@@ -43,7 +43,10 @@ final class DataPathProblem {
                 : why + "create " + data + " and chown it to " + user;
     }
 
-    /** Returns a warning that other users can read the file and raftd cannot change that. */
+    /**
+     * Returns the warning for a file that other users can read and whose permissions raftd cannot
+     * change.
+     */
     static String readable(Path data, Path file) {
         String user = System.getProperty("user.name");
         String owner = owner(file);

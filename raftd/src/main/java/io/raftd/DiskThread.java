@@ -32,8 +32,8 @@ final class DiskThread implements Executor {
     }
 
     /**
-     * Pauses the running job for {@code time} ns. Returns early if another job is waiting, so that
-     * the pause does not delay that job. Only the running job may call this.
+     * Pauses the running job for {@code time} ns. The pause ends early if another job is queued.
+     * Only the running job may call this method.
      */
     void pause(long time) {
         try {

@@ -4,8 +4,8 @@ import java.io.Serial;
 import java.util.concurrent.ExecutionException;
 
 /**
- * Makes the process exit with a given code. The message gives the operator the cause and the
- * remedy.
+ * Makes the process exit with a given code. The message tells the operator what went wrong and how
+ * to fix it.
  */
 final class ExitException extends RuntimeException {
     @Serial
@@ -23,7 +23,8 @@ final class ExitException extends RuntimeException {
     }
 
     /**
-     * Returns the cause of a task's failure as an unchecked exception. An Error is thrown directly.
+     * Returns the cause of a task's failure as an unchecked exception. If the cause is an Error,
+     * throws it instead.
      */
     static RuntimeException unwrapped(ExecutionException e) {
         Throwable cause = e.getCause();

@@ -46,9 +46,10 @@ final class FileNames {
     }
 
     /**
-     * Parses the path of the data directory. Without a UTF-8 locale, raftd 0.1.0 stored the data
-     * for {@code /größe/d} in {@code /gr????e/d}. If only the garbled path holds data, this method
-     * throws, so that the node does not start empty.
+     * Parses the path of the data directory. When run without a UTF-8 locale, raftd 0.1.0 garbled
+     * non-ASCII paths: given {@code /größe/d}, it stored the data in {@code /gr????e/d}. This
+     * method throws if the garbled path holds data and the correct path does not. Otherwise the
+     * node would start without its data.
      */
     static Path data(String text) {
         Path data = parse(text).toAbsolutePath();

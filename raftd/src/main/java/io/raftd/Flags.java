@@ -32,7 +32,7 @@ final class Flags {
     /**
      * A parsed command line.
      *
-     * @param text the help or version text, or null. If it is set, the process prints it and exits.
+     * @param text the help or version text to print instead of running the node, or null
      */
     record Invocation(
             @Nullable String text,

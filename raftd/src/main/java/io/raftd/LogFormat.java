@@ -11,7 +11,7 @@ import org.slf4j.event.KeyValuePair;
 
 /** The line formats of the daemon's diagnostic log. */
 enum LogFormat {
-    /** Writes {@code time level part message key=value...}, followed by the stack trace, if any. */
+    /** Writes {@code time level logger: message key=value...}, followed by any stack trace. */
     TEXT {
         @Override
         String line(ILoggingEvent event) {

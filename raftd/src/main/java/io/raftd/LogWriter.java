@@ -18,9 +18,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Writes the daemon's diagnostic log on its own thread, so that callers never wait for a terminal
- * or a pipe. If the bounded queue is full, lines are dropped and counted. Write errors are ignored,
- * because a closed stderr must not stop the node.
+ * Writes the daemon's diagnostic log on a separate thread, so that callers never wait for a
+ * terminal or a pipe. Lines wait in a bounded queue. If the queue is full, new lines are dropped
+ * and counted. I/O errors are ignored, because a closed stderr must not stop the node.
  */
 final class LogWriter extends UnsynchronizedAppenderBase<ILoggingEvent> {
     private static final int QUEUED = 4096;

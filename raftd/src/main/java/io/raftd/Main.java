@@ -16,9 +16,9 @@ public final class Main {
 
     /** Runs until the node stops, then exits the process. */
     public static void main(String[] args) throws InterruptedException {
-        // Cache DNS results only briefly. A node may move to another address, and a container's
-        // name resolves only once the container runs. The JVM reads these properties at its first
-        // lookup.
+        // Cache DNS results only briefly: a node's IP address may change, and a container's name
+        // does not resolve until the container runs. Set these properties first, because the JVM
+        // reads them at its first DNS lookup.
         Security.setProperty("networkaddress.cache.ttl", "1");
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
         Runtime.getRuntime().halt(run(args).number());

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Drives a {@link Node} on a Netty event loop. The node processes its inputs in batches, called
  * turns. A turn runs after the loop has read all available input, or when the node's timer expires.
- * The clock is read only after all inputs of the turn have been queued.
+ * The time passed to a turn is taken after all of the turn's inputs have been queued.
  */
 final class NodeLoop implements Inbox {
     private final EventLoop loop;
@@ -42,7 +42,7 @@ final class NodeLoop implements Inbox {
         return taken;
     }
 
-    /** Schedules a turn to run after the I/O that is ready now. */
+    /** Schedules a turn. The event loop first handles any I/O that is ready. */
     void request() {
         if (!due) {
             due = true;
@@ -74,8 +74,8 @@ final class NodeLoop implements Inbox {
     }
 
     /**
-     * Schedules a turn for the time {@code next}. If the existing timer fires sooner, it is kept
-     * instead, because an extra turn is harmless.
+     * Schedules a turn for the time {@code next}. If a timer is already set for an earlier time,
+     * keeps that timer instead. The early turn is harmless and sets the timer again.
      */
     private void scheduleTurn(long next) {
         long wait = next - System.nanoTime();

@@ -13,25 +13,25 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Throttles snapshot I/O so that it does not slow down the log.
+ * Throttles snapshot I/O so that it does not slow down writes to the Raft log.
  *
- * <p>For each MiB of a snapshot that it writes, this class measures how long the log's disk thread
- * was busy. It then pauses {@value #WRITE_FACTOR} times as long. Reads pause between chunks in the
- * same way. Their factor is only {@value #READ_FACTOR}, because a peer or client is waiting. If the
- * log is idle, snapshots are written and sent at full speed.
+ * <p>Writing a snapshot pauses after each MiB. If the log's disk thread was busy for a time t while
+ * that MiB was written, the pause is {@value #WRITE_FACTOR} times t. Reading a snapshot pauses
+ * between chunks in the same way, but only for {@value #READ_FACTOR} times t, because a peer or
+ * client is waiting for the data. If the log is idle, snapshots are written and sent at full speed.
  */
 final class PacedSnapshots implements SnapshotStore {
     private static final int STEP = 1 << 20;
     private static final int WRITE_FACTOR = 19;
     private static final int READ_FACTOR = 9;
 
-    /** The longest pause, in ns. It bounds how long a pause can delay a shutdown. */
+    /** The longest pause, in ns. This limit keeps a pause from delaying a shutdown for long. */
     private static final long MAX_PAUSE = 500_000_000;
 
     private final SnapshotStore snapshots;
     private final LongConsumer pause;
     private final LongSupplier busy;
-    /** The busy time of the log's disk thread when the last chunk was read, in ns. */
+    /** The total busy time of the log's disk thread, in ns, as of the previous {@link #read}. */
     private long lastRead;
 
     /**

@@ -84,7 +84,10 @@ final class Service {
         }
     }
 
-    /** Writes the pid file. The data directory must be locked and the signal handlers installed. */
+    /**
+     * Writes the pid file. Call this only after locking the data directory and installing the
+     * signal handlers.
+     */
     private synchronized void writePid(MarkerFile file) {
         pid = file;
         file.write(Long.toString(ProcessHandle.current().pid()));
@@ -194,8 +197,9 @@ final class Service {
     }
 
     /**
-     * Handles a stop signal. The first signal stops the node gracefully, and a second one exits at
-     * once. A signal during start-up also exits at once, because nothing has been acknowledged yet.
+     * Handles a stop signal. The first signal stops the node gracefully. A second signal ends the
+     * process at once. During start-up even the first signal ends the process at once, because
+     * nothing has been acknowledged yet.
      */
     private void stop(ExitCode atOnce) {
         Daemon running = daemon;
@@ -216,8 +220,8 @@ final class Service {
     }
 
     /**
-     * Exits during start-up. It is synchronized so that {@link #writePid} cannot recreate the pid
-     * file.
+     * Ends the process during start-up. This method is synchronized so that {@link #writePid}
+     * cannot write the pid file between the removal and the exit.
      */
     private synchronized void haltEarly() {
         removePid();

@@ -17,8 +17,9 @@ import org.tomlj.TomlArray;
 import org.tomlj.TomlParseResult;
 
 /**
- * Holds the unparsed value of each daemon setting, and its origin for error messages. The order of
- * precedence is flag, environment, configuration file, default.
+ * Holds the unparsed value of each daemon setting. Remembers where each value came from, so that
+ * error messages can name the source. From highest to lowest precedence, the sources are flags, the
+ * environment, the configuration file and the defaults.
  */
 final class SettingValues {
     static final String LOG_LEVEL_VARIABLE = "RAFTD_LOG_LEVEL";

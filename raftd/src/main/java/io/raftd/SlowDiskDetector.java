@@ -5,8 +5,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects a disk that is so slow that leaders time out before their writes finish, and suggests a
- * longer election timeout.
+ * Detects a slow disk and suggests a longer election timeout. If fsyncs take too long, leaders lose
+ * leadership before their writes finish.
  *
  * @param fsyncs the durations of recent fsyncs, in ns
  */
@@ -14,7 +14,7 @@ record SlowDiskDetector(Histogram fsyncs, Duration electionTimeout) {
     /** The suggested election timeout, as a multiple of the median fsync time. */
     private static final int FACTOR = 10;
 
-    /** A disk is too slow if this many fsyncs take a whole election timeout. */
+    /** A disk is too slow if this many fsyncs of median duration add up to an election timeout. */
     private static final int TOLERATED = 4;
 
     /**

@@ -33,7 +33,7 @@ final class StartupCheck {
     private static final int PROBE_BYTES = 4096;
     private static final int PROBE_TIMEOUT_MS = 2000;
 
-    /** If the system clock shows a time before this, the check assumes that it was never set. */
+    /** A system clock that shows an earlier time has presumably never been set. */
     private static final Instant EARLIEST_PLAUSIBLE_TIME = Instant.parse("2024-01-01T00:00:00Z");
 
     private final DaemonConfig config;

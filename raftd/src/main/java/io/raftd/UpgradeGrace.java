@@ -12,12 +12,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps an upgrade from making a cluster refuse writes. The first release did not limit the size of
- * the state, so an upgraded node may start near or above the default limit.
+ * Temporarily relaxes the size limit of the replicated state, so that a cluster still accepts
+ * writes after an upgrade. The first raftd release had no such limit, so an upgraded node's state
+ * may already be near or above the default limit.
  *
- * <p>Such a node gets a grace period, during which the state may grow to twice the limit. The
- * period ends when the state is below 80 % of the limit. An empty file in the data directory
- * records that it has ended. Only the event loop uses this class.
+ * <p>An upgraded node gets a grace period, during which the state may grow to twice the limit. The
+ * period ends for good once the state is below 80 % of the limit. An empty marker file in the data
+ * directory records the end of the period. Only the event loop uses this class.
  */
 final class UpgradeGrace {
     private static final Logger log = LoggerFactory.getLogger(UpgradeGrace.class);
@@ -26,10 +27,10 @@ final class UpgradeGrace {
     private final Executor background;
     private boolean active;
 
-    /** The size of the stored state is known once the log is applied up to this index. */
+    /** The index up to which the log must be replayed before the state's size is meaningful. */
     private long replayTo = Long.MAX_VALUE;
 
-    /** Starts the grace period if the directory has data and has never ended that period. */
+    /** Starts the grace period if the directory has data but no marker file. */
     UpgradeGrace(Path directory, boolean hasData, Executor background) {
         this.ended = directory.resolve(".state-limited");
         this.background = background;

@@ -34,8 +34,8 @@ public final class DaemonProcess implements AutoCloseable {
     private final Path err;
 
     /**
-     * Starts raftd. Its stdout and stderr go to new files in {@code outputs}, prefixed with
-     * {@code name}.
+     * Starts raftd. Its stdout and stderr go to new files in the directory {@code outputs}. The
+     * names of these files start with {@code name}.
      */
     public DaemonProcess(Path outputs, String name, String... arguments) {
         this(outputs, name, List.of(), arguments);

@@ -27,7 +27,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests real raftd processes: the ready line, signals, files, restarts and exit codes. */
+/**
+ * Tests real raftd processes: the "raftd ready" message, signals, files, restarts and exit codes.
+ */
 class DaemonProcessIT {
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
 
@@ -324,7 +326,10 @@ class DaemonProcessIT {
         assertThat(pid).doesNotExist();
     }
 
-    /** The follower is paused, so the leadership transfer is still pending at the second signal. */
+    /**
+     * The first signal makes the leader start a leadership transfer. The follower is paused, so the
+     * transfer is still pending when the second signal arrives.
+     */
     @Test
     void theSecondSignalStopsAtOnce() throws Exception {
         int[] ports = {port, DaemonProcess.freePort()};

@@ -7,7 +7,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the connection limits that raftd derives from its limit on open files. */
 class OpenFilesTest {
-    /** An idle node has 40 files open. */
+    /**
+     * The connection limits must leave 60 file descriptors for the node itself, which uses 40 even
+     * when idle.
+     */
     @ParameterizedTest
     @ValueSource(ints = {90, 256, 1024, 4096, 65_536, Integer.MAX_VALUE})
     void reservesDescriptorsForLog(int limit) {

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Tests that snapshot reads and writes pause in proportion to how busy the log is. */
+/**
+ * Tests that {@link PacedSnapshots} inserts pauses while it reads or writes a snapshot. The more
+ * time the Raft log spends on disk I/O, the longer the pauses are.
+ */
 class PacedSnapshotsTest {
     private static final int KIB = 1024;
     private static final long MS = 1_000_000;
@@ -42,7 +45,10 @@ class PacedSnapshotsTest {
         }
     }
 
-    /** The log stays busy during each pause. That time must not lengthen the next pause. */
+    /**
+     * The store under test. Each simulated pause adds to the log's busy time. Busy time that
+     * accrues during a pause must not lengthen the next pause.
+     */
     private final PacedSnapshots paced = new PacedSnapshots(
             new MemoryStore(),
             time -> {
@@ -52,8 +58,8 @@ class PacedSnapshotsTest {
             () -> busy);
 
     /**
-     * Writes a snapshot of {@code kib} KiB. The log is busy for {@code busyPerKib} ns during each
-     * KiB.
+     * Writes a snapshot of {@code kib} KiB. Each KiB adds {@code busyPerKib} ns to the log's busy
+     * time.
      */
     private Snapshot write(int kib, long busyPerKib) throws IOException {
         return paced.write(POINT, out -> {

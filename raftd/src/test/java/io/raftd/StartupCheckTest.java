@@ -123,7 +123,7 @@ class StartupCheckTest {
         assertThat(err.toString(UTF_8)).contains("holds other files: photos, thesis.odt;");
     }
 
-    /** The pid file may be inside the data directory, and a killed node does not remove it. */
+    /** The pid file may be inside the data directory, and it stays there if the node is killed. */
     @Test
     void allowsOwnPidFileInDirectory() throws IOException {
         Files.createDirectories(data);

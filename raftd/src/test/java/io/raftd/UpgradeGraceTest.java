@@ -8,7 +8,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests when an upgraded node starts to enforce the default limit on the size of its state. */
+/**
+ * Tests the grace period after an upgrade. During this period, a node's state may exceed the
+ * default size limit.
+ */
 class UpgradeGraceTest {
     @TempDir
     Path directory;

@@ -12,10 +12,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends one request to every node: the configured endpoints, and the cluster members that those
- * endpoints report. A broadcast reuses open connections and opens the missing connections in
- * parallel. It makes at most one connection attempt per endpoint. So it reconnects after a lost
- * connection only if an earlier request had opened that connection.
+ * Sends one request to every node: the configured endpoints, and the cluster members reported by
+ * those endpoints. A broadcast reuses open connections and opens the missing connections in
+ * parallel.
+ *
+ * <p>A broadcast makes at most one connection attempt per endpoint. If a reused connection is lost,
+ * the broadcast reconnects. If a newly opened connection is lost, the broadcast gives up on that
+ * endpoint.
  */
 final class Broadcast implements RequestDriver {
     private final RoutingTable routes;
@@ -29,7 +32,7 @@ final class Broadcast implements RequestDriver {
     private static final class Target {
         boolean dialled;
         boolean sent;
-        /** Another endpoint leads to the same node. */
+        /** Whether the same node has already been asked through another endpoint. */
         boolean duplicate;
 
         @Nullable
@@ -122,8 +125,8 @@ final class Broadcast implements RequestDriver {
     }
 
     /**
-     * Returns one reply per node or endpoint, in order of discovery. The list is empty until
-     * {@link RequestStep.End}.
+     * Returns one reply per endpoint, in order of discovery, omitting duplicate endpoints of a
+     * node. The list is empty until the broadcast has finished.
      */
     List<NodeReply> replies() {
         return replies;

@@ -26,13 +26,14 @@ interface ByteStream extends Closeable {
     boolean connect() throws IOException;
 
     /**
-     * Reads as many available bytes as fit. Returns their number, or -1 at the end of the stream.
+     * Reads available bytes into the buffer. Returns the byte count, or -1 at the end of the
+     * stream.
      */
     int read(ByteBuffer to) throws IOException;
 
     /**
-     * Writes as many bytes as possible. Returns their number. The remaining bytes have not been
-     * sent.
+     * Writes as many bytes as possible, and returns the byte count. Any bytes left in the buffer
+     * have not been sent.
      */
     int write(ByteBuffer from) throws IOException;
 }

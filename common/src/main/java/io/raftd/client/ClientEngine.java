@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class ClientEngine implements Closeable {
     final Hello hello;
 
-    /** The time allowed from the start of a connection to the node's WELCOME, in ns. */
+    /** The time allowed for connecting to a node, including the handshake, in ns. */
     final long dialTimeout;
 
     private final RoutingTable routes;
@@ -47,8 +47,7 @@ final class ClientEngine implements Closeable {
     /**
      * Creates an engine.
      *
-     * @param only the id of the required cluster, or null for the cluster that the endpoints lead
-     *     to
+     * @param only the id of the required cluster, or null to use the cluster found at the endpoints
      */
     ClientEngine(
             ClientOptions options,
@@ -126,8 +125,8 @@ final class ClientEngine implements Closeable {
     }
 
     /**
-     * Polls once, then sends the requests submitted meanwhile. The caller must be the engine's only
-     * user.
+     * Polls once, then sends any requests that were submitted during the poll. No other thread may
+     * be using the engine.
      */
     void turn(long until) {
         lock.lock();
@@ -150,7 +149,8 @@ final class ClientEngine implements Closeable {
         }
         selector.selectedKeys().clear();
         for (RequestPipeline pipeline : pipelines) {
-            // An answer can cause a retry, which must not wait for the caller's next request.
+            // Handling an answer may have queued a retry. Send the retry now, because the next poll
+            // may not happen until the caller makes another request.
             pipeline.flush();
             pipeline.checkDialTimeouts(now);
         }
@@ -182,7 +182,7 @@ final class ClientEngine implements Closeable {
             lock.lock();
             selecting = false;
             now = System.nanoTime();
-            // The waiting threads resume once this thread has handled the events and unlocked.
+            // The other callers resume after this thread handles the events and releases the lock.
             polled.signalAll();
         }
     }
@@ -197,7 +197,7 @@ final class ClientEngine implements Closeable {
         selector.wakeup();
     }
 
-    /** Returns the chosen cluster, or null if it is unknown or ambiguous. */
+    /** Returns the id of the cluster in use, or null if the cluster is unknown or ambiguous. */
     @Nullable
     UUID cluster() {
         lock.lock();

@@ -15,7 +15,7 @@ import java.util.BitSet;
  * excluding, {@code next}.
  */
 final class ClientSession {
-    /** A pending write's sequence must be less than {@code firstIncomplete} plus this window. */
+    /** A pending write's sequence number must be less than {@code firstIncomplete + WINDOW}. */
     static final int WINDOW = 1024;
 
     private final long high;
@@ -25,7 +25,7 @@ final class ClientSession {
     private long firstIncomplete = 1;
     private long next = 1;
 
-    /** Creates a session from its 128-bit id and the latest cluster time that a node reported. */
+    /** Creates a session from its 128-bit id and the latest known value of the cluster's clock. */
     ClientSession(long high, long low, long clusterTimeMs) {
         this.high = high;
         this.low = low;
@@ -33,8 +33,8 @@ final class ClientSession {
     }
 
     /**
-     * Creates a session with a random id. Reads /dev/urandom directly, because SecureRandom adds 25
-     * ms to the start of a command.
+     * Creates a session with a random id. The id comes directly from /dev/urandom, because
+     * SecureRandom adds 25 ms to a CLI command's startup time.
      */
     static ClientSession random(long clusterTimeMs) {
         byte[] id = new byte[16];
@@ -58,7 +58,7 @@ final class ClientSession {
         return next - firstIncomplete < WINDOW;
     }
 
-    /** Returns the sequence for a new write. */
+    /** Returns the sequence number for a new write. */
     long begin() {
         if (!hasRoom()) {
             throw new IllegalStateException(
@@ -80,7 +80,7 @@ final class ClientSession {
         }
     }
 
-    /** Returns the session header for the write with this sequence. */
+    /** Returns the session header for the write with this sequence number. */
     Session stamp(long sequence) {
         return Session.newBuilder()
                 .setHigh(high)

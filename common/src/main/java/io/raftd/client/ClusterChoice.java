@@ -14,27 +14,31 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Chooses one cluster when a client's endpoints lead to several. A cluster that the user specified
- * always wins. Otherwise the choice is the cluster that fits. A cluster fits if it lists as a
- * member every configured endpoint that reported a different cluster. The choice is final once a
- * request has been sent. This class does no I/O.
+ * Chooses which cluster a client uses when its configured endpoints report different cluster ids.
+ * If the user specified a cluster id, that cluster is always chosen.
+ *
+ * <p>Otherwise this class looks for the only cluster that "fits". To test cluster A, take the
+ * configured endpoints that reported some other cluster. A fits if all those endpoints are in A's
+ * member list.
+ *
+ * <p>The choice is final once a request has been sent. This class does no I/O.
  */
 final class ClusterChoice {
     private final Set<Endpoint> given;
-    /** The latest WELCOME from each endpoint, ordered by the endpoint's first answer. */
+    /** The latest handshake reply (WELCOME) from each endpoint, in order of first contact. */
     private final Map<Endpoint, Welcome> answers = new LinkedHashMap<>();
 
     private ByteString chosen;
     private boolean isFinal;
 
-    /** Creates a choice. An empty {@code required} allows any cluster. */
+    /** Starts with {@code required} as the final choice. An empty id allows any cluster. */
     ClusterChoice(List<Endpoint> given, ByteString required) {
         this.given = new LinkedHashSet<>(given);
         this.chosen = required;
         this.isFinal = !required.isEmpty();
     }
 
-    /** Returns the id of the current choice, which is empty until a node reports a cluster. */
+    /** Returns the id of the chosen cluster, or an empty id if no cluster is known yet. */
     ByteString chosen() {
         return chosen;
     }
@@ -43,12 +47,14 @@ final class ClusterChoice {
         return isFinal;
     }
 
-    /** Makes the current choice final, if there is one. */
+    /** Makes the choice final. Does nothing if no cluster has been chosen yet. */
     void settle() {
         isFinal = !chosen.isEmpty();
     }
 
-    /** Returns whether this id and the chosen id are both known and differ. */
+    /**
+     * Returns whether the given id differs from the chosen id. Returns false if either is empty.
+     */
     boolean isForeign(ByteString cluster) {
         return !cluster.isEmpty() && !chosen.isEmpty() && !cluster.equals(chosen);
     }
@@ -72,8 +78,8 @@ final class ClusterChoice {
     }
 
     /**
-     * Returns whether the choice is not final, several clusters answered, and either none or more
-     * than one of them fits.
+     * Returns whether several clusters answered and there is no unique fit. A final choice is never
+     * ambiguous.
      */
     boolean isAmbiguous() {
         if (isFinal || answers.size() < 2) {
@@ -84,8 +90,8 @@ final class ClusterChoice {
     }
 
     /**
-     * Returns whether a configured endpoint has not answered yet and is not a known member. Its
-     * answer could change the choice.
+     * Returns whether the endpoint could still change the choice. Such an endpoint is configured,
+     * has not answered yet, and is not in the chosen cluster's member list.
      */
     boolean isUnexplained(Endpoint endpoint) {
         return given.contains(endpoint)
@@ -144,7 +150,7 @@ final class ClusterChoice {
         return false;
     }
 
-    /** Lists each cluster and its responding nodes for an error message. */
+    /** Formats each cluster's id and responding nodes, for use in an error message. */
     String describe() {
         StringBuilder text = new StringBuilder();
         for (ByteString cluster : clusters()) {

@@ -18,12 +18,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A blocking client of a raftd cluster. It learns the members from any node, follows the leader,
- * and retries within the timeout when that is safe. Connections stay open between requests. Cluster
- * and network failures are returned as an {@link Outcome} and never thrown.
+ * A blocking client of a raftd cluster. It learns the member list from any node and tracks the
+ * leader. If a failed request is safe to repeat, the client retries until the timeout. Connections
+ * stay open between requests. Failures of the cluster or the network are returned as an
+ * {@link Outcome} and never thrown.
  *
- * <p>This class is thread-safe. The requests of several threads are in flight together and share
- * the connections.
+ * <p>This class is thread-safe. Requests from different threads run concurrently over shared
+ * connections.
  */
 public final class ClusterClient implements Closeable {
     private final ClientOptions options;
@@ -38,8 +39,8 @@ public final class ClusterClient implements Closeable {
     /**
      * Creates a client that is restricted to one cluster.
      *
-     * @param only the required cluster, or null for the cluster that the endpoints lead to
-     * @param memory the cluster id and members that earlier clients of this program have learned
+     * @param only the id of the required cluster, or null to use the cluster found at the endpoints
+     * @param memory the cluster id and members learned by earlier clients in this process
      */
     public ClusterClient(ClientOptions options, @Nullable UUID only, ClusterMemory memory) {
         this.options = options;
@@ -47,7 +48,7 @@ public final class ClusterClient implements Closeable {
         pipeline = engine.newPipeline();
     }
 
-    /** Returns the cluster that requests go to, or null if it is unknown or ambiguous. */
+    /** Returns the id of the cluster in use, or null if the cluster is unknown or ambiguous. */
     public @Nullable UUID cluster() {
         return engine.cluster();
     }
@@ -57,41 +58,45 @@ public final class ClusterClient implements Closeable {
         return engine.isChanging(pipeline);
     }
 
-    /** Sets the key's value. The response holds {@code written}. */
+    /** Sets the key's value. The result is in the response's {@code written} field. */
     public Outcome put(ByteString key, ByteString value) {
         return call(Request.newBuilder().setPut(Put.newBuilder().setKey(key)).build(), value);
     }
 
     /**
-     * Reads a key, linearizably unless {@code stale} is set. The body is the value, and the
-     * response holds {@code got}. A missing key gives NOT_FOUND.
+     * Reads a key. The read is linearizable unless {@code stale} is set. The value is in the
+     * outcome's body, and the metadata is in the response's {@code got} field. Returns NOT_FOUND if
+     * the key does not exist.
      */
     public Outcome get(ByteString key, boolean stale) {
         Get get = Get.newBuilder().setKey(key).setStale(stale).build();
         return call(Request.newBuilder().setGet(get).build(), ByteString.EMPTY);
     }
 
-    /** Removes the key. The response holds {@code written}. */
+    /** Removes the key. The result is in the response's {@code written} field. */
     public Outcome delete(ByteString key) {
         Delete delete = Delete.newBuilder().setKey(key).build();
         return call(Request.newBuilder().setDelete(delete).build(), ByteString.EMPTY);
     }
 
     /**
-     * Sets a new value if the key is as expected, and otherwise returns COMPARE_FAILED. The
-     * response holds {@code written}.
+     * Sets a new value if the key's current state matches {@code expected}. Otherwise returns
+     * COMPARE_FAILED. The result is in the response's {@code written} field.
      */
     public Outcome compareAndSet(CompareAndSet expected, ByteString value) {
         return call(Request.newBuilder().setCompareAndSet(expected).build(), value);
     }
 
-    /** Increments an integer value. The response holds {@code written} with the new value. */
+    /** Increments an integer value. The new value is in the response's {@code written} field. */
     public Outcome increment(ByteString key, long by) {
         Increment increment = Increment.newBuilder().setKey(key).setBy(by).build();
         return call(Request.newBuilder().setIncrement(increment).build(), ByteString.EMPTY);
     }
 
-    /** Reads one page of keys. If {@code page.more} is set, continue after the page's last key. */
+    /**
+     * Reads one page of keys. If the response has {@code page.more} set, the caller can scan again,
+     * starting after the page's last key.
+     */
     public Outcome scan(Scan scan) {
         return call(Request.newBuilder().setScan(scan).build(), ByteString.EMPTY);
     }
@@ -110,8 +115,8 @@ public final class ClusterClient implements Closeable {
     }
 
     /**
-     * Changes the membership. The response holds {@code members_changed}. If an attempt makes the
-     * change but its answer is lost, the retry may report {@code unchanged}.
+     * Changes the membership. The result is in the response's {@code members_changed} field. If the
+     * answer to a successful attempt is lost, the retry may report {@code unchanged}.
      */
     public Outcome changeMembers(ChangeMembers change) {
         return call(Request.newBuilder().setChangeMembers(change).build(), ByteString.EMPTY);
@@ -157,8 +162,8 @@ public final class ClusterClient implements Closeable {
     }
 
     /**
-     * Sends a read-only request to all endpoints and members in parallel. Nodes of another cluster
-     * receive only status requests.
+     * Sends a read-only request in parallel to all configured endpoints and known members. Skips
+     * nodes of other clusters unless the request is a status query.
      */
     public List<NodeReply> askAll(Request request) {
         return askAll(request, options.timeout());

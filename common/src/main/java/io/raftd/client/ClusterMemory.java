@@ -7,16 +7,17 @@ import io.raftd.protocol.Endpoint;
 import java.util.List;
 
 /**
- * Remembers a cluster's id and members across the clients of one program. A later client can then
- * find the cluster even if none of the configured endpoints is still a member. That client also
- * refuses to use any other cluster. This class is thread-safe.
+ * Remembers a cluster's id and members for later clients in the same process. With the member list,
+ * a client can find the cluster even if all configured endpoints have left the cluster. The id
+ * keeps the client from using a different cluster. This class is thread-safe.
  */
 public final class ClusterMemory {
     private ByteString cluster = ByteString.EMPTY;
     private List<Endpoint> members = List.of();
 
     /**
-     * Creates a table for the required cluster, or for the remembered cluster if none is required.
+     * Creates a routing table for the cluster with the id {@code required}. An empty id selects the
+     * remembered cluster.
      */
     synchronized RoutingTable newRoutingTable(List<Endpoint> endpoints, ByteString required) {
         ByteString wanted = required.isEmpty() ? cluster : required;
@@ -29,7 +30,7 @@ public final class ClusterMemory {
         return routes;
     }
 
-    /** Stores the table's cluster and members, provided that its choice of cluster is final. */
+    /** Stores the table's cluster id and members, unless the table may still switch clusters. */
     synchronized void remember(RoutingTable routes) {
         if (routes.isSettled() && !routes.members().isEmpty()) {
             cluster = routes.cluster();

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * A benchmark client that keeps many requests in flight over a fixed number of connections. If a
  * request is lost or gets a temporary error, the client retries it until the timeout.
  *
- * <p>One thread must own the client and call {@link #turn} in a loop. {@link Completion} callbacks
- * run inside that call and may submit more requests. Those requests are sent at the end of the
- * turn, with one socket write per connection.
+ * <p>One thread must own the client and call {@link #turn} in a loop. Each call is one "turn".
+ * {@link Completion} callbacks run during a turn and may submit more requests. Those requests are
+ * sent at the end of the turn, with one socket write per connection.
  */
 public final class LoadClient implements Closeable {
     private final List<PinnedConnection> pinned = new ArrayList<>();
@@ -27,7 +27,7 @@ public final class LoadClient implements Closeable {
 
     /** Selects the nodes to connect to. */
     public enum Aim {
-        /** All connections follow the leader. */
+        /** All connections go to the current leader. */
         LEADER,
         /** The connections are spread evenly over the nodes. */
         SPREAD,
@@ -37,7 +37,7 @@ public final class LoadClient implements Closeable {
 
     /** A callback that runs once when a request finishes. */
     public interface Completion {
-        /** Receives the result. The response is empty if there is no reliable answer. */
+        /** Receives the result. The response is empty if no node gave a definite answer. */
         void done(ErrorCode code, Response response, byte[] body);
     }
 
@@ -72,8 +72,8 @@ public final class LoadClient implements Closeable {
     }
 
     /**
-     * Returns a cached System.nanoTime value. Inside a completion it is the arrival time of the
-     * current batch of answers. Otherwise it is the end of the last turn.
+     * Returns a cached System.nanoTime value. Inside a callback, the value is the time when the
+     * current batch of answers arrived. Elsewhere, it is the time when the last turn ended.
      */
     public long now() {
         return engine.now();

@@ -19,9 +19,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client connection to a node. It exchanges HELLO and WELCOME, buffers outgoing frames, and
- * passes incoming frames and failures to its {@link RequestPipeline}. Times are System.nanoTime
- * values.
+ * One client connection to a node. In the handshake, the client sends HELLO and the node answers
+ * with WELCOME. The connection buffers outgoing frames, and passes incoming frames and failures to
+ * its {@link RequestPipeline}. Times are System.nanoTime values.
  */
 final class NodeConnection {
     private static final FrameLimits HANDSHAKE = new FrameLimits(64 << 10, 0);
@@ -156,8 +156,8 @@ final class NodeConnection {
     }
 
     /**
-     * A response may carry a general error code for older clients and a precise code for newer
-     * clients. This method switches to the precise code if this version recognizes it.
+     * Replaces the response's general error code with its precise code, if this client recognizes
+     * the precise code. Nodes send the general code for the sake of older clients.
      */
     private static Response withPreciseCode(Response response) {
         int code = response.getPreciseCode();
@@ -166,7 +166,7 @@ final class NodeConnection {
                 : response.toBuilder().setCode(code).build();
     }
 
-    /** Returns the deadline for the WELCOME, or Long.MAX_VALUE if it has arrived. */
+    /** Returns the deadline for the handshake, or Long.MAX_VALUE if the handshake is complete. */
     long dialDeadline() {
         return welcome == null ? createdAt + dialTimeout : Long.MAX_VALUE;
     }
@@ -193,8 +193,9 @@ final class NodeConnection {
     }
 
     /**
-     * Returns whether the node has been silent since {@code time} or earlier. Silence counts from
-     * the send time of an {@link #abandoned} request, and any answer ends the silence.
+     * Returns whether the node has been silent since {@code time} or earlier. A node counts as
+     * silent only after a request is {@link #abandoned}. The silence is measured from when that
+     * request was sent. Any answer ends the silence.
      */
     boolean isSilentSince(long time) {
         return silentSince <= time;

@@ -12,7 +12,7 @@ import java.util.List;
  * The result of a client request.
  *
  * @param message a human-readable explanation, empty on success
- * @param response the node's response, empty if there is no reliable response
+ * @param response the node's response, empty if no node gave a definite answer
  * @param body the body of the response
  * @param causes the reason why each endpoint failed, empty if a node served the request
  */

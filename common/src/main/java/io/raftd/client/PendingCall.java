@@ -18,10 +18,13 @@ final class PendingCall {
     /** The attempts that await an answer. There is at most one per connection. */
     final List<Attempt> attempts = new ArrayList<>(1);
 
-    /** The frame id, which all attempts share. It is boxed once, for use as a map key. */
+    /** The frame id shared by all attempts. It is a Long, so that map lookups need no boxing. */
     Long id = 0L;
 
-    /** A write gets its session and sequence when it is first sent, and keeps them for retries. */
+    /**
+     * The session of a write, or null before the first attempt. Retries use the same session and
+     * sequence number, so that the cluster can detect duplicates.
+     */
     @Nullable
     ClientSession session;
 

@@ -14,12 +14,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps one pipeline of a {@link LoadClient} connected to a single node, so that a benchmark
- * controls how many connections it uses. The {@link Aim} selects the node.
+ * Keeps one pipeline of a {@link LoadClient} connected to a single node, so that a benchmark has a
+ * fixed number of connections. The {@link Aim} selects the node.
  *
- * <p>To follow a new leader, the pipeline waits for its pending answers and then reconnects. If the
- * connection fails, or stays silent for half the request timeout, the unanswered requests are
- * retried on the next node. All requests back off together. Times are in ns.
+ * <p>To move to a new leader, the pipeline waits for its pending answers and then reconnects. If
+ * the connection fails, or stays silent for half the request timeout, the unanswered requests are
+ * retried on the next node. All requests share one backoff timer. Times are in ns.
  */
 final class PinnedConnection {
     final RequestPipeline pipeline;
@@ -36,10 +36,16 @@ final class PinnedConnection {
     /** The end of the current backoff. */
     private long resumeAt = Long.MIN_VALUE;
 
-    /** The number of failures, refusals and moves since a request was last served. */
+    /**
+     * Counts failed connections, temporary errors and connections to the wrong node. Resets when a
+     * request is served.
+     */
     private int failures;
 
-    /** The number of nodes abandoned so far. It selects the next node when no leader is known. */
+    /**
+     * The number of times that this pipeline has given up on a node. It determines which node to
+     * try next, unless the pipeline is following a known leader.
+     */
     private int rotation;
 
     private enum State {
@@ -62,8 +68,8 @@ final class PinnedConnection {
     }
 
     /**
-     * Opens or replaces the connection if needed. Returns the end of the backoff, or
-     * Long.MAX_VALUE.
+     * Opens or replaces the connection if needed. Returns the time when the backoff ends, or
+     * Long.MAX_VALUE if there is no backoff.
      */
     long maintain(long now) {
         if (connection != null) {
@@ -128,13 +134,13 @@ final class PinnedConnection {
                 && (routes.leader() == null || isWrongNode(from))) {
             state = State.MOVING;
         }
-        // A burst of refusals counts as one failure.
+        // Further errors during a backoff do not count as new failures.
         if (now >= resumeAt) {
             resumeAt = now + routes.backoff(failures++);
         }
     }
 
-    /** Sends one request whenever the connection is ready, until the request has an outcome. */
+    /** Sends a single request over the connection, and retries until there is an outcome. */
     private final class Driver implements RequestDriver {
         private final RequestOutcome outcome;
         private final Completion completion;
@@ -159,7 +165,7 @@ final class PinnedConnection {
             if (verdict == Verdict.FINAL || now >= deadline) {
                 return new RequestStep.End();
             }
-            // Requests that time out within one tick share a single recheck of the pipeline.
+            // Wait at least one tick, so that the pipeline handles timeouts in batches.
             long timeoutAt = Math.max(deadline, now + RequestPipeline.TICK);
             if (waiting || state != State.READY || connection == null || connection.isClosed()) {
                 return new RequestStep.Wait(timeoutAt);

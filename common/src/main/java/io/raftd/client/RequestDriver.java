@@ -4,9 +4,9 @@ import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.Response;
 
 /**
- * Decides where one request is sent and when it is finished. A driver does no I/O. The
- * {@link RequestPipeline} performs each step and reports the results back. Times are in ns on a
- * monotonic clock.
+ * Decides where to send a request and when to finish it. A driver does no I/O. Instead it returns
+ * steps, such as "connect" or "send". The {@link RequestPipeline} performs each step and reports
+ * the result to the driver. Times are in ns on a monotonic clock.
  */
 interface RequestDriver {
     /** Returns the step to perform now. */
@@ -15,7 +15,9 @@ interface RequestDriver {
     /** Records that the request was queued on the connection to this endpoint. */
     void sent(Endpoint to, long now);
 
-    /** Returns false if the node will send more answers to the same request after this one. */
+    /**
+     * Returns whether this response is the node's last answer. Some requests get several answers.
+     */
     default boolean isLastAnswer(Response response) {
         return true;
     }

@@ -5,19 +5,20 @@ import io.raftd.protocol.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Combines the results of all attempts at one request, and decides whether to retry.
+ * Combines the results of all attempts to send one request, and decides whether to retry.
  *
- * <p>A request other than a read is in doubt if an attempt is unanswered, was lost after it was
- * sent, or was answered with UNKNOWN_OUTCOME. A request that finishes in doubt has an unknown
- * outcome, regardless of its last answer.
+ * <p>A request is "in doubt" if it may have taken effect without the client knowing. Doubt arises
+ * when an attempt is unanswered, is lost after sending, or is answered with UNKNOWN_OUTCOME. Reads
+ * are never in doubt. If a request is still in doubt when it finishes, its outcome is unknown,
+ * whatever the last answer was.
  *
- * <p>Only the result of applying a write removes the doubt: OK, NOT_FOUND or COMPARE_FAILED. The
- * cluster applies each write once, so that result holds for all attempts. With
- * {@link RetryPolicy#IDEMPOTENT}, only OK removes the doubt, because an error says nothing about
- * earlier attempts.
+ * <p>For a write, only OK, NOT_FOUND and COMPARE_FAILED remove the doubt, because they show that
+ * the write was applied. The cluster applies each write once, so such an answer is valid for all
+ * attempts. With {@link RetryPolicy#IDEMPOTENT}, only OK removes the doubt, because an error says
+ * nothing about earlier attempts.
  */
 final class RequestOutcome {
-    /** The consequence of an attempt for its request. */
+    /** The state of the request after an attempt has ended. */
     enum Verdict {
         /** The request is finished. */
         FINAL,
@@ -60,7 +61,7 @@ final class RequestOutcome {
     /**
      * Records an answer.
      *
-     * @param known the answer's code, or null if this version does not recognize the code
+     * @param known the answer's error code, or null if this client does not recognize the code
      */
     Verdict answered(@Nullable ErrorCode known, String text) {
         unanswered--;

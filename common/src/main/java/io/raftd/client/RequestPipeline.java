@@ -18,13 +18,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries many concurrent requests over one session and at most one connection per endpoint. It
- * performs the steps that each request's {@link RequestDriver} asks for, numbers the writes, and
- * matches answers to requests.
+ * Carries many concurrent requests, using one client session and at most one connection per
+ * endpoint. Each request is tracked as a {@link PendingCall}, whose {@link RequestDriver} decides
+ * the next step. The pipeline performs these steps, assigns sequence numbers to writes, and matches
+ * answers to requests.
  *
- * <p>Submitting or answering a request touches only that request. The pipeline rechecks all
- * requests only when a connection changes or the earliest timer expires. This class is not
- * thread-safe, so {@link ClientEngine} locks around it. Times are System.nanoTime values.
+ * <p>When a request is submitted or answered, the pipeline consults only that request's driver. It
+ * consults all drivers only when a connection changes or the earliest timer expires. This class is
+ * not thread-safe, so {@link ClientEngine} guards it with a lock. Times are System.nanoTime values.
  */
 final class RequestPipeline {
     /** The interval at which queued requests are checked for their timeout, in ns. */
@@ -36,15 +37,15 @@ final class RequestPipeline {
     private final ClientEngine engine;
     private final RoutingTable routes;
 
-    /** A connection removes itself when it closes, which may happen during an iteration. */
+    /** Copy-on-write, because a connection may close and remove itself during an iteration. */
     private final List<NodeConnection> connections = new CopyOnWriteArrayList<>();
 
     private final Map<Long, PendingCall> calls = new LinkedHashMap<>();
 
-    /** The calls to advance in the next run. */
+    /** The calls that the next {@link #run} will advance. */
     private final Queue<PendingCall> due = new ArrayDeque<>();
 
-    /** The writes that wait for room in the session's window. */
+    /** The writes that must wait because the session's window of pending writes is full. */
     private final Queue<PendingCall> blocked = new ArrayDeque<>();
 
     private @Nullable ClientSession session;
@@ -97,7 +98,7 @@ final class RequestPipeline {
         while (!blocked.isEmpty() && (session == null || session.hasRoom())) {
             anyFinished |= advance(blocked.remove(), now);
         }
-        // A call that finishes may submit a new call, which must wait for the next run.
+        // Finishing a call may add a new call to the queue. Leave new calls for the next run.
         for (int left = due.size(); left > 0; left--) {
             anyFinished |= advance(due.remove(), now);
         }
@@ -139,7 +140,7 @@ final class RequestPipeline {
         return true;
     }
 
-    /** Adds the session and sequence to a write. Returns false if the session's window is full. */
+    /** Adds the session and sequence number to a write. Returns false if the window is full. */
     private boolean stampSession(PendingCall call) {
         if (call.session == null) {
             if (session == null) {

@@ -9,7 +9,10 @@ enum RetryPolicy {
      * retry.
      */
     READ,
-    /** The request goes to the leader. Its session and sequence make it safe to retry. */
+    /**
+     * The request goes to the leader. It is safe to retry, because the cluster detects duplicates
+     * by session id and sequence number.
+     */
     WRITE,
     /**
      * The request goes to the leader and is safe to retry, because repeating it changes nothing.
@@ -17,8 +20,8 @@ enum RetryPolicy {
      */
     IDEMPOTENT,
     /**
-     * The request goes to the leader and takes effect each time it is accepted. Retries stop once
-     * an attempt may have been accepted.
+     * The request goes to the leader, and a duplicate would take effect again. The client therefore
+     * retries only if all earlier attempts have definitely failed.
      */
     ONCE;
 

@@ -21,18 +21,19 @@ import org.jspecify.annotations.Nullable;
  * attempts. Times are in ns.
  */
 final class RetryingRequest implements RequestDriver {
-    /** The time without an answer after which other nodes are tried too. */
+    /** How long to wait for a node's answer before sending the request to another node too. */
     static final long HEDGE_DELAY = TimeUnit.SECONDS.toNanos(1);
 
     /**
-     * How long to wait for a connection to the leader before trying other nodes. Reads do not wait.
+     * How long to wait for a connection to the leader before trying other nodes. This delay does
+     * not apply to reads.
      */
     static final long LEADER_WAIT = TimeUnit.MILLISECONDS.toNanos(250);
 
     /**
-     * A refused write is not retried this close to its deadline, because an unanswered retry would
-     * turn a definite failure into an unknown outcome. The margin is at most a quarter of the
-     * timeout.
+     * The minimum time that must remain to retry a write that has definitely failed. A later retry
+     * might not be answered in time, and the outcome would then be unknown. The margin is capped at
+     * a quarter of the timeout.
      */
     static final long RETRY_MARGIN = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -203,9 +204,11 @@ final class RetryingRequest implements RequestDriver {
     }
 
     /**
-     * Returns the deadline of the wait for endpoints that could change the choice of cluster. The
-     * wait counts from when the client read the first cluster id. If it counted from the start of
-     * the request, it could be over before a busy machine had read any answer.
+     * Returns the time until which sending is delayed. The endpoints may belong to different
+     * clusters, so the client waits for their handshakes before it chooses a cluster.
+     *
+     * <p>The delay starts when the first node reports a cluster id, not when the request starts.
+     * Otherwise, on a busy machine, the delay could end before the client had read any handshake.
      */
     private long clusterUndecidedUntil() {
         return target == null && routes.isClusterUndecided()
@@ -250,14 +253,17 @@ final class RetryingRequest implements RequestDriver {
     }
 
     /**
-     * Returns whether the peer is in the wrong cluster. An explicit target may be in any cluster
-     * until the choice of cluster is final.
+     * Returns whether the peer is in the wrong cluster. A request with a {@code target} accepts any
+     * cluster until the client has made its final choice of cluster.
      */
     private boolean isForeign(Peer peer) {
         return routes.isForeign(peer) && (target == null || routes.isSettled());
     }
 
-    /** Returns whether retrying at this peer is pointless. */
+    /**
+     * Returns whether the peer is in the wrong cluster or has rejected the handshake. Retrying at
+     * such a peer is pointless.
+     */
     private boolean isBarred(Peer peer) {
         return isForeign(peer) || peer.isBarred(start);
     }
@@ -326,7 +332,7 @@ final class RetryingRequest implements RequestDriver {
         }
     }
 
-    /** Returns the last peer if all peers are barred, otherwise null. */
+    /** Returns the last peer if {@link #isBarred} is true for all peers, otherwise null. */
     private @Nullable Peer barred() {
         Peer barred = null;
         for (Peer peer : routes.peers()) {
@@ -359,8 +365,8 @@ final class RetryingRequest implements RequestDriver {
     }
 
     /**
-     * Finishes a request that no node answered. Reports a rejected connection if there was one,
-     * because that is more informative than a timeout.
+     * Finishes a request that no node answered. If a peer is barred, reports the reason, which is
+     * more informative than a timeout.
      */
     private void endUnreachable(String within) {
         for (Peer peer : routes.peers()) {

@@ -16,9 +16,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's knowledge of a cluster: the nodes, the state of the connection to each, and the
- * leader. All requests of a client share one table. This class does no I/O. Times are in ns unless
- * a name says otherwise.
+ * A client's knowledge of a cluster: the nodes, the state of each connection, and the leader. All
+ * requests of a client share one table. If the endpoints belong to different clusters,
+ * {@link ClusterChoice} chooses the cluster to use.
+ *
+ * <p>This class does no I/O. Times are in ns unless a name ends in "Ms".
  */
 final class RoutingTable {
     private static final long MIN_BACKOFF = TimeUnit.MILLISECONDS.toNanos(20);
@@ -52,9 +54,9 @@ final class RoutingTable {
         final Endpoint endpoint;
         /** The node's id, empty if unknown. */
         String node = "";
-        /** The disk id of the node that last answered, empty if unknown. */
+        /** The id of the node's data directory, from the latest handshake. Empty if unknown. */
         ByteString disk = ByteString.EMPTY;
-        /** The cluster id of the node that last answered, empty if it has none. */
+        /** The cluster id last reported at this endpoint. Empty if the node has no cluster. */
         ByteString cluster = ByteString.EMPTY;
 
         LinkState state = LinkState.CLOSED;
@@ -139,12 +141,12 @@ final class RoutingTable {
         return leader;
     }
 
-    /** Returns the latest cluster time that a node has reported. */
+    /** Returns the highest value of the cluster's clock that any node has reported. */
     long clusterTimeMs() {
         return clusterTimeMs;
     }
 
-    /** Records the cluster time that a node reported. */
+    /** Records a node's reading of the cluster's clock. */
     void clusterTime(Endpoint from, long ms) {
         if (ms > clusterTimeMs && !isForeign(peer(from))) {
             clusterTimeMs = ms;
@@ -156,7 +158,7 @@ final class RoutingTable {
         setState(peer(to), LinkState.DIALING, now);
     }
 
-    /** Returns the id of the chosen cluster, which is empty until a node reports a cluster. */
+    /** Returns the id of the chosen cluster, or an empty id if no cluster is known yet. */
     ByteString cluster() {
         return choice.chosen();
     }
@@ -172,7 +174,7 @@ final class RoutingTable {
                 + ClusterChoice.name(choice.chosen());
     }
 
-    /** Returns an error message if the WELCOME comes from another cluster, otherwise null. */
+    /** Returns an error message if the handshake reply is from another cluster, otherwise null. */
     @Nullable
     String mismatch(Welcome welcome) {
         return choice.isForeign(welcome.getCluster())
@@ -181,8 +183,8 @@ final class RoutingTable {
     }
 
     /**
-     * Returns whether the choice of cluster may still change, because the client is still
-     * connecting to an endpoint that is not a known member.
+     * Returns whether a pending handshake could change the choice of cluster. Handshakes with known
+     * members of the chosen cluster do not count.
      */
     boolean isClusterUndecided() {
         if (choice.isFinal() || choice.chosen().isEmpty()) {
@@ -236,7 +238,7 @@ final class RoutingTable {
         }
     }
 
-    /** Records the cluster and the members listed in a WELCOME. */
+    /** Records the cluster id and the member list that a node reported. */
     void heard(Endpoint from, Welcome welcome) {
         peer(from).cluster = welcome.getCluster();
         ByteString former = choice.chosen();
@@ -328,7 +330,9 @@ final class RoutingTable {
         return most / 2 + random.nextLong(most / 2);
     }
 
-    /** Returns whether at least one peer is connected and all others have been tried. */
+    /**
+     * Returns whether at least one peer is connected, and connecting to all the rest has failed.
+     */
     boolean isExplored() {
         boolean open = false;
         for (Peer peer : peers.values()) {

@@ -16,9 +16,12 @@ import java.nio.channels.UnsupportedAddressTypeException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A non-blocking TCP connection. It resolves the host and tries each address until one accepts. */
+/**
+ * A non-blocking TCP connection. It resolves the host name and tries each IP address until a
+ * connection succeeds.
+ */
 final class TcpStream implements ByteStream {
-    /** An anonymous class, because a lambda would slow down the start of a CLI command. */
+    /** Creates TCP streams. A lambda here would slow down the start of a CLI command. */
     static final Factory FACTORY = new Factory() {
         @Override
         public ByteStream create(Endpoint endpoint, Selector selector, Object attachment) {
@@ -30,7 +33,7 @@ final class TcpStream implements ByteStream {
     private final Selector selector;
     private final Object attachment;
 
-    /** The host's addresses. The list is null until the lookup finishes, and empty if it fails. */
+    /** The host's IP addresses: null until the lookup finishes, and empty if the lookup fails. */
     private volatile @Nullable List<InetAddress> addresses;
 
     private int tried;
@@ -43,7 +46,7 @@ final class TcpStream implements ByteStream {
         if (isIpAddress(endpoint.host())) {
             new Lookup().run();
         } else {
-            // A slow name server must not delay the other connections.
+            // Use a separate thread, so that a slow name server cannot delay other connections.
             Thread thread = new Thread(new Lookup(), "name-lookup");
             thread.setDaemon(true);
             thread.start();

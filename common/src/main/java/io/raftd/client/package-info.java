@@ -10,17 +10,18 @@
  *   ByteStream        bytes; implemented by TcpStream
  * </pre>
  *
- * <p>Each request has a {@code RequestDriver}, which decides where to send it and when it is
- * finished. A driver may accept many answers. {@code RetryingRequest} looks for a node that can
- * serve the request, {@code Broadcast} asks every node, and {@code PinnedConnection} keeps a
- * benchmark's requests on one connection. They all read the members and the leader from the
- * {@code RoutingTable}. {@code RequestOutcome} decides whether a retry is safe.
+ * <p>Each request has a {@code RequestDriver}, which decides where the request goes and when the
+ * request is finished. A driver may accept many answers. There are three drivers:
+ * {@code RetryingRequest} looks for a node that can serve the request, {@code Broadcast} asks every
+ * node, and {@code PinnedConnection} keeps a benchmark's requests on one connection. They all read
+ * the members and the leader from the {@code RoutingTable}. {@code RequestOutcome} decides whether
+ * a retry is safe.
  *
- * <p>One endpoint is enough to find the cluster. A node's WELCOME lists the members and the leader,
- * and the node sends it again when the members change.
+ * <p>One endpoint is enough to find the cluster. A node greets each client with a WELCOME frame,
+ * which lists the members and the leader. The node sends a new WELCOME when the members change.
  *
- * <p>A write carries a session and a sequence number, so it takes effect at most once however often
- * it is sent. The client retries an unanswered write until the timeout, and then reports
+ * <p>A write carries a session and a sequence number, so it takes effect at most once, even if it
+ * is resent. The client retries an unanswered write until the timeout, and then reports
  * UNKNOWN_OUTCOME. Any other error means that the write has not taken effect and never will.
  */
 @NullMarked

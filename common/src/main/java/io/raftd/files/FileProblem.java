@@ -37,8 +37,8 @@ public final class FileProblem {
     }
 
     /**
-     * Returns the reason for use in a message that already mentions {@code named}. If a different
-     * file caused the failure, the result starts with that file's name.
+     * Returns the reason, for a message that already mentions the path {@code named}. If a
+     * different file caused the failure, the result starts with that file's name.
      */
     public static String reason(Path named, IOException e) {
         @Nullable String file = e instanceof FileSystemException f ? f.getFile() : null;

@@ -51,8 +51,9 @@ public record Endpoint(String host, int port) {
     }
 
     /**
-     * Returns true if two endpoints have different ports or different IP addresses. Host names are
-     * not resolved. Returns false if either text is invalid.
+     * Returns true if two endpoints certainly differ: they have different ports or different IP
+     * addresses. Host names are neither resolved nor compared. Returns false if either argument is
+     * not a valid endpoint.
      */
     public static boolean areApart(String one, String other) {
         try {

@@ -3,8 +3,8 @@ package io.raftd.protocol;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result code of a request or command. Each code has a number on the wire and an exit code for
- * scripts. These numbers must never change.
+ * The result of a request or command. Each constant has a number in the wire protocol and an exit
+ * code for scripts. Neither value may ever change.
  */
 public enum ErrorCode {
     OK(0, 0, "done"),
@@ -61,7 +61,7 @@ public enum ErrorCode {
         return meaning;
     }
 
-    /** Returns the code with this number, or null if this version does not know it. */
+    /** Returns the code with this wire number, or null if the number is unknown to this release. */
     public static @Nullable ErrorCode of(int number) {
         return number >= 0 && number < CODES.length ? CODES[number] : null;
     }

@@ -19,8 +19,8 @@ public final class Frame {
     private final byte[] body;
 
     /**
-     * Creates a frame without copying the arrays. They must have the lengths in the prefix and must
-     * not be modified.
+     * Creates a frame without copying the arrays. Their lengths must match the lengths stated in
+     * the prefix, and the caller must not modify the arrays afterwards.
      */
     public Frame(FramePrefix prefix, byte[] header, byte[] body) {
         this.prefix = prefix;

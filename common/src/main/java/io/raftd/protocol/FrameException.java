@@ -20,8 +20,8 @@ public final class FrameException extends IOException {
     }
 
     /**
-     * Creates the exception for a wrong magic number. The message points out TLS or HTTP sent by
-     * mistake.
+     * Creates the exception for a wrong magic number. If the bytes look like TLS or HTTP, the
+     * message says so.
      */
     static FrameException notAFrame(int word) {
         String guess = "";

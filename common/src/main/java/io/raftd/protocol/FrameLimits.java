@@ -9,13 +9,14 @@ public record FrameLimits(int maxHeader, int maxBody) {
     public static final FrameLimits FIRST = new FrameLimits(MAX_FIRST_FRAME - FramePrefix.BYTES, 0);
 
     /**
-     * The limits for responses. The header has room for a scan page with one item of maximum size.
+     * The limits for responses. The results of a key scan travel in the header, so the header has
+     * room for one result of maximum size.
      */
     public static final FrameLimits ANSWER = new FrameLimits(17 << 20, 16 << 20);
 
     /**
-     * The limits for frames between members. They allow an append to exceed its batch size by one
-     * entry.
+     * The limits for frames between cluster members. An AppendEntries message fits even if it
+     * exceeds the batch size by one entry.
      */
     public static final FrameLimits PEER = new FrameLimits(512 << 10, 32 << 20);
 

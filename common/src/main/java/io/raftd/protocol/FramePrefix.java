@@ -14,8 +14,8 @@ public record FramePrefix(FrameKind kind, int headerLength, int bodyLength, long
     private static final int VERSION = 1;
 
     /**
-     * Returns the number of bytes after the prefix. The sum cannot overflow within the predefined
-     * {@link FrameLimits}.
+     * Returns the number of bytes after the prefix. The sum cannot overflow if both lengths are
+     * within the predefined {@link FrameLimits}.
      */
     public int rest() {
         return headerLength + bodyLength;

@@ -4,8 +4,9 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 
 /**
- * Installs signal handlers. Only {@code sun.misc.Signal} lets a Java program distinguish signals.
- * This class calls it by reflection, because direct use causes a compiler warning.
+ * Installs signal handlers. A Java program can tell signals apart only with
+ * {@code sun.misc.Signal}. That API is called by reflection, because direct use causes a compiler
+ * warning.
  */
 public final class Signals {
     private Signals() {}

@@ -167,8 +167,10 @@ class BroadcastTest {
     }
 
     /**
-     * Returns a WELCOME that lists one member, whose address is {@code member}. The member's id is
-     * {@code node} for the address "a:1", and "nc" for the address "c:3".
+     * Returns a WELCOME frame's header from {@code node}, listing one cluster member.
+     *
+     * @param member the member's address: "a:1" lists {@code node} itself, and "c:3" lists node
+     *     "nc"
      */
     private static Welcome welcome(String node, String member) {
         String id = member.equals("a:1") ? node : "n" + member.charAt(0);

@@ -107,7 +107,7 @@ class ClientEngineTest {
     void interruptAffectsOnlyTheInterruptedThread() throws Exception {
         List<Future<Outcome>> puts = List.of(heldPut(), heldPut(), heldPut());
 
-        // Thread 1 is waiting, and thread 0 is polling.
+        // Thread 0 polls the sockets for all callers, while thread 1 only waits.
         for (int i : new int[] {1, 0}) {
             threads.get(i).interrupt();
             assertThat(puts.get(i).get().message()).startsWith("interrupted after");
@@ -175,7 +175,10 @@ class ClientEngineTest {
         assertThat(written).hasValueGreaterThan(node.requests.get(0).getSerializedSize());
     }
 
-    /** Sends one request that the node answers four times. Returns the messages delivered. */
+    /**
+     * Sends one request, which the node answers four times. Returns the messages that reached the
+     * request's driver.
+     */
     private List<String> watch(ByteStream.Factory streams) {
         node.script((request, body, exchange) -> {
             for (String message : List.of("first", "second", "last", "too late")) {
@@ -199,7 +202,7 @@ class ClientEngineTest {
         return Request.newBuilder().setGet(Get.newBuilder().setKey(KEY));
     }
 
-    /** Starts a put on a new thread, and waits until the node has received it. */
+    /** Starts a put on a new thread, and waits until the node has received the request. */
     private Future<Outcome> heldPut() {
         int before = held.size();
         Future<Outcome> put = start(() -> client.put(KEY, KEY));

@@ -11,7 +11,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Tests how a client session numbers its writes and limits the pending ones. */
+/** Tests how a client session assigns sequence numbers and limits the number of pending writes. */
 class ClientSessionTest {
     private final ClientSession session = new ClientSession(1, 2, 3);
 

@@ -379,7 +379,10 @@ class ClusterClientTest {
         assertThat(n2.requests).hasSize(1);
     }
 
-    /** A connection goes silent when the machine is replaced or a firewall drops its state. */
+    /**
+     * A connection goes silent when the node's machine is replaced, or when a firewall forgets the
+     * connection.
+     */
     @Test
     void replacesASilentConnection() {
         n1.script((request, body, exchange) -> {

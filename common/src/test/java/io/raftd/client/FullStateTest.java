@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests how the client handles STATE_FULL, the error for a store that has reached its size limit.
- * Clients of version 0.1 do not know this error, so nodes send it in a separate field, the precise
- * code.
+ * Clients of version 0.1 do not know this error. A node therefore sends FAILED as the response
+ * code, and puts STATE_FULL in a separate field called the precise code.
  */
 class FullStateTest {
     private static final ByteString TEXT = ByteString.copyFromUtf8("k");
@@ -41,8 +41,8 @@ class FullStateTest {
     }
 
     /**
-     * STATE_FULL is not final while another attempt is unanswered. Finishing at that point would
-     * give an unknown outcome instead of a definite failure.
+     * A STATE_FULL answer does not end a write while another attempt of that write is unanswered.
+     * The other attempt might still succeed, so the client could only report an unknown outcome.
      */
     @Test
     void retriesUntilAllAttemptsAreAnswered() {

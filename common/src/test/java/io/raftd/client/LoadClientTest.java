@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Tests the benchmark client with many concurrent requests against scripted nodes over real
- * sockets.
+ * Tests {@link LoadClient}, the client that benchmarks use. The tests send many concurrent requests
+ * to scripted nodes over real sockets.
  */
 @Timeout(30)
 class LoadClientTest {

@@ -565,7 +565,7 @@ class RetryingRequestTest {
         routes.opened(endpoint, welcome.build(), now);
     }
 
-    /** Node a is at a:1, b at b:2 and so on. */
+    /** Node "a" gets the address "a:1", node "b" gets "b:2", and so on. */
     private static MemberInfo member(String node) {
         return MemberInfo.newBuilder()
                 .setNode(node)

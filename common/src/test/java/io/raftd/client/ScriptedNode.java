@@ -51,7 +51,7 @@ final class ScriptedNode implements Closeable {
         return greetings.get();
     }
 
-    /** Responds to a HELLO. */
+    /** Responds to HELLO, the first frame that a client sends on a connection. */
     interface Greeter {
         void greet(Exchange exchange) throws IOException;
     }
@@ -72,7 +72,9 @@ final class ScriptedNode implements Closeable {
         return this;
     }
 
-    /** Sets the WELCOME to send. The node adds its own id and address. */
+    /**
+     * Sets the WELCOME frame that answers a client's HELLO. The node adds its own id and address.
+     */
     ScriptedNode welcome(Welcome.Builder to) {
         welcome = to;
         return this;
@@ -237,7 +239,10 @@ final class ScriptedNode implements Closeable {
             }
         }
 
-        /** Closes the connection gracefully, so that the bytes already written arrive. */
+        /**
+         * Closes the connection without a reset, so that the client still receives everything that
+         * was written.
+         */
         void close() throws IOException {
             socket.close();
         }

@@ -28,8 +28,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A temporary three-node cluster on free local ports, for benchmarks that kill or restart nodes.
- * Closing it stops the nodes and deletes their data. A signal such as Ctrl-C interrupts the thread
- * that started the cluster, which gives that thread a chance to clean up.
+ * Closing the cluster stops the nodes and deletes their data.
+ *
+ * <p>On Ctrl-C or a similar signal, the thread that started the cluster is interrupted, so that it
+ * can clean up.
  */
 final class BenchCluster implements Closeable {
     private static final Duration UP_TIMEOUT = Duration.ofMinutes(2);

@@ -179,7 +179,10 @@ final class BenchFailoverCommand extends Verb implements Callable<Integer> {
         });
     }
 
-    /** Waits for the pending writes, because verification needs their outcomes. */
+    /**
+     * Waits for the pending writes to complete. Their outcomes are needed to verify the stored
+     * values later.
+     */
     private static void finish(Traffic traffic) {
         while (traffic.inFlight() > 0) {
             traffic.turn(traffic.now() + FAULT_DELAY);

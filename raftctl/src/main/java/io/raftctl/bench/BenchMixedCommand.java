@@ -7,7 +7,8 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 
 /**
- * {@code raftctl bench mixed}: measures a mix of reads and writes, and verifies the values read.
+ * {@code raftctl bench mixed}: measures a mix of reads and writes, and verifies the values that the
+ * reads return.
  */
 final class BenchMixedCommand extends Verb implements Callable<Integer> {
     private final LoadOptions options = new LoadOptions();

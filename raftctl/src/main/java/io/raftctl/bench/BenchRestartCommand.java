@@ -142,7 +142,7 @@ final class BenchRestartCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    /** Waits until this particular node returns the marker value. */
+    /** Reads the marker key from {@code node} repeatedly until the value equals {@code mark}. */
     private static void awaitMark(LocalNode node, ByteString mark) {
         List<Endpoint> alone = List.of(Endpoint.parse(node.address()));
         try (ClusterClient client = new ClusterClient(new ClientOptions(alone, ATTEMPT, ATTEMPT))) {

@@ -26,8 +26,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * {@code raftctl bench W10}: measures how long a {@code raftctl kv get} process takes, and compares
- * it with a minimal Java client.
+ * {@code raftctl bench W10}: compares the running time of a {@code raftctl kv get} process with the
+ * running time of a minimal Java client.
  */
 final class BenchStartupCommand extends Verb implements Callable<Integer> {
     private static final String KEY = "bench/marker";

@@ -13,9 +13,10 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends benchmark requests to a real cluster through a {@link LoadClient}. The selector's timeout
- * has a resolution of 1 ms, which would delay scheduled requests. A timer thread therefore wakes
- * the selector at the exact time.
+ * Sends benchmark requests to a real cluster through a {@link LoadClient}.
+ *
+ * <p>The client waits in an NIO selector, whose timeout has a resolution of 1 ms. That is too
+ * coarse for sending requests on schedule, so a timer thread wakes the selector at the exact time.
  */
 final class ClientTraffic implements Traffic, Closeable {
     private final LoadClient client;
@@ -28,8 +29,8 @@ final class ClientTraffic implements Traffic, Closeable {
     }
 
     /**
-     * Uses the given cluster. If {@code cluster} is null, uses the cluster that the endpoints lead
-     * to.
+     * Talks only to the cluster whose id is {@code cluster}. If the id is null, accepts whichever
+     * cluster answers at the endpoints.
      */
     ClientTraffic(ClientOptions options, @Nullable UUID cluster, int connections, Aim aim) {
         client = new LoadClient(options, cluster, connections, aim);
@@ -37,7 +38,10 @@ final class ClientTraffic implements Traffic, Closeable {
         alarm.start();
     }
 
-    /** Sends one read over each connection, and waits until all are answered or time out. */
+    /**
+     * Opens the connections by sending one read over each. Waits until every read has been answered
+     * or has timed out.
+     */
     void connect(int connections) {
         for (int i = 0; i < connections; i++) {
             client.get(i, KeyPicker.key(0), true, (code, response, body) -> {});

@@ -40,7 +40,8 @@ final class KeyPicker {
     }
 
     /**
-     * Returns the key with this number. It has {@value #KEY_BYTES} bytes and starts with bench/.
+     * Returns the key with this number. The key has {@value #KEY_BYTES} bytes and starts with
+     * {@code bench/}.
      */
     static ByteString key(int number) {
         byte[] key = new byte[KEY_BYTES];

@@ -11,14 +11,15 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Generates one benchmark load on a single thread, and measures it.
+ * Generates and measures one benchmark load, on a single thread.
  *
- * <p>Without a rate, the loop is closed. It keeps a fixed number of requests in flight and sends a
- * new request whenever one completes.
+ * <p>If the plan sets no request rate, the load is closed-loop: a fixed number of requests are in
+ * flight, and each completed request is replaced by a new request.
  *
- * <p>With a rate, the loop is open. Requests are due at fixed intervals, regardless of earlier
- * requests. Latency counts from the due time, so it includes any delay caused by slow earlier
- * answers. This avoids coordinated omission.
+ * <p>If the plan sets a rate, the load is open-loop: requests are due at fixed intervals, even if
+ * earlier requests are still pending. Latency is measured from the due time, so it includes any
+ * time that a request had to wait before being sent. Leaving that time out would hide stalls
+ * ("coordinated omission").
  */
 final class LoadLoop {
     private static final int DIGITS = 3;
@@ -54,7 +55,7 @@ final class LoadLoop {
     private long finished;
     private @Nullable ErrorCode cause;
 
-    /** Creates a load that starts at the traffic's current time. */
+    /** Creates a load that starts at {@code traffic.now()}. */
     LoadLoop(
             LoadPlan plan,
             Traffic traffic,
@@ -75,8 +76,8 @@ final class LoadLoop {
     }
 
     /**
-     * Sets the number of the first write, which keeps write numbers unique across the loads of a
-     * run.
+     * Sets the sequence number of the first write. Pass the previous load's {@link #writes()} to
+     * keep the numbers unique across loads.
      */
     LoadLoop after(long number) {
         writes = number;

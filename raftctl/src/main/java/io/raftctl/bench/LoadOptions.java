@@ -13,7 +13,7 @@ import picocli.CommandLine.TypeConversionException;
  * The command-line options that shape the load of {@code bench put}, {@code get} and {@code mixed}.
  */
 final class LoadOptions {
-    /** The maximum number of pending requests in one session. */
+    /** The maximum number of pending requests on one connection. */
     private static final int WINDOW = 1024;
 
     private static final int DEFAULT_INFLIGHT = 64;
@@ -94,8 +94,8 @@ final class LoadOptions {
         }
 
         /**
-         * Returns the interval, or null if the option is absent. Rejects its use with {@code -o
-         * json}.
+         * Returns the interval, or null if {@code --every} is absent. Fails if the option is
+         * combined with {@code -o json}.
          */
         @Nullable
         Duration check(Globals globals) {

@@ -39,7 +39,10 @@ record LoadPlan(
     private static final int SIZE = 256;
     private static final Duration RAMP = Duration.ofSeconds(1);
 
-    /** Returns a closed-loop plan with the defaults of the standard workloads. */
+    /**
+     * Returns a plan that keeps {@code inflight} requests in flight (a closed loop). The other
+     * settings are the defaults of the standard workloads.
+     */
     static LoadPlan closed(String op, int inflight, boolean stale, Duration duration) {
         return new LoadPlan(
                 op,

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param opsInTime the successful requests answered within the period
  * @param errors the requests that definitely failed
  * @param unknown the writes with an unknown outcome
- * @param unsent the requests that were due but never sent because too many were in flight. This is
- *     0 without a rate.
- * @param cause the code of the first unsuccessful request, or null
- * @param latencyUs the latencies of the successful requests in microseconds. They count from the
- *     due time if there is a rate, otherwise from sending.
+ * @param unsent the requests that were due but never sent because too many were in flight. Always 0
+ *     unless the load has a fixed request rate.
+ * @param cause the error code of the first unsuccessful request, or null
+ * @param latencyUs the latencies of the successful requests in microseconds. With a fixed request
+ *     rate, latency is measured from when the request was due, otherwise from when it was sent.
  */
 record LoadResult(
         long durationNs,

@@ -27,7 +27,7 @@ final class LoadRun {
 
     private final Globals globals;
     private final ClientOptions reach;
-    /** The required cluster, or null for the cluster that the endpoints lead to. */
+    /** The id of the cluster to use, or null to accept whichever cluster answers. */
     private @Nullable UUID cluster;
 
     private final SplittableRandom random = new SplittableRandom();

@@ -33,7 +33,7 @@ record TimingReport(
         page.line(workload + ", " + op + ": " + text);
     }
 
-    /** Writes the JSON object. It includes the fields of a throughput report, set to null. */
+    /** Writes the JSON object. The fields that apply only to throughput benchmarks are null. */
     @Override
     public void json(Json json) {
         json.put("op", op).put("workload", workload);

@@ -15,17 +15,18 @@ interface Traffic {
     /** Reads a key's value. */
     void get(int connection, ByteString key, boolean stale, Completion completion);
 
-    /** Returns the number of requests whose completion has not run yet. */
+    /** Returns the number of requests whose completion callback has not run yet. */
     int inFlight();
 
     /**
-     * Sends queued requests, waits for answers until the given time at most, and runs completions.
+     * Sends queued requests, waits for answers, and runs the completion callbacks. Stops waiting at
+     * the time {@code until} at the latest.
      */
     void turn(long until);
 
     /**
-     * Returns the time in ns. Inside a completion it is the answer's arrival time. Otherwise it is
-     * the end of the last turn.
+     * Returns the time in ns at which the last call of {@link #turn} ended. Inside a completion
+     * callback, returns the answer's arrival time instead.
      */
     long now();
 }

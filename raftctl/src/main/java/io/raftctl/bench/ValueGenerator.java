@@ -5,10 +5,12 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 
 /**
- * Generates the values of one benchmark run, so that a value read back can be traced to its write
- * and checked for damage. A value starts with the run's id and the write's number, 8 bytes each.
- * The remaining bytes are the same throughout the run. A value shorter than {@value #HEADER} bytes
- * holds a truncated header.
+ * Generates the values that one benchmark run writes. When a value is read back, it can be traced
+ * to its write and checked for damage.
+ *
+ * <p>A value starts with a header: the run's id and the write's number, 8 bytes each. The remaining
+ * bytes are the same throughout the run. A value shorter than {@value #HEADER} bytes holds a
+ * truncated header.
  */
 final class ValueGenerator {
     static final int HEADER = 2 * Long.BYTES;
@@ -41,7 +43,7 @@ final class ValueGenerator {
         System.arraycopy(scratch, 0, value, 0, Math.min(HEADER, value.length));
     }
 
-    /** Returns whether the value is exactly the value of this write. */
+    /** Returns whether {@code value} equals the value generated for the given write number. */
     boolean isOf(long write, byte[] value) {
         if (value.length != pattern.length) {
             return false;

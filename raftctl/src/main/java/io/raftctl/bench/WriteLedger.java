@@ -10,10 +10,10 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the outcomes of a benchmark's writes, and checks reads against them. Each write
- * increments the store's revision, so revisions identify the last write of a key even when writes
- * overlap. To bound memory, the ledger tracks an evenly spaced sample of at most
- * {@value #MAX_TRACKED} keys.
+ * Records the outcomes of a benchmark's writes, and verifies each read against those outcomes.
+ * Every write increments the store's revision. The last write of a key therefore has the highest
+ * revision, even when writes overlap. To limit memory use, the ledger tracks an evenly spaced
+ * sample of at most {@value #MAX_TRACKED} keys.
  */
 final class WriteLedger {
     static final int MAX_TRACKED = 100_000;
@@ -24,10 +24,11 @@ final class WriteLedger {
          * The value comes from the last acknowledged write or from a write with an unknown outcome.
          */
         RIGHT,
-        /** Another run has overwritten the value. */
+        /** Another benchmark run has overwritten the value. */
         OVERWRITTEN,
         /**
-         * The key is missing, or its value is stale or matches no write that may have succeeded.
+         * The key is missing, the value is stale, or none of the recorded writes explains the
+         * value.
          */
         WRONG
     }
@@ -95,8 +96,8 @@ final class WriteLedger {
     }
 
     /**
-     * Checks a linearizable read made during the load. A revision newer than the last acknowledged
-     * write is accepted, because it may come from a pending write.
+     * Checks a linearizable read while the benchmark is still writing. The read may return a
+     * revision that is not yet acknowledged, because a pending write may have taken effect.
      *
      * @param floor the key's acknowledged revision when the read started
      * @param got the read's result, or null if the key was missing

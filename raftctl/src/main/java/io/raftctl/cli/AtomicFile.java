@@ -18,9 +18,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 /**
  * Writes a file that appears under its final name only when it is complete and durable.
  *
- * <p>The data goes to a temporary file in the same directory, which {@link #publish} renames. An
- * unpublished file is deleted on close, or when a signal terminates the process. Only the owner can
- * read the file.
+ * <p>The data goes to a temporary file in the same directory, and {@link #publish} renames that
+ * file. An unpublished file is deleted on close, or when a signal terminates the process. Only the
+ * owner can read the file.
  */
 public final class AtomicFile implements Closeable {
     private final Path target;

@@ -19,13 +19,16 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /**
- * Parses a command line, runs the verb that it names, and reports errors. Verbs that run other
- * verbs, such as the shell and the dashboard, get the runner from {@link Globals#runner}.
+ * Parses a command line, runs the named verb (subcommand), and reports errors. Some verbs, such as
+ * the shell and the dashboard, run other verbs. They get this runner from {@link Globals#runner}.
  */
 public final class CommandRunner {
     private final Supplier<Verb> root;
 
-    /** {@code root} creates the top-level command. It is called once for each command line. */
+    /**
+     * Creates a runner that calls {@code root} to get a new top-level command for each command
+     * line.
+     */
     public CommandRunner(Supplier<Verb> root) {
         this.root = root;
     }
@@ -75,11 +78,12 @@ public final class CommandRunner {
     }
 
     /**
-     * Builds the parser for these arguments. If they name a verb, only that verb is registered,
-     * because describing all verbs takes longer than running most of them.
+     * Builds the parser for these arguments. If they name a verb, only that verb is registered.
+     * Registering all verbs would take longer than running a typical verb.
      *
-     * <p>No lambda on this path may implement a picocli type, or be declared in a class that does.
-     * Such a lambda keeps many classes out of the class-data archive, so the JVM would have to open
+     * <p>The code that builds the parser must avoid two kinds of lambda: those that implement a
+     * picocli type, and those inside a class that implements a picocli type. Either kind keeps many
+     * classes out of the JVM's class-data sharing archive, so the JVM would have to load them from
      * the jars.
      */
     public CommandLine parser(Globals globals, List<String> args) {
@@ -102,7 +106,8 @@ public final class CommandRunner {
     /**
      * Registers the subcommand named in {@code args}. If none is named, registers all subcommands.
      *
-     * @param inherited the names of the parent commands' options that take a value
+     * @param inherited the option names of the parent commands, limited to options that take a
+     *     value
      */
     private static void register(CommandLine line, Set<String> inherited, Deque<String> args) {
         if (line.getCommand() instanceof VerbGroup group) {

@@ -9,10 +9,10 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /**
- * Prints the error of a failed command line to standard error and returns its exit code.
+ * Prints the error of a failed command line to standard error, and returns the exit code.
  *
- * <p>Errors of hidden verbs are suppressed. Completion scripts call those verbs, and can do without
- * a result.
+ * <p>Errors are suppressed for verbs (subcommands) that are hidden from the help. Those verbs are
+ * called by shell completion scripts, which can continue without a result.
  */
 record ErrorReporter(Globals globals)
         implements IExecutionExceptionHandler, IParameterExceptionHandler {

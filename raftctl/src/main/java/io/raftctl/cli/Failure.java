@@ -9,8 +9,8 @@ import java.nio.file.InvalidPathException;
 import java.util.List;
 
 /**
- * The exception that a verb throws when it fails. It holds the error code and the message for the
- * user, and can be printed as text or as JSON.
+ * The exception that a command throws when it fails. The exception holds the error code and the
+ * message for the user, and can be printed as text or as JSON.
  */
 public final class Failure extends CodedException {
     /** An endpoint that could not serve the request, and the reason. */
@@ -37,7 +37,7 @@ public final class Failure extends CodedException {
                         .toList());
     }
 
-    /** Converts an exception that a verb threw while its thread was interrupted. */
+    /** Converts an exception that a command threw while its thread was interrupted. */
     static Failure ofInterrupted(Exception e) {
         if (e instanceof Failure failure
                 && (failure.code() == ErrorCode.UNKNOWN_OUTCOME
@@ -64,7 +64,7 @@ public final class Failure extends CodedException {
         return outcome;
     }
 
-    /** Converts an exception that a verb threw. A closed output pipe gets the code OK. */
+    /** Converts an exception that a command threw. A closed output pipe gets the code OK. */
     static Failure of(Exception e) {
         if (e instanceof Failure failure) {
             return failure;

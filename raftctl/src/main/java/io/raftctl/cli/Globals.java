@@ -26,10 +26,10 @@ import picocli.CommandLine.TypeConversionException;
 
 /**
  * The global options of one command line, and the services that depend on them: output, cluster
- * clients, progress and confirmation prompts. Every verb receives this object.
+ * clients, progress reports and confirmation prompts. Every verb (subcommand) receives this object.
  *
- * <p>A flag overrides the matching {@code RAFTCTL_*} environment variable, which overrides the
- * default.
+ * <p>An option on the command line overrides the matching {@code RAFTCTL_*} environment variable,
+ * which overrides the default.
  */
 public final class Globals {
     /** The values of {@code --color}. */
@@ -63,7 +63,10 @@ public final class Globals {
     private boolean yes;
     private @Nullable Output output;
 
-    /** The cached knowledge about the cluster. All lines of a shell share it. */
+    /**
+     * Caches what clients have learned about the cluster. All commands of a shell session share the
+     * cache.
+     */
     private ClusterMemory memory = new ClusterMemory();
 
     private @Nullable String memoryEndpoints;
@@ -225,7 +228,7 @@ public final class Globals {
         };
     }
 
-    /** Returns whether {@code --endpoints} was given. The environment does not count. */
+    /** Returns whether {@code --endpoints} was given. Ignores {@code RAFTCTL_ENDPOINTS}. */
     public boolean hasEndpoints() {
         return endpoints != null;
     }
@@ -252,8 +255,8 @@ public final class Globals {
 
     /** Creates a client whose timeout defaults to {@code fallback}. */
     public ClusterClient client(Duration fallback) {
-        // A shell line with its own endpoints may address a different cluster, so it must not use
-        // the shared cache.
+        // If a command in the shell names its own endpoints, they may belong to a different
+        // cluster. Such a command must not use the shared cache.
         boolean same = Objects.equals(endpoints, memoryEndpoints);
         ClusterMemory known = same ? memory : new ClusterMemory();
         ClusterClient client = new ClusterClient(reach(fallback), cluster(), known);

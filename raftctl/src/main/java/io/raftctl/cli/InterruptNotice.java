@@ -6,8 +6,8 @@ import io.raftd.protocol.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints a warning if a signal terminates the process while a write or other change awaits its
- * response. The user must know that the change may still take effect.
+ * Prints a warning if a signal terminates the process while a modifying request, such as a write,
+ * is still unanswered. The user must know that the request may yet take effect.
  */
 final class InterruptNotice {
     private @Nullable ClusterClient client;

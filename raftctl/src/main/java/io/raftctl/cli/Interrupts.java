@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Turns the first SIGINT or SIGTERM into a thread interrupt, so that a verb can report how far it
- * got. The interrupt goes to the thread that created this object. A second signal, or a signal
+ * Turns the first SIGINT or SIGTERM into a thread interrupt, so that a command can report how far
+ * it got. The interrupt goes to the thread that created this object. A second signal, or a signal
  * after {@link #close}, terminates the process as usual.
  *
- * <p>No handlers are installed on a {@link VerbThread}. There, the shell or dashboard handles
- * signals and interrupts the verb.
+ * <p>If that thread is a {@link VerbThread}, this class installs no signal handlers. The shell or
+ * dashboard that started the thread handles signals itself and interrupts the command.
  */
 public final class Interrupts implements Closeable {
     private final Map<String, Object> previousHandlers = new LinkedHashMap<>();

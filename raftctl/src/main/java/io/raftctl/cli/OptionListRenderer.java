@@ -7,8 +7,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Renders the list of options in a help text. A verb lists only its own options, and refers to the
- * top-level help for the global options.
+ * Renders the list of options in a help text. The help of a subcommand lists only that subcommand's
+ * options. For the global options, it points to the top-level help.
  */
 final class OptionListRenderer implements IHelpSectionRenderer {
     @Override

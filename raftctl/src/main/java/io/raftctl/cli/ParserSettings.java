@@ -3,7 +3,7 @@ package io.raftctl.cli;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Implemented by a verb that adjusts its parser, for example to redefine a global option or to
+ * Implemented by a command that adjusts its parser, for example to redefine a global option or to
  * accept negative numbers.
  */
 public interface ParserSettings {

@@ -21,10 +21,11 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ScopeType;
 
 /**
- * The builder with which a verb declares its description, options, parameters and examples. It
- * produces picocli's model of the verb.
+ * The builder with which a verb (a raftctl command) declares its description, options, parameters
+ * and examples. The result is picocli's model of the verb.
  *
- * <p>The type of an option or parameter determines how its value is parsed and completed.
+ * <p>The type of an option or parameter determines how its value is parsed, and what tab completion
+ * suggests.
  */
 public final class Syntax {
     private final CommandSpec spec;
@@ -282,7 +283,9 @@ public final class Syntax {
         }
     }
 
-    /** Converts text to a path. It replaces picocli's converter, which uses slow reflection. */
+    /**
+     * Converts text to a path. This class replaces picocli's converter, which uses slow reflection.
+     */
     static final class PathConverter implements ITypeConverter<Path> {
         @Override
         public Path convert(String text) {

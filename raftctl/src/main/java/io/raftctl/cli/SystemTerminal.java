@@ -10,8 +10,9 @@ public final class SystemTerminal {
     private SystemTerminal() {}
 
     /**
-     * Opens the terminal, and lets JLine control it only through {@code stty}. JLine's native calls
-     * would change the line discipline and set the speed to zero, which hangs up a serial line.
+     * Opens the terminal, and restricts JLine to using {@code stty}. JLine's native code would
+     * change the terminal's line discipline and set the baud rate to zero. A rate of zero hangs up
+     * a serial connection.
      */
     public static Terminal open() throws IOException {
         return TerminalBuilder.builder()

@@ -4,8 +4,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command of raftctl. It declares its syntax with method calls, because reading annotations takes
- * longer than running a typical verb.
+ * A command of raftctl, called a verb. A verb declares its syntax by calling methods. Annotations
+ * are not used, because reading them takes longer than running a typical verb.
  *
  * <p>A verb that can be run implements {@code Callable<Integer>} and returns its exit code. A verb
  * with subcommands extends {@link VerbGroup}.

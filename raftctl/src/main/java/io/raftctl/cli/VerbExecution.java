@@ -8,8 +8,8 @@ import picocli.CommandLine.RunLast;
 import picocli.CommandLine.ScopeType;
 
 /**
- * Runs the verb of a parsed command line. An option that belongs only to a parent command is
- * rejected first, because the verb would silently ignore the option.
+ * Runs the subcommand that a parsed command line names. Fails instead if the line has an option
+ * that only a parent command accepts, because the subcommand would silently ignore that option.
  */
 final class VerbExecution implements IExecutionStrategy {
     @Override

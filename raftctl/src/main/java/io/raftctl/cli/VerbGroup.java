@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 /** A command with subcommands, such as {@code kv}. Each subcommand is one line in {@link #find}. */
 public abstract class VerbGroup extends Verb {
     /**
-     * Creates the subcommand that matches, or returns null. The help lists the subcommands in the
-     * order in which this method tests their names.
+     * Creates the subcommand whose name the user typed, or returns null. The help lists the
+     * subcommands in the order in which this method tests their names.
      *
-     * <p>A map of constructor references would slow down every start, because it would load the
-     * classes of all subcommands.
+     * <p>This method is used instead of a map of constructor references. Such a map would slow down
+     * every start by loading the classes of all subcommands.
      */
     protected abstract @Nullable Verb find(NameMatcher name);
 
@@ -37,13 +37,13 @@ public abstract class VerbGroup extends Verb {
             this.typed = typed;
         }
 
-        /** Tests a name that appears in the help. */
+        /** Returns whether the user typed this name, and records the name for the help. */
         public boolean is(String name) {
             listed.add(name);
             return name.equals(typed);
         }
 
-        /** Tests a name that does not appear in the help. */
+        /** Returns whether the user typed this alias. Aliases do not appear in the help. */
         public boolean isAlias(String name) {
             return name.equals(typed);
         }

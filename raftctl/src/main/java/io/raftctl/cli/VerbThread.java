@@ -5,11 +5,11 @@ import io.raftd.protocol.ErrorCode;
 import java.util.function.IntSupplier;
 
 /**
- * The thread on which the shell or the dashboard runs one verb.
+ * The thread on which the shell or the dashboard runs one verb (a raftctl command).
  *
- * <p>An interrupt cancels the verb. The verb stops waiting, and its pending requests fail as
- * interrupted or with an unknown outcome. The verb can defer interrupts between {@link #hold} and
- * {@link #release}.
+ * <p>An interrupt cancels the verb. The verb stops waiting, and each pending request fails with
+ * either "interrupted" or "unknown outcome". Interrupts are deferred between the verb's calls to
+ * {@link #hold} and {@link #release}.
  */
 public final class VerbThread extends Thread {
     private final IntSupplier verb;
@@ -52,8 +52,8 @@ public final class VerbThread extends Thread {
     }
 
     /**
-     * Starts to defer interrupts, or returns false if the thread is already interrupted. Only this
-     * thread may call it.
+     * Starts to defer interrupts, or returns false if the thread is already interrupted. Must be
+     * called on this thread.
      */
     synchronized boolean hold() {
         held = !isInterrupted();
@@ -61,7 +61,7 @@ public final class VerbThread extends Thread {
     }
 
     /**
-     * Stops deferring interrupts and delivers any pending interrupt. Only this thread may call it.
+     * Stops deferring interrupts and delivers any pending interrupt. Must be called on this thread.
      */
     synchronized void release() {
         held = false;

@@ -28,7 +28,7 @@ import java.util.List;
  * <p>Methods that contact nodes throw a {@link Failure} if the thread is interrupted.
  */
 public final class ClusterProbe implements Closeable {
-    /** The default for how many entries a voter may lag in a healthy cluster. */
+    /** The default limit on a voter's lag, in entries. A larger lag makes the cluster unhealthy. */
     public static final long MAX_LAG = 10_000;
 
     private static final Request QUERY =

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 record FeatureLevelStatus(@Nullable Status node) {
     /**
-     * Uses the leader's status if possible, and otherwise another member's. During an upgrade, the
-     * leader may still run a release that reports no feature level.
+     * Uses the leader's status if it includes a feature level, and otherwise another member's
+     * status. During an upgrade, the leader may still run an older raftd that reports no level.
      */
     static FeatureLevelStatus of(ClusterView view) {
         return new FeatureLevelStatus(

@@ -137,7 +137,7 @@ public final class HealthCommand extends Verb implements Callable<Integer> {
                 + reasons.replace('|', '/') + " | " + performance(view);
     }
 
-    /** Returns the node's lag in entries, or 0 if the leader does not know it. */
+    /** Returns the node's lag in entries, or 0 if the lag is unknown. */
     private static long lag(NodeView node) {
         Progress progress = node.progress();
         Long lag = progress == null ? null : progress.lag();

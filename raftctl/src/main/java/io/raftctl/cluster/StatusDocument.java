@@ -172,7 +172,8 @@ public record StatusDocument(ClusterView view, long timeMs) implements Document 
     }
 
     /**
-     * Returns the progress of a snapshot transfer to the node in percent, or null if there is none.
+     * Returns the percentage of a snapshot that the node has received, or null if no transfer is
+     * running.
      */
     private static @Nullable Object received(NodeView node) {
         Transfer transfer = node.transfer();
@@ -248,8 +249,8 @@ public record StatusDocument(ClusterView view, long timeMs) implements Document 
     }
 
     /**
-     * Returns the state size, or null if unknown. A node that reports no limit does not track the
-     * size.
+     * Returns the state machine's size, or null if unknown. Only nodes that report a size limit
+     * track the size.
      */
     private static @Nullable Long stateBytes(Status status) {
         return status.getStateLimit() == 0 ? null : status.getStateSize();

@@ -105,8 +105,8 @@ public record WaitCondition(String text, Predicate<ClusterView> predicate) {
 
     /**
      * The condition that a node has applied a target index and is not rebuilding its log. The
-     * target is the leader's commit index, taken from the first poll that both the leader and the
-     * node answer.
+     * target is the leader's commit index. It is fixed the first time that both the leader and the
+     * node answer a poll.
      */
     private static final class CaughtUp implements Predicate<ClusterView> {
         private final String name;

@@ -24,10 +24,10 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
     private static final Duration MIN_REFRESH = Duration.ofMillis(100);
     private static final Duration MAX_REFRESH = Duration.ofMinutes(1);
 
-    /** The pause between the two polls of {@code --once}. Measuring rates takes two polls. */
+    /** The pause between the two polls of {@code --once}. Two polls are needed to measure rates. */
     private static final Duration ONCE_INTERVAL = Duration.ofMillis(500);
 
-    /** How many of a recording's last polls {@code --once} uses to draw its screen. */
+    /** With {@code --once}, the screen is drawn from this many polls at the end of a recording. */
     private static final int HISTORY = 600;
 
     private static final int VIEWS = 6;

@@ -19,8 +19,9 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Polls a cluster for the dashboard. A poll asks every node for its status, times a linearizable
- * read, and fetches new events and log entries from the nodes that answered.
+ * Polls a cluster for the dashboard. A poll asks every node for its status and measures the latency
+ * of a linearizable read. It then fetches new events and new log entries from the nodes that
+ * answered.
  *
  * <p>An unreachable node is reported in the result and causes no exception. The probe uses one
  * connection per node and is not thread-safe.

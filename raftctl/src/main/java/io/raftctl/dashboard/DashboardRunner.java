@@ -18,7 +18,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** Runs a dashboard, either interactively on the terminal or once to print a screen as text. */
+/** Runs a dashboard interactively on the terminal, or prints a single dashboard screen as text. */
 final class DashboardRunner {
     private static final Duration ACTION_TIMEOUT = Duration.ofMinutes(2);
     private static final long TICK_MS = 1000;
@@ -59,7 +59,7 @@ final class DashboardRunner {
         }
     }
 
-    /** Applies the polls and prints the resulting screen to standard output. */
+    /** Feeds the poll results to a new dashboard and prints its screen to standard output. */
     void printOnce(List<Poll> polls, int columns, int rows) {
         Dashboard dashboard = dashboard(new NoActions());
         polls.forEach(each -> dashboard.on(new UiEvent.Polled(each)));

@@ -6,7 +6,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Feeds polls to the dashboard from a background thread, either live or from a recording. */
+/**
+ * Feeds polls to the dashboard from a background thread. A poll is the result of querying every
+ * node once. The polls come from a live cluster or from a recording.
+ */
 abstract class PollSource implements Closeable {
     private static final long JOIN_TIMEOUT_MS = 2000;
 
@@ -32,14 +35,14 @@ abstract class PollSource implements Closeable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
-            // After close(), the exception is only a result of the interrupt.
+            // close() interrupts this thread, so an exception after close() is expected.
             if (closed.getCount() > 0) {
                 queue.fail(e);
             }
         }
     }
 
-    /** Waits at most the given time for the source to be closed, and returns true if it is. */
+    /** Waits until the source is closed. Returns false on timeout. */
     final boolean awaitClose(long timeout, TimeUnit unit) throws InterruptedException {
         return closed.await(timeout, unit);
     }

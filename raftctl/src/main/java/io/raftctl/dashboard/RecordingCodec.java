@@ -24,14 +24,15 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * Converts dashboard polls to and from the lines of a recording. Each line is a JSON object.
- * Statuses and events are stored as base64-encoded protobuf messages.
+ * Converts dashboard polls to and from the lines of a recording. A poll is the result of querying
+ * every node once. Each line is a JSON object. Statuses and events are stored as base64-encoded
+ * protobuf messages.
  *
- * <p>A line holds only the log entries that are new since the previous line. One instance must
- * therefore write, or read, all lines of a recording in order.
+ * <p>A line omits the log entries that the previous poll already had. All lines of a recording must
+ * therefore pass through the same codec instance, in order.
  */
 final class RecordingCodec {
-    /** The log tails of the previous line, by node id. */
+    /** Each node's last log entries in the previous poll, by node id. */
     private Map<String, LogTail> previousLogs = Map.of();
 
     /** Encodes the next line, without a line terminator. */
@@ -115,7 +116,7 @@ final class RecordingCodec {
             logs.put(log.string("node"), log(log));
         }
         previousLogs = logs;
-        // Recordings of the first release do not name the cluster.
+        // Recordings made by the first release of raftctl have no cluster id.
         String clusterId = poll.has("clusterId") ? poll.stringOrNull("clusterId") : null;
         return Poll.of(
                 clusterId == null ? null : UUID.fromString(clusterId),

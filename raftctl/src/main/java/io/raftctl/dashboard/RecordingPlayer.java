@@ -16,7 +16,9 @@ final class RecordingPlayer extends PollSource {
 
     private final RecordingReader recording;
 
-    /** The recorded time minus the local monotonic clock, as of the latest poll. */
+    /**
+     * The latest poll's recorded time, minus the value of {@link #clockMs} when it was replayed.
+     */
     private volatile long offsetMs;
 
     RecordingPlayer(RecordingReader recording) {

@@ -109,7 +109,9 @@ final class RecordingReader implements Closeable {
         return null;
     }
 
-    /** Returns the I/O error or corruption that stopped reading, or null if there was none. */
+    /**
+     * Returns the I/O error or corruption that made this reader stop, or null if there was none.
+     */
     @Nullable
     Failure error() {
         return error;

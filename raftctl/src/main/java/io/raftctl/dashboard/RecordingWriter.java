@@ -28,9 +28,7 @@ final class RecordingWriter implements Closeable {
     private static final FileAttribute<?> PRIVATE =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
-    /**
-     * A {@code FileChannel} would not do, because interrupting the writing thread would close it.
-     */
+    /** This is not a {@code FileChannel}, because a channel closes if its writer is interrupted. */
     private final RandomAccessFile file;
 
     private final RecordingCodec codec = new RecordingCodec();
@@ -87,7 +85,10 @@ final class RecordingWriter implements Closeable {
         length = file.getFilePointer();
     }
 
-    /** Removes a partly written line. Returns a suffix for the error message, empty on success. */
+    /**
+     * Removes a partly written line. Returns "" on success, or else text to append to the error
+     * message.
+     */
     private String dropPartialLine() {
         try {
             file.setLength(length);

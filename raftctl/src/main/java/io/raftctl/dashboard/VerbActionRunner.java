@@ -26,8 +26,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Carries out dashboard actions by running the equivalent raftctl commands, one at a time on a
- * background thread. Planning an action runs its command with {@code --dry-run}. A command that
- * exceeds the timeout is interrupted and reports how far it got.
+ * background thread. {@link #plan} runs the command with {@code --dry-run}. A command that exceeds
+ * the timeout is interrupted and reports how far it got.
  */
 final class VerbActionRunner implements ActionRunner, Closeable {
     private static final int MAX_QUEUED = 8;
@@ -100,7 +100,7 @@ final class VerbActionRunner implements ActionRunner, Closeable {
         }
     }
 
-    /** Interrupts a command when the dashboard closes, and prints its output for the operator. */
+    /** Interrupts a command and prints its output. Called when the dashboard closes. */
     private void abort(VerbThread verb, ByteArrayOutputStream output) {
         verb.interrupt();
         try {

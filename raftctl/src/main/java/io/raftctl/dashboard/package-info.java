@@ -6,19 +6,19 @@
  *
  * <ol>
  *   <li>The <b>status</b> is the protobuf {@code Status} that the node sends. A {@code Sighting}
- *       wraps it with the address, or holds the error if the node did not answer. Recordings store
- *       this shape.
- *   <li>The <b>judged view</b> is a {@code ClusterView} with a {@code NodeView} per node. It
+ *       pairs the status with the node's address, or holds the error if the node did not answer.
+ *       Recordings store this shape.
+ *   <li>The <b>cluster view</b> is a {@code ClusterView} with a {@code NodeView} per node. It
  *       compares all statuses to determine the leader, the quorum, each node's lag and the health.
  *   <li>The <b>dashboard state</b> is a {@code DashboardState} with a {@code NodeState} per node.
  *       It adds history, such as the last status of a node that no longer answers.
  * </ol>
  *
- * <p>A {@code Poll} carries the first two shapes from the polling thread to the UI thread. Views
- * format the dashboard state and keep no copy of it.
+ * <p>A {@code Poll} carries the first two shapes from the polling thread to the UI thread. The
+ * screens format the dashboard state and keep no copy of it.
  *
- * <p>Each subpackage depends only on later ones in this list: {@code terminal}, {@code ui},
- * {@code popup}, {@code view}, {@code canvas}, {@code model}.
+ * <p>Each subpackage depends only on the subpackages after it in this list: {@code terminal},
+ * {@code ui}, {@code popup}, {@code view}, {@code canvas}, {@code model}.
  */
 @NullMarked
 package io.raftctl.dashboard;

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Finds members whose actual address differs from their address in the configuration. */
+/**
+ * A check of {@code raftctl doctor} that finds members that have moved. A member has moved if its
+ * actual address differs from its address in the Raft configuration.
+ */
 final class AddressCheck implements DoctorCheck {
     @Override
     public List<Finding> examine(ClusterFacts facts) {
@@ -31,7 +34,8 @@ final class AddressCheck implements DoctorCheck {
     }
 
     /**
-     * Returns the update command for the first moved member, or {@code otherwise} if none moved.
+     * Returns the {@code member update} command to suggest for the first member that has moved. If
+     * no member has moved, returns the {@code otherwise} argument.
      */
     static String next(ClusterFacts facts, String otherwise) {
         return facts.now().members().stream()
@@ -41,7 +45,7 @@ final class AddressCheck implements DoctorCheck {
                 .orElse(otherwise);
     }
 
-    /** Returns the update command if the member has moved, or else {@code otherwise}. */
+    /** Like {@link #next(ClusterFacts, String)}, but considers only the given member. */
     static String next(ClusterFacts facts, NodeView member, String otherwise) {
         String address = newAddress(facts, member);
         return address == null ? otherwise : update(member, address);
@@ -52,8 +56,8 @@ final class AddressCheck implements DoctorCheck {
     }
 
     /**
-     * Returns the member's new address, or null if it has not moved. If the member is unreachable,
-     * uses the address that it announced to its peers.
+     * Returns the member's new address, or null if the member has not moved. An unreachable member
+     * cannot be asked, so this method uses the address that the member announced to its peers.
      */
     private static @Nullable String newAddress(ClusterFacts facts, NodeView member) {
         if (member.status() != null) {

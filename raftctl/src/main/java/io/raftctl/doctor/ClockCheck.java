@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Finds nodes whose wall clock is far from the cluster's median. An offset affects only the
- * timestamps in journals, logs and snapshots, because sessions and timeouts use monotonic clocks.
+ * Finds nodes whose wall clock is far from the median of all nodes. A wrong wall clock affects only
+ * the timestamps in event journals, logs and snapshots. Sessions and timeouts use monotonic clocks.
  */
 final class ClockCheck implements DoctorCheck {
     private static final long LIMIT_MS = 500;

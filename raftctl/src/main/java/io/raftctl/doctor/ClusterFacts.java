@@ -96,8 +96,7 @@ record ClusterFacts(
     }
 
     /**
-     * Returns the first poll's view of the node with the same node id and disk id, or null if there
-     * was none.
+     * Looks up the replica in the first poll, by node id and disk id. Returns null if not found.
      */
     @Nullable
     NodeView before(NodeView replica) {
@@ -116,8 +115,9 @@ record ClusterFacts(
     }
 
     /**
-     * Returns a node that has the id of this unreachable member but runs on an empty data
-     * directory. Returns null if there is no such node.
+     * Detects a member that was restarted on an empty data directory. Such a member appears
+     * unreachable, while a non-member answers with the same node id. Returns that non-member's
+     * answer, or null.
      */
     @Nullable
     Answer onAnotherDisk(NodeView member) {

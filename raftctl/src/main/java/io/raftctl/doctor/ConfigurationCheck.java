@@ -97,7 +97,7 @@ final class ConfigurationCheck implements DoctorCheck {
                 && Objects.equals(before.configIndex(), now.configIndex());
     }
 
-    /** Reports weak fault tolerance. {@link HealthCheck} reports the missing voters themselves. */
+    /** Reports weak fault tolerance. Unreachable voters are reported by {@link HealthCheck}. */
     private static void checkFaultTolerance(Quorum quorum, List<Finding> findings) {
         int voters = quorum.voters();
         if (voters == 1) {

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds missing connections between reachable members. A connection must be missing in both the
- * first and the last poll, so that a brief reconnect is not reported.
+ * Finds missing connections between members that raftctl can reach. To ignore brief reconnects, the
+ * check reports a connection only if it is missing in both the first and the last status poll.
  */
 final class ConnectionCheck implements DoctorCheck {
     private static final String SEPARATOR = ": ";
@@ -33,7 +33,10 @@ final class ConnectionCheck implements DoctorCheck {
         return findings;
     }
 
-    /** Returns the member's connection errors by peer id, for peers that failed in both polls. */
+    /**
+     * Returns the member's connection errors by peer id. Includes only peers that were disconnected
+     * in both the first and the last poll.
+     */
     private static Map<String, String> lasting(ClusterFacts facts, Answer from) {
         Status before = facts.statusBefore(from.node());
         Map<String, String> lasting = problems(from.status());

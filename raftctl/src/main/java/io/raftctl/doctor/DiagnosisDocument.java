@@ -94,7 +94,10 @@ record DiagnosisDocument(Diagnosis diagnosis, @Nullable String endpoints, boolea
         return Text.printable(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Wraps the words at spaces and indents the continuation lines. */
+    /**
+     * Wraps {@code words} into lines. The first starts with {@code head}, and the rest are
+     * indented.
+     */
     private List<String> wrapped(String head, String words) {
         List<String> lines = new ArrayList<>();
         StringBuilder line = new StringBuilder(head);

@@ -6,8 +6,8 @@ import io.raftd.protocol.ErrorCode;
 import java.util.List;
 
 /**
- * The overall result of {@code raftctl doctor}, which sets its exit code. The constants are ordered
- * from best to worst.
+ * The overall result of {@code raftctl doctor}. It determines the command's exit code. The
+ * constants are ordered from best to worst.
  */
 enum DiagnosisVerdict {
     /** There are no warnings or errors. */

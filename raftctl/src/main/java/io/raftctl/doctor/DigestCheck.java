@@ -15,8 +15,9 @@ import java.util.TreeSet;
 /**
  * Checks that replicas have the same state digest at the same log index.
  *
- * <p>Each node reports only its latest digest, so one poll may show different indexes. The check
- * therefore combines all polls. This is valid because the state at an index never changes.
+ * <p>Each node reports only its latest digest, so the digests in one status poll may be for
+ * different indexes. The check therefore compares digests across all polls. The comparison is valid
+ * because the state at an index never changes.
  */
 final class DigestCheck implements DoctorCheck {
     /** The reported digests, by log index and then by replica. */
@@ -34,7 +35,10 @@ final class DigestCheck implements DoctorCheck {
             }
         }
 
-        /** Returns the replicas that share no digest index with any other replica. */
+        /**
+         * Returns the replicas that cannot be compared, because no other replica reported a digest
+         * for the same index.
+         */
         Set<String> uncompared() {
             Set<String> uncompared = new TreeSet<>(names.keySet());
             for (Map<String, Long> at : digests.values()) {
@@ -46,7 +50,9 @@ final class DigestCheck implements DoctorCheck {
         }
     }
 
-    /** Returns whether every reported replica can be compared, so no more polls are needed. */
+    /**
+     * Returns whether the polls suffice to compare each replica with at least one other replica.
+     */
     static boolean isComplete(List<TimedView> polls) {
         return table(polls).uncompared().isEmpty();
     }

@@ -23,7 +23,10 @@ import java.util.concurrent.TimeUnit;
  * clock offsets of all nodes. Fails if no node answers.
  */
 final class FactCollector implements Closeable {
-    /** The time between the first two polls. No progress in this time counts as a stall. */
+    /**
+     * The time between the first two polls. A lagging member counts as stalled if it makes no
+     * progress during this time.
+     */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /**
@@ -41,8 +44,8 @@ final class FactCollector implements Closeable {
     private final ClusterProbe probe;
     private final Duration timeout;
     /**
-     * The timeout for requests after the first poll. It is shorter, so that unreachable nodes cause
-     * less delay.
+     * The timeout for requests after the first poll. It is half the normal timeout, so that
+     * unreachable nodes cause less delay.
      */
     private final Duration shortTimeout;
 

@@ -16,7 +16,7 @@ enum FindingCode {
     NOT_FORMED(ERROR),
     NO_QUORUM(ERROR),
     NO_LEADER(ERROR),
-    /** The leader's disk is full, or too many other disks are. */
+    /** The disk is full on the leader or on too many followers. */
     WRITES_REFUSED(ERROR),
     /** A leader exists but does not serve linearizable reads. */
     NOT_SERVING(ERROR),
@@ -48,7 +48,7 @@ enum FindingCode {
     NO_SPARE(WARNING),
     /** The cluster loses its quorum if one particular host fails. */
     HOST_HOLDS_QUORUM(WARNING),
-    /** A node has a member's id but a different disk id. */
+    /** A node has a member's node id but not that member's data directory. */
     LOST_DISK(WARNING),
     OTHER_CLUSTER(WARNING),
     /** A replica that was removed still runs. */
@@ -71,12 +71,12 @@ enum FindingCode {
     LATE_CONTACT(WARNING),
     /** A node is slow to apply committed entries. */
     SLOW_APPLY(WARNING),
-    /** A node has no connection to another. */
+    /** A node has no connection to one of its peers. */
     NO_CONNECTION(WARNING),
     VERSIONS_DIFFER(WARNING),
-    /** A node has active injected faults. */
+    /** Injected faults are in effect on a node. */
     FAULTS_INJECTED(WARNING),
-    /** A part of a journal can't be read. */
+    /** Part of a node's event journal is unreadable. */
     JOURNAL_FLAWED(WARNING),
 
     EVEN_VOTERS(NOTE),
@@ -84,11 +84,13 @@ enum FindingCode {
     SHARED_HOST(NOTE),
     /** A learner is far behind but catching up. */
     LEARNER_BEHIND(NOTE),
-    /** A node waits to be admitted. */
+    /** A node is waiting to be added to the cluster. */
     WAITING(NOTE),
     /** A node waits for the other nodes in its bootstrap list. */
     FORMING(NOTE),
-    /** No other node reported a digest at the same index as this node. */
+    /**
+     * A node's state could not be compared, because no other node had a digest for the same index.
+     */
     NOT_COMPARED(NOTE),
     /** A node has recovered from a recent disk fault. */
     STORAGE_RECOVERED(NOTE),

@@ -13,7 +13,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the problems that {@code raftctl health} reports into findings of {@code raftctl doctor},
+ * Converts each problem found by {@code raftctl health} into a finding of {@code raftctl doctor},
  * with evidence and a suggested command.
  *
  * <p>{@link DigestCheck} and {@link DivergenceCheck} handle diverged replicas.
@@ -57,8 +57,9 @@ final class HealthCheck implements DoctorCheck {
     }
 
     /**
-     * Explains a missing leader. A node that is rebuilding its log cannot vote until a leader has
-     * sent it the log, so an election may be impossible.
+     * Explains why there is no leader. A node that has lost log entries is "rebuilding", and cannot
+     * vote until a leader has resent them. If too many voters are rebuilding, no election can
+     * succeed.
      */
     private static Finding noLeader(ClusterFacts facts, Reason reason) {
         List<NodeView> rebuilding = facts.now().nodes().stream()

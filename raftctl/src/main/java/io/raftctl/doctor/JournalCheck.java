@@ -22,10 +22,10 @@ final class JournalCheck implements DoctorCheck {
     private static final long HOUR_MS = Duration.ofHours(1).toMillis();
     private static final long RECENT_MS = Duration.ofMinutes(10).toMillis();
 
-    /** Occasional node failures explain up to this many leader changes in ten minutes. */
+    /** The maximum number of unplanned leader changes in ten minutes that counts as normal. */
     private static final int MAX_CHANGES = 3;
 
-    /** The causes of leader changes that do not indicate a failure. */
+    /** A leader change with one of these causes does not indicate a failure. */
     private static final Set<Cause> PLANNED = Set.of(
             Cause.FIRST_ELECTION, Cause.TRANSFER, Cause.LEADER_REMOVED, Cause.LEADER_STOPPED);
 

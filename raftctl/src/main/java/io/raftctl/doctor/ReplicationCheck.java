@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReplicationCheck implements DoctorCheck {
     /**
-     * An answer older than this is late. With default settings, the value equals five heartbeats or
-     * half an election timeout.
+     * A member is late if it has not answered the leader for longer than this. With default
+     * settings, the value equals five heartbeat intervals, or half an election timeout.
      */
     private static final long LATE_MS = 500;
 

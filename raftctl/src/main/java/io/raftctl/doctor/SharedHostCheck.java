@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /**
  * Finds voters that share a host and would therefore fail together. Loopback addresses are ignored,
- * because a local cluster shares its host on purpose.
+ * because the nodes of a local cluster run on one host on purpose.
  */
 final class SharedHostCheck implements DoctorCheck {
     @Override

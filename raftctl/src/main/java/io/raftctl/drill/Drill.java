@@ -18,7 +18,7 @@ record Drill(
         String about,
         DrillSetup setup,
         BiFunction<DrillCluster, DrillRunner, DrillScenario> scenario) {
-    /** Returns all drills in the order that the help lists them. */
+    /** Returns all drills, in the order used by the help text. */
     static List<Drill> all() {
         DrillSetup threeNodes = new DrillSetup(3, Map.of(), Set.of());
         return List.of(

@@ -78,7 +78,10 @@ final class DrillRunCommand extends Verb implements Callable<Integer> {
         return 0;
     }
 
-    /** Runs the drill. A signal only interrupts this thread, so the cleanup still runs. */
+    /**
+     * Runs the drill. A signal interrupts this thread instead of ending the process, so the cleanup
+     * still runs.
+     */
     private void run(Playground playground, NodeLauncher launcher, NodeLauncher.Settings settings) {
         Interrupts interrupts = Interrupts.ofThisThread();
         try (PlaygroundCluster cluster = new PlaygroundCluster(playground, settings)) {
@@ -100,7 +103,7 @@ final class DrillRunCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    /** Deletes the empty directory left when the cluster was never created. */
+    /** Deletes the directory, which is empty because the cluster was never created. */
     private static void delete(Path clusterDir) {
         try {
             Files.deleteIfExists(clusterDir);

@@ -3,7 +3,10 @@ package io.raftctl.drill;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Runs, numbers and times the steps of a drill, and passes each result to a listener. */
+/**
+ * Runs the steps of a failure drill. It gives each step a number, measures the step's duration, and
+ * passes the result to a listener.
+ */
 final class DrillRunner {
     private final Consumer<StepResult> listener;
     private int number;
@@ -23,7 +26,8 @@ final class DrillRunner {
      * @param claim the claim's stable name, for scripts
      * @param action describes what the step does
      * @param statement describes the expected result
-     * @throws FailedClaim if an observation contradicts the claim. The listener is called first.
+     * @throws FailedClaim if an observation contradicts the claim. The listener still gets the
+     *     result.
      */
     void step(String claim, String action, String statement, StepBody body) {
         long start = System.nanoTime();

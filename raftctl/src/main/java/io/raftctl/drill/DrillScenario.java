@@ -12,11 +12,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The base class of all drill scripts. A drill disrupts a cluster in steps, and each step checks a
+ * The base class of all failure drills. A drill disrupts a cluster in steps, and each step checks a
  * claim about how the cluster responds.
  *
- * <p>This class provides the shared steps and checks. It remembers all acknowledged writes, so that
- * the last step can read them back. An instance runs once.
+ * <p>This class provides the steps and checks that drills share. It remembers all acknowledged
+ * writes, so that the last step can read them back. An instance runs once.
  *
  * <p>A check does not throw when it fails. It records its result in the step's {@link Evidence}.
  */
@@ -94,7 +94,7 @@ abstract class DrillScenario {
         return probe(node, report -> true);
     }
 
-    /** Returns the node's status if it answers and meets the condition, otherwise null. */
+    /** Returns the node's status, or null if there is no answer or the condition does not hold. */
     @Nullable
     NodeReport probe(String node, Predicate<NodeReport> condition) {
         return cluster.probe().stream()
@@ -104,8 +104,8 @@ abstract class DrillScenario {
     }
 
     /**
-     * Waits until the nodes agree on a term and on a leader among them, and records their statuses.
-     * Returns the leader, or null on timeout.
+     * Waits until the nodes are in the same term and agree that one of them is the leader. Records
+     * their statuses. Returns the leader, or null on timeout.
      */
     @Nullable
     NodeReport expectOneLeader(Evidence evidence, List<String> nodes) {
@@ -121,8 +121,8 @@ abstract class DrillScenario {
     }
 
     /**
-     * Waits until one of the nodes leads with at least {@code needed} votes in its term. Returns
-     * null on timeout.
+     * Waits until one of the nodes is the leader and has at least {@code needed} votes in its term.
+     * Returns null on timeout.
      */
     @Nullable
     Elected elected(List<String> nodes, int needed) {
@@ -163,7 +163,7 @@ abstract class DrillScenario {
         return agreed ? reports : null;
     }
 
-    /** Records the node's status and whether it is as expected. */
+    /** Records the node's status and whether the status satisfies {@code fits}. */
     void expectStatus(Evidence evidence, String node, Predicate<NodeReport> fits) {
         NodeReport report = probe(node);
         evidence.expect(
@@ -209,7 +209,10 @@ abstract class DrillScenario {
         }
     }
 
-    /** Reads back every acknowledged write. If there are many, lists only the wrong ones. */
+    /**
+     * Reads back every acknowledged write. If there are many keys, the evidence lists only the keys
+     * that did not return the written value.
+     */
     void readAll(Evidence evidence) {
         int right = 0;
         for (Map.Entry<String, String> each : acknowledged.entrySet()) {

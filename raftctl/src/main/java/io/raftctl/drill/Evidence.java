@@ -3,7 +3,10 @@ package io.raftctl.drill;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects the observations that support or contradict the claim of one drill step. */
+/**
+ * Collects the observations made in one step of a failure drill. Each observation supports or
+ * contradicts the step's claim about the cluster.
+ */
 final class Evidence {
     private final List<Fact> all = new ArrayList<>();
 

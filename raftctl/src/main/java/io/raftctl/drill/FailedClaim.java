@@ -1,6 +1,6 @@
 package io.raftctl.drill;
 
-/** Thrown when the cluster does not behave as a drill step claims. */
+/** Thrown when a step of a failure drill finds that the cluster does not behave as expected. */
 final class FailedClaim extends RuntimeException {
     FailedClaim(StepResult step) {
         super("claim " + step.claim() + " is false: " + step.statement() + "; seen: "

@@ -1,11 +1,11 @@
 package io.raftctl.drill;
 
 /**
- * The part of a node's status that drills check.
+ * The part of a node's status that is checked in failure drills.
  *
  * @param role leader, follower, candidate, precandidate, learner, or "waiting" for a joining node
- * @param votedFor the node it voted for in this term, or empty
- * @param leader the leader it knows, or empty
+ * @param votedFor the candidate that this node voted for in this term, or empty
+ * @param leader the leader known to this node, or empty
  */
 record NodeReport(
         String id,
@@ -20,7 +20,7 @@ record NodeReport(
         return role.equals("leader");
     }
 
-    /** Formats the status as one line of evidence. */
+    /** Formats the status as one line of a drill's output. */
     String line() {
         String whom = leads() || leader.isEmpty() ? "" : " of " + leader;
         return id + ": " + role + whom + ", term " + term + ", log to " + lastIndex + ", committed "

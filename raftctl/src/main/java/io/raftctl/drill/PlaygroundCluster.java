@@ -37,7 +37,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a drill control and observe a playground, a cluster of real raftd processes on this machine.
+ * Gives a failure drill the means to control and observe a playground. A playground is a cluster of
+ * real raftd processes on this machine.
  */
 final class PlaygroundCluster implements DrillCluster, Closeable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -64,7 +65,7 @@ final class PlaygroundCluster implements DrillCluster, Closeable {
         return new ClusterClient(new ClientOptions(all, timeout, PROBE_TIMEOUT));
     }
 
-    /** Returns the initial voters' addresses. Clients discover later members through them. */
+    /** Returns the addresses of the initial voters, which tell clients about nodes added later. */
     private String initialVoters() {
         return playground.nodes().stream()
                 .filter(node -> !settings.joiningNodes().contains(node.id()))
@@ -204,7 +205,7 @@ final class PlaygroundCluster implements DrillCluster, Closeable {
         if (!added.ok()) {
             return reply(added);
         }
-        // The leader refuses while the node has not caught up.
+        // Retry, because the leader refuses the promotion until the node has caught up.
         ChangeMembers promote =
                 ChangeMembers.newBuilder().setPromote(name(node)).build();
         Outcome[] promoted = {added};
@@ -225,7 +226,7 @@ final class PlaygroundCluster implements DrillCluster, Closeable {
         return ChangeMembers.Name.newBuilder().setNode(node);
     }
 
-    /** Builds a reply that describes the quorum after the change. */
+    /** Builds a reply that describes the quorum after a membership change. */
     private static ClientReply changed(Outcome outcome) {
         MembersChanged.Quorum after = outcome.response().getMembersChanged().getAfter();
         return new ClientReply(

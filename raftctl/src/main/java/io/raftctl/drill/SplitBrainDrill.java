@@ -8,11 +8,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A drill that isolates the leader in a minority while the majority elects a new one. It checks
+ * A drill that isolates the leader in a minority while the majority elects a new leader. It checks
  * that the old leader can neither commit writes nor serve reads.
  *
- * <p>The old leader runs with a long election timeout. This delays its stepping down, so the drill
- * has time to observe two leaders.
+ * <p>The old leader runs with a long election timeout, so it is slow to step down. This gives the
+ * drill time to observe two leaders.
  */
 final class SplitBrainDrill extends DrillScenario {
     private static final String OLD = "n1";
@@ -105,7 +105,10 @@ final class SplitBrainDrill extends DrillScenario {
         lastCommonIndex = old == null ? 0 : old.lastIndex();
     }
 
-    /** Probes the old leader after finding the new one, to prove that both led at once. */
+    /**
+     * Partitions the cluster and waits for a new leader. Only then asks the old leader for its
+     * status, to prove that both were leaders at the same time.
+     */
     private void twoLeaders(Evidence evidence) {
         cluster.partition(List.of(Set.copyOf(MINORITY), Set.copyOf(MAJORITY)));
         NodeReport winner = find(() -> leader(MAJORITY));

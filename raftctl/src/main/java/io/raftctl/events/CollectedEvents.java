@@ -14,7 +14,7 @@ import java.util.TreeMap;
  *
  * @param events the events, unordered
  * @param unread the journals that could not be read at all
- * @param flaws descriptions of the damaged parts of the other journals, by node id
+ * @param flaws descriptions of any damage in the journals that were read, keyed by node id
  */
 public record CollectedEvents(
         List<NodeEvent> events, List<Unread> unread, Map<String, List<String>> flaws) {

@@ -17,8 +17,8 @@ final class EventRows {
             Set.of("schema", "time", "node", "seq", "type", "term");
 
     /**
-     * Long details are cut to this length, so that a row with a short id and term fits in 80
-     * columns.
+     * Long text in the DETAIL column is cut to this length. A row then fits in 80 characters if its
+     * node id and term are short.
      */
     private static final int DETAIL_LENGTH = 30;
 

@@ -11,7 +11,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Tracks how far each node's event journal has been read, and builds the request for the rest. */
+/**
+ * Keeps a cursor for each node, which records how far the node's event journal has been read.
+ * Builds the requests for the unread events.
+ */
 final class JournalCursors {
     /** The sequence number of the last event read, by node id. */
     private final Map<String, Long> lastRead = new HashMap<>();

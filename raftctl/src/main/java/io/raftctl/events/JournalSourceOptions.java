@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Handles the {@code --data-dir} option, which reads event journals from disk instead of from
- * running nodes. Also reports the journals that cannot be read.
+ * Handles the {@code --data-dir} option, which makes a command read event journals from disk
+ * instead of from running nodes. This class also warns about unreadable journals.
  */
 final class JournalSourceOptions {
     /** The interval between polls of running nodes. */
     static final Duration INTERVAL = Duration.ofMillis(200);
 
-    /** How long each poll after the first waits for a node. */
+    /** How long a poll waits for a node. The first poll uses the normal request timeout instead. */
     private static final Duration TIMEOUT = Duration.ofMillis(500);
 
     private List<Path> directories = List.of();
@@ -63,8 +63,8 @@ final class JournalSourceOptions {
     }
 
     /**
-     * Warns about unreadable or damaged journals. An unreadable journal is reported once per
-     * outage.
+     * Warns about unreadable or damaged journals. The warning is not repeated while a journal stays
+     * unreadable.
      */
     Journals.Batch warn(Globals globals, Journals.Batch batch) {
         for (Unread unread : batch.unread()) {

@@ -15,7 +15,7 @@ interface Journals extends Closeable {
      * @param found the events, unordered
      * @param read the number of journals that were read, including those without new events
      * @param unread the journals that could not be read at all
-     * @param flaws descriptions of the damaged parts of the other journals
+     * @param flaws descriptions of any damage in the journals that were read
      */
     record Batch(List<NodeEvent> found, int read, List<Unread> unread, List<String> flaws) {}
 

@@ -82,7 +82,10 @@ final class RemoteJournals implements Journals {
         return reply.node().isEmpty() ? address : reply.node() + " (" + address + ")";
     }
 
-    /** Reads a node's pages from {@code first} on. Returns an error message, empty on success. */
+    /**
+     * Reads a node's journal page by page, starting with {@code first}. Returns an error message,
+     * or an empty string on success.
+     */
     private String takeAll(
             Endpoint from, EventsPage first, List<NodeEvent> found, List<String> flaws) {
         EventsPage page = first;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * command line, standard input or a file.
  */
 final class KeyValueArguments {
-    /** No node accepts a larger value, regardless of its settings. */
+    /** The largest value that any node can be configured to accept. */
     private static final int MAX_VALUE_BYTES = 16 << 20;
 
     private String key = "";

@@ -9,7 +9,7 @@ import io.raftctl.cli.VerbGroup;
 
 import org.jspecify.annotations.Nullable;
 
-/** Implements {@code raftctl kv}, the group of verbs that read and write keys. */
+/** Implements {@code raftctl kv}, which groups the subcommands that read and write keys. */
 public final class KvCommand extends VerbGroup {
     private static final int MAX_KEY = 4096;
 

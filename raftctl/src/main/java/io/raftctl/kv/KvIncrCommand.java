@@ -42,8 +42,8 @@ final class KvIncrCommand extends Verb implements Callable<Integer>, ParserSetti
     }
 
     /**
-     * Rejects a mistyped option that was parsed as the key because of {@link #adapt}. A key that
-     * really starts with a dash must come after {@code --}.
+     * Rejects a mistyped option. Because of {@link #adapt}, the parser takes such an option for the
+     * key. A key that really starts with a dash must come after {@code --}.
      */
     private void checkOptions() {
         CommandLine line = spec.commandLine();

@@ -8,7 +8,10 @@ import io.raftctl.output.TextPage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The output of {@code raftctl log compare}: the ranges of equal entries, and a verdict. */
+/**
+ * The output of {@code raftctl log compare}. It lists ranges of entries and the nodes that hold
+ * each range, then says whether the logs agree.
+ */
 record CompareDocument(List<? extends ComparedLog> logs, LogComparison found) implements Document {
     private static final List<Column<EntryRange>> COLUMNS = List.of(
             Column.of("TERM", EntryRange::term),

@@ -6,10 +6,10 @@ package io.raftctl.log;
  */
 interface ComparedLog {
     /**
-     * Distinguishes an entry from other entries with the same index.
+     * Distinguishes the entries that different logs hold at the same index.
      *
-     * @param crc the entry's checksum. It also covers all earlier entries, so two logs that share
-     *     an entry are equal up to that entry.
+     * @param crc a checksum over this entry and all earlier entries. Two logs with the same
+     *     checksum at an index are therefore equal up to that index.
      */
     record Fingerprint(long term, int crc) {}
 

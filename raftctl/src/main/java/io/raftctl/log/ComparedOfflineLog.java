@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * The log of a stopped node, read from its data directory for {@code raftctl log compare}. Only
- * entries that a snapshot covers count as committed.
+ * The log of a stopped node, read from its data directory for {@code raftctl log compare}. An entry
+ * counts as committed only if a snapshot covers it.
  */
 final class ComparedOfflineLog implements ComparedLog {
     private final String name;

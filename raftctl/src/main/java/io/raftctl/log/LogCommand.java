@@ -6,7 +6,7 @@ import io.raftctl.cli.VerbGroup;
 
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl log}: groups the verbs that show, check, compare and repair Raft logs. */
+/** {@code raftctl log}: groups the subcommands that show, check, compare and repair Raft logs. */
 public final class LogCommand extends VerbGroup {
     @Override
     public void describe(Syntax syntax) {

@@ -17,7 +17,10 @@ import java.util.concurrent.Callable;
 
 /** {@code raftctl log compare}: shows where the logs of several nodes agree and differ. */
 final class LogCompareCommand extends Verb implements Callable<Integer> {
-    /** The maximum number of attempts. An attempt fails if a log changes while it is read. */
+    /**
+     * The maximum number of attempts to compare the logs. An attempt can fail if a log changes
+     * while it is being read.
+     */
     private static final int ATTEMPTS = 5;
 
     private static final Duration INTERVAL = Duration.ofMillis(100);

@@ -12,8 +12,9 @@ import java.util.TreeSet;
 /**
  * Finds where several Raft logs agree and where they differ.
  *
- * <p>The comparison uses binary search and reads few entries. This works because each record's
- * checksum covers the previous record: two logs that share a record are equal up to that record.
+ * <p>The comparison uses binary search, so it reads only a few entries. Binary search works because
+ * each entry's checksum covers all earlier entries too. Two logs with the same checksum at an index
+ * are therefore equal up to that index.
  */
 final class LogComparison {
     /**
@@ -75,7 +76,10 @@ final class LogComparison {
         return firstDifference == 0 ? last : firstDifference - 1;
     }
 
-    /** Adds a boundary wherever the log starts, ends, changes term or stops being committed. */
+    /**
+     * Records the indexes at which a new range must start: the log's first entry, the first entry
+     * of each term, the first uncommitted entry, and the index after the last entry.
+     */
     private void addBoundaries(ComparedLog log) {
         boundaries.add(log.firstIndex());
         boundaries.add(log.lastIndex() + 1);
@@ -86,7 +90,8 @@ final class LogComparison {
     }
 
     /**
-     * Finds term changes by bisection. A range whose ends have the same term contains no change.
+     * Uses binary search to find the indexes at which the term changes. If the entries at
+     * {@code from} and {@code to} have the same term, so do all entries between them.
      */
     private void addTermBoundaries(ComparedLog log, long from, long to) {
         if (log.at(from).term() == log.at(to).term()) {

@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
 /**
- * {@code raftctl log rebuild}: deletes a stopped node's damaged log, so that the node fetches the
- * log from the leader after its next start.
+ * {@code raftctl log rebuild}: deletes a stopped node's damaged log. When the node starts again, it
+ * fetches the log from the leader.
  */
 final class LogRebuildCommand extends Verb implements Callable<Integer> {
     private Path directory = Path.of("");

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl log repair}: cuts an incomplete last write off a stopped node's log. */
+/** {@code raftctl log repair}: removes an incomplete write from the end of a stopped node's log. */
 final class LogRepairCommand extends Verb implements Callable<Integer> {
     private Path directory = Path.of("");
 

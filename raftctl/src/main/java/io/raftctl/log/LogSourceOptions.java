@@ -37,7 +37,10 @@ final class LogSourceOptions {
         return directory;
     }
 
-    /** Opens the named node's log. The default is the leader, or else any reachable node. */
+    /**
+     * Opens the log of the node that {@code --node} selects. Without that option, uses the leader,
+     * or any reachable node if no leader answers.
+     */
     RemoteLog open(Globals globals) {
         ClusterProbe probe = new ClusterProbe(globals, globals.timeout(Globals.REQUEST_TIMEOUT));
         return new RemoteLog(probe, node == null ? choose(globals, probe) : node);

@@ -14,8 +14,8 @@ public record LogTail(long commitIndex, List<Line> lines) {
      *
      * @param type "command", "noop" or "config"
      * @param timeMs the creation time by the leader's clock, in milliseconds since the epoch
-     * @param crc the entry's checksum. It also covers all earlier entries, so two logs that share
-     *     an entry are equal up to that entry.
+     * @param crc a checksum over this entry and all earlier entries. Two logs with the same
+     *     checksum at an index are therefore equal up to that index.
      */
     public record Line(
             long index,

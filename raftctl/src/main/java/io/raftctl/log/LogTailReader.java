@@ -19,11 +19,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Polls the last log entries of running nodes for the dashboard.
+ * Polls running nodes for their last log entries (the tail), which the dashboard shows.
  *
- * <p>A poll reads a log only if the node's status shows a change. It fetches only new entries, in
- * at most two requests, and leaves the rest to the next poll. The reader starts over if a log was
- * truncated or has advanced too far.
+ * <p>A poll reads a node's log only if the node's status shows a change. The poll fetches only new
+ * entries, in at most two requests, and leaves any further entries to the next poll. If a log was
+ * truncated or has advanced too far, the reader discards the cached tail and fetches it afresh.
  */
 public final class LogTailReader {
     /** The number of entries kept per node. */
@@ -124,7 +124,10 @@ public final class LogTailReader {
         }
     }
 
-    /** Reads up to two pages of {@code first..last}, preferring the newest entries. */
+    /**
+     * Reads entries in {@code first..last} with at most two requests. Prefers the newest entries if
+     * not all fit.
+     */
     private static List<Line> newest(RemoteLog log, long first, long last) {
         List<Line> page = read(log, first, 0);
         if (page.isEmpty() || end(page).index() >= last) {

@@ -52,7 +52,10 @@ final class RemoteLog implements Closeable {
         return read(from, PAGE_BYTES);
     }
 
-    /** Reads and verifies up to {@code maxBytes} of entries, but at least one entry. */
+    /**
+     * Reads and verifies up to {@code maxBytes} of entries. The first entry is read even if it
+     * exceeds that limit.
+     */
     List<LogEntry> read(long from, int maxBytes) {
         LogRead read = LogRead.newBuilder().setFrom(from).setMaxBytes(maxBytes).build();
         Outcome outcome = ask(Request.newBuilder().setLogRead(read));

@@ -19,11 +19,11 @@ import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Waits until a learner has nearly all of the leader's log, and shows its progress. */
+/** Waits until a learner has nearly all of the leader's log, and shows the learner's progress. */
 final class CatchUp {
     /**
-     * The largest lag, in entries, that counts as caught up. It is well below the leader's limit
-     * for promoting a learner.
+     * The largest lag, in entries, at which a learner counts as caught up. This is well below the
+     * lag at which the leader refuses to promote a learner.
      */
     private static final long CAUGHT_UP_LAG = 500;
 
@@ -38,10 +38,13 @@ final class CatchUp {
     private final Duration stallTimeout;
     private final long deadline;
     private final ArrayDeque<Sample> samples = new ArrayDeque<>();
-    /** The average size of a log entry. It is null until the leader has been asked. */
+    /** The average size of a log entry, or null until the leader's log statistics are requested. */
     private @Nullable Long bytesPerEntry;
 
-    /** The work left at one moment: bytes during a snapshot transfer, otherwise entries. */
+    /**
+     * The remaining work at one moment, in bytes during a snapshot transfer and otherwise in
+     * entries.
+     */
     private record Sample(long at, boolean snapshot, long left) {}
 
     /** The learner's match index and the number of snapshot bytes it has received. */
@@ -176,8 +179,8 @@ final class CatchUp {
     }
 
     /**
-     * Returns the average entry size in the sealed segments, or 0 if there are none. The open
-     * segment is ignored because its size includes preallocated space.
+     * Returns the average entry size in the sealed (finished) log segments, or 0 if there are none.
+     * The segment still being written is ignored, because its size includes preallocated space.
      */
     private static long bytesPerEntry(LogStatsResult stats) {
         long bytes = 0;

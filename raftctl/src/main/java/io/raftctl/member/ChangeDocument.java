@@ -7,7 +7,10 @@ import io.raftd.client.view.Quorum;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.MembersChanged;
 
-/** Prints the result of a membership change or its dry run, with the quorum before and after. */
+/**
+ * Prints the result of a membership change or of a dry run. Shows the quorum before and after the
+ * change.
+ */
 record ChangeDocument(ChangeDescription description, boolean dryRun, MembersChanged changed)
         implements Document {
     @Override

@@ -11,7 +11,7 @@ final class ChangeOptions {
     private boolean dryRun;
     private boolean force;
 
-    /** Declares the options. A command calls this after declaring its own. */
+    /** Declares the shared options. A command declares its own options first. */
     void describe(Syntax syntax) {
         syntax.option("--if-config")
                 .label("N")

@@ -66,18 +66,23 @@ final class ChangeRequester implements Closeable {
         return options.isDryRun();
     }
 
-    /** Makes the change or its dry run, prints the result, and returns the exit code. */
+    /**
+     * Sends the change, honoring {@code --dry-run}. Prints the result and returns the exit code.
+     */
     int execute(ChangeMembers.Builder change, ChangeDescription description) {
         print(description, attempt(change));
         return 0;
     }
 
-    /** Sends the change, honoring {@code --dry-run}. Fails if the leader refuses it. */
+    /**
+     * Like {@link #execute}, but returns the result instead of printing it. Fails if the leader
+     * refuses the change.
+     */
     MembersChanged attempt(ChangeMembers.Builder change) {
         return options.isDryRun() ? plan(change) : request(change);
     }
 
-    /** Shows the leader's plan, asks for confirmation, and then calls {@link #execute}. */
+    /** Shows the result of a dry run, asks the user to confirm, and then calls {@link #execute}. */
     int confirmAndExecute(ChangeMembers.Builder change, ChangeDescription description) {
         if (options.isDryRun() || globals.isConfirmed()) {
             return execute(change, description);
@@ -101,8 +106,8 @@ final class ChangeRequester implements Closeable {
     }
 
     /**
-     * Asks the leader for a dry run of a change that seems to conflict with the current members.
-     * Returns only if the leader would accept the change.
+     * Lets the leader check a change that seems to conflict with the current membership. The check
+     * is a dry run. Returns normally only if the leader would accept the change.
      *
      * @throws Failure with the code {@code REFUSED}, if the leader rejects the change or no leader
      *     can check it
@@ -123,8 +128,8 @@ final class ChangeRequester implements Closeable {
     }
 
     /**
-     * Asks the leader to check for a conflict if {@code address} differs from the member's
-     * configured address.
+     * If {@code address} differs from the member's configured address, asks the leader to check for
+     * a conflict.
      */
     void checkAddress(NodeView member, @Nullable Endpoint address) {
         if (address != null && !member.address().equals(address.toString())) {
@@ -144,8 +149,8 @@ final class ChangeRequester implements Closeable {
     }
 
     /**
-     * Makes the change. {@code --if-config} applies only to a command's first change, because that
-     * change creates a new configuration.
+     * Makes the change. {@code --if-config} applies only to a command's first change, because
+     * afterwards the given configuration index is out of date.
      */
     MembersChanged request(ChangeMembers.Builder change) {
         MembersChanged done = send(conditional(change));
@@ -178,7 +183,10 @@ final class ChangeRequester implements Closeable {
         }
     }
 
-    /** Suggests new endpoints if the change left no member at any of the user's endpoints. */
+    /**
+     * Suggests new endpoints if, after the change, none of the user's endpoints belongs to a
+     * member.
+     */
     private void adviseOnEndpoints(MembersChanged changed) {
         List<String> given =
                 globals.endpoints().stream().map(Endpoint::toString).toList();

@@ -13,11 +13,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings new nodes into a cluster. Each node is first added as a learner. After all have caught up,
- * a final change gives them their intended roles.
+ * Brings new nodes into a cluster. Each node is first added as a learner. After all learners have
+ * caught up, a final membership change gives them their intended roles.
  *
- * <p>A failure or interrupt after the first step leaves the learners in place and gives exit code
- * 11 (partly done). Running the same command again continues from there.
+ * <p>If the command fails or is interrupted after adding a learner, the learner stays in the
+ * cluster and the exit code is 11 (partly done). Running the same command again resumes the join.
  */
 final class JoinProcedure implements Closeable {
     private final ChangeRequester changes;
@@ -45,7 +45,10 @@ final class JoinProcedure implements Closeable {
         return admitted;
     }
 
-    /** Registers a learner to wait for, such as one that an earlier run added. */
+    /**
+     * Adds a learner to the list of learners to wait for. The learner may have joined during an
+     * earlier run of the command.
+     */
     void track(Name learner) {
         learners.add(learner);
     }
@@ -59,10 +62,11 @@ final class JoinProcedure implements Closeable {
     }
 
     /**
-     * Waits until all learners have caught up, then makes the final change. Waits again if the
-     * leader refuses and a learner has fallen behind.
+     * Waits until all learners have caught up, then makes the final change. If the leader refuses
+     * the change and a learner has fallen behind again, waits and retries.
      *
-     * @return the result, whose "before" quorum dates from before the first learner was added
+     * @return the result of the final change. Its "before" field holds the quorum at the start of
+     *     this procedure.
      */
     MembersChanged complete(ChangeMembers.Builder last) {
         MembersChanged done = orPartlyDone(() -> {

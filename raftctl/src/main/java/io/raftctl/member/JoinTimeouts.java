@@ -19,8 +19,8 @@ final class JoinTimeouts {
     }
 
     /**
-     * Starts a join that waits while the learners make progress. {@code --timeout}, if given,
-     * limits the total time.
+     * Creates a {@link JoinProcedure} that keeps waiting as long as the learners make progress. If
+     * {@code --timeout} is given, it limits the total time.
      */
     JoinProcedure startJoin(Globals globals, ChangeRequester changes) {
         long deadline = System.nanoTime() + globals.timeout(NO_LIMIT).toNanos();

@@ -18,14 +18,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A node that is about to join the cluster or move to a new address, with the status that it
- * reported. Commands use it to verify the node before they change the membership.
+ * The address and reported status of a node that is about to join the cluster or move to a new
+ * address. Commands use this record to verify the node before they change the membership.
  */
 record JoiningNode(Endpoint address, Status status) {
     private static final Request QUERY =
             Request.newBuilder().setStatus(StatusQuery.getDefaultInstance()).build();
 
-    /** The feature level assumed for nodes of the first release, which report none. */
+    /** Nodes of the first raftd release report no feature level, so this level is assumed. */
     private static final int FIRST_LEVEL = 1;
 
     /**

@@ -10,7 +10,7 @@ import io.raftd.client.view.NodeView;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl leader show} prints the leader that a quorum confirms. */
+/** {@code raftctl leader show} prints the current leader, provided that a quorum confirms it. */
 final class LeaderShowCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * leader, which can commit the addresses to the configuration.
  */
 final class LeaderlessAddressUpdate implements Closeable {
-    /** A member and its actual address. */
+    /** A member and the address at which it listens now. The configured address may differ. */
     private record Place(NodeView member, Endpoint address) {
         boolean isMoved() {
             return !address.toString().equals(member.address());
@@ -78,8 +78,8 @@ final class LeaderlessAddressUpdate implements Closeable {
     }
 
     /**
-     * Sends one member the address of another. A refusal is not fatal: it means that the recipient
-     * already reaches the other member or knows a leader.
+     * Tells {@code to} the new address of {@code other}. If {@code to} rejects the request, it
+     * already reaches {@code other} or knows a leader, so the rejection is not fatal.
      */
     private void announce(Place to, Place other) {
         MemberInfo member = MemberInfo.newBuilder()
@@ -97,7 +97,9 @@ final class LeaderlessAddressUpdate implements Closeable {
         }
     }
 
-    /** Prints the {@code member update} commands still needed for the other moved members. */
+    /**
+     * Prints a {@code member update} command for each member that has moved, except {@code done}.
+     */
     void printRemainingUpdates(NodeView done) {
         for (Place place : places) {
             if (place.isMoved() && !place.member.equals(done)) {

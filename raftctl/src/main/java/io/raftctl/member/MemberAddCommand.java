@@ -88,8 +88,9 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
 
     private MembersChanged addNew(ChangeRequester changes, String id, Endpoint address) {
         if (changes.view().member(address.toString()) != null) {
-            // Another member has this address and may be down. Let the leader report the conflict
-            // before we try to connect. The dry run needs a disk id, so use a random id.
+            // Another member has this address. That member may be down, so let the leader report
+            // the conflict before we try to connect. The dry run needs the id of the new node's
+            // disk. We do not know that id yet, so we use a random value.
             Name placeholder = MemberArguments.exactly(id, Uuids.bytes(UUID.randomUUID()));
             changes.checkConflict(ChangeRequester.addLearner(placeholder, address));
         }
@@ -130,8 +131,8 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
     }
 
     /**
-     * Returns null if no node answers. This is not an error, because the learner may come back
-     * while we wait for it to catch up.
+     * Fetches the status of the node at the address, or returns null if no node answers. A missing
+     * answer is not an error, because the learner may come back while we wait for it to catch up.
      */
     private @Nullable JoiningNode tryConnect(Endpoint address) {
         try {
@@ -157,8 +158,8 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
     }
 
     /**
-     * Adds the expected promotion to a dry run. The leader cannot plan a promotion until the
-     * learner has caught up.
+     * Adjusts the result of a dry run to count the learner as a voter. This is computed here,
+     * because the leader rejects even a dry run of the promotion until the learner has caught up.
      */
     private MembersChanged withPromotion(MembersChanged plan, boolean reachable) {
         if (staysLearner()) {

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Parses and formats the node ids, addresses and disk ids used by the member commands. */
+/**
+ * Parses and formats the node ids, addresses and disk ids used by the {@code raftctl member}
+ * commands. A disk id is the UUID of a node's data directory.
+ */
 final class MemberArguments {
     private static final int SHOWN_DISK = 8;
 
@@ -37,9 +40,9 @@ final class MemberArguments {
     }
 
     /**
-     * Converts an id, an address or {@code ID/DISK} to the name sent to the leader. An id that is
-     * missing from the view is passed on, because the leader may know it as a new or removed
-     * member.
+     * Converts a node id, an address or {@code ID/DISK} to the {@link Name} to send to the leader.
+     * A node id is accepted even if {@code view} does not list it, because the leader may know the
+     * node as a new or removed member.
      */
     static Name of(ClusterView view, String text) {
         List<NodeView> found = view.allCalled(text);
@@ -82,7 +85,8 @@ final class MemberArguments {
     }
 
     /**
-     * Formats {@code ID/DISK} with a shortened disk id, which {@link NodeView#isCalled} accepts.
+     * Formats {@code ID/DISK} with a shortened disk id. {@link NodeView#isCalled} accepts this
+     * form.
      */
     static String withDisk(@Nullable String id, @Nullable String diskId) {
         return id + (diskId == null ? "" : "/" + diskId.substring(0, SHOWN_DISK));

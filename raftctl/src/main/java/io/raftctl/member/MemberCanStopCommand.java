@@ -13,7 +13,10 @@ import io.raftd.protocol.ErrorCode;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl member can-stop} reports whether the cluster keeps its quorum without a node. */
+/**
+ * {@code raftctl member can-stop} reports whether the cluster would keep its quorum if a given node
+ * stopped.
+ */
 final class MemberCanStopCommand extends Verb implements Callable<Integer> {
     private String name = "";
 

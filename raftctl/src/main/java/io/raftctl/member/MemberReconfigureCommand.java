@@ -20,8 +20,9 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 
 /**
- * {@code raftctl member reconfigure} makes the listed nodes the voters and removes all other
- * members in one change. New nodes first join as learners and catch up.
+ * {@code raftctl member reconfigure} replaces the whole membership in one change. The listed nodes
+ * become the voters, and all other members are removed. Before that change, new nodes join as
+ * learners and catch up.
  */
 final class MemberReconfigureCommand extends Verb implements Callable<Integer> {
     private String list = "";
@@ -130,8 +131,9 @@ final class MemberReconfigureCommand extends Verb implements Callable<Integer> {
     }
 
     /**
-     * Builds the result of a dry run. The leader can only plan adding the learners, so the final
-     * quorum is estimated from the listed nodes that are reachable now.
+     * Builds the result of a dry run. The leader can check only the first step, which adds the
+     * learners. The final quorum is therefore estimated here, by counting the listed nodes that are
+     * reachable now.
      */
     private static MembersChanged plan(
             ChangeRequester changes, Map<String, Endpoint> wanted, List<JoiningNode> joiningNodes) {

@@ -15,8 +15,9 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code raftctl member replace} swaps a voter for another node in one change. The successor first
- * joins as a learner and catches up. A node that lost its disk can replace itself.
+ * {@code raftctl member replace} swaps a voter for another node, the successor, in one change. The
+ * successor first joins as a learner and catches up. The successor may have the same id as the
+ * voter, which lets a node rejoin after losing its disk.
  */
 final class MemberReplaceCommand extends Verb implements Callable<Integer> {
     private String oldName = "";
@@ -30,9 +31,9 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
     /**
      * The node that takes the old voter's place.
      *
-     * @param isLearner whether the node is already a learner
-     * @param joining the node's address and status, or null if the node is already a separate
-     *     member and was not contacted
+     * @param isLearner whether the successor is already a learner
+     * @param joining the successor's address and status, or null if the configuration already lists
+     *     the successor in addition to the old voter
      */
     private record Successor(
             Name name, boolean isLearner, @Nullable JoiningNode joining) {}
@@ -93,7 +94,9 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    /** Returns the named member, or null. Prefers the voter if a learner shares its id. */
+    /**
+     * Returns the named member, or null. If a voter and a learner both match, returns the voter.
+     */
     private static @Nullable NodeView voter(ClusterView view, String name) {
         return view.allCalled(name).stream().findFirst().orElse(null);
     }
@@ -104,8 +107,8 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
     }
 
     /**
-     * Handles an old node that is not a member. The request still goes to the leader, which knows
-     * whether the node was already replaced.
+     * Handles the case that the node to replace is not a member. The request still goes to the
+     * leader, which knows whether the node was already replaced.
      */
     private int withoutOld(ChangeRequester changes, String id) {
         ChangeMembers.Replace.Builder request = ChangeMembers.Replace.newBuilder()
@@ -178,8 +181,9 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
     }
 
     /**
-     * Builds the result of a dry run. The leader can only plan adding the learner, so the final
-     * quorum assumes that the successor stays reachable.
+     * Builds the result of a dry run. The leader can check only the first step, which adds the
+     * successor as a learner. The final quorum is therefore estimated here, assuming that the
+     * successor stays reachable.
      */
     private static MembersChanged plan(
             ChangeRequester changes, NodeView old, JoiningNode joining, boolean sameId) {

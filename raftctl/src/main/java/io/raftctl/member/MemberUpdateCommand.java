@@ -11,8 +11,8 @@ import io.raftd.protocol.wire.ChangeMembers;
 import java.util.concurrent.Callable;
 
 /**
- * {@code raftctl member update} changes a member's address. It also works when the cluster has lost
- * its leader because the members moved.
+ * {@code raftctl member update} changes a member's address. The command works even if the cluster
+ * has no leader because its members have moved to new addresses.
  */
 final class MemberUpdateCommand extends Verb implements Callable<Integer> {
     private String name = "";

@@ -9,7 +9,7 @@ import io.raftd.protocol.wire.MembersChanged;
 
 import org.jspecify.annotations.Nullable;
 
-/** Prints the result of turning the read lease on or off, or of a dry run of that change. */
+/** Prints the result of {@code raftctl read-lease on} or {@code off}, including dry runs. */
 record ReadLeaseChangeDocument(boolean dryRun, MembersChanged changed) implements Document {
     @Override
     public void text(TextPage page) {

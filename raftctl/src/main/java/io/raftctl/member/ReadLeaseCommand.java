@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@code raftctl read-lease} groups the commands that show and set the read lease. The lease lets a
- * leader serve linearizable reads without contacting a quorum for each one.
+ * leader serve linearizable reads without contacting a quorum for each read.
  */
 public final class ReadLeaseCommand extends VerbGroup {
     @Override

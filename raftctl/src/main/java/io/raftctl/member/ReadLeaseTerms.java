@@ -9,7 +9,9 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Parses and formats the settings of a read lease: its duration and maximum clock drift. */
+/**
+ * Parses and formats the two settings of a read lease: the duration and the maximum clock drift.
+ */
 final class ReadLeaseTerms {
     /** One part per million is 0.0001%, so a percentage has at most four decimals. */
     private static final int DECIMALS = 4;

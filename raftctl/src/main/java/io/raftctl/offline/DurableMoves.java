@@ -35,7 +35,7 @@ public final class DurableMoves {
                 : parent.toRealPath().resolve(absolute.getFileName());
     }
 
-    /** Returns the sibling path whose name has {@code suffix} appended. */
+    /** Returns the path with {@code suffix} appended to its file name. */
     public static Path sibling(Path path, String suffix) {
         return path.resolveSibling(path.getFileName() + suffix);
     }

@@ -45,10 +45,10 @@ public final class LogMaintenance implements Closeable {
      * The plan of a rebuild.
      *
      * @param node the node's id, or null if the directory has no valid identity file
-     * @param whyUnchanged the reason why there is nothing to do, or null if the log can be dropped
+     * @param whyUnchanged the reason why there is nothing to do, or null if the log can be deleted
      * @param dropped the files to delete
-     * @param snapshotIndex the index of the newest valid snapshot, after which the log restarts. If
-     *     null, the log restarts at index 1.
+     * @param snapshotIndex the index of the newest valid snapshot. The new log starts after this
+     *     index, or at index 1 if the value is null.
      */
     public record Rebuild(
             @Nullable String node,
@@ -110,7 +110,10 @@ public final class LogMaintenance implements Closeable {
                                 torn.file(), torn.offset(), torn.reason(), found.firstLost()));
     }
 
-    /** Reports the damage and the remedy, which depends on whether other nodes have the log. */
+    /**
+     * Builds an exception that names the damage and the remedy. The remedy depends on whether other
+     * nodes have the log.
+     */
     private DamageException beyondRepair(LogRepair found) {
         LogRebuild rebuild = guarded(() -> LogRebuild.find(files));
         if (!found.canBeRebuilt()) {

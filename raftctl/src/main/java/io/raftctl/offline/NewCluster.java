@@ -50,11 +50,12 @@ public record NewCluster(String id, String disk) {
     }
 
     /**
-     * Creates the cluster durably in an absent or empty directory. The state is streamed from file
-     * to file and never loaded into memory. On failure, the files written so far are removed.
+     * Creates the cluster durably in an absent or empty directory. The state is streamed from the
+     * snapshot file and is never held in memory as a whole. On failure, the files written so far
+     * are removed.
      *
-     * @param verified the result of an earlier verification of the file
-     * @throws DamageException if the file has changed since that verification
+     * @param verified the result of an earlier verification of the snapshot file
+     * @throws DamageException if the snapshot file has changed since that verification
      * @throws DirectoryException if the directory is not empty or cannot be written
      */
     public static NewCluster create(

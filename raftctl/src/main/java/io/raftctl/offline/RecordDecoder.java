@@ -5,7 +5,9 @@ import io.raftd.raft.Entry;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Decodes a sequence of log records in the format in which nodes store and send them. */
+/**
+ * Decodes a sequence of log records. Nodes use the same record format on disk and on the network.
+ */
 public final class RecordDecoder {
     private RecordDecoder() {}
 

@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Checks and error handling shared by code that opens the data directory of a stopped node. */
+/** Shared validation and error handling for opening the data directory of a stopped node. */
 public final class StoppedDirectory {
     private StoppedDirectory() {}
 
@@ -23,7 +23,7 @@ public final class StoppedDirectory {
         }
     }
 
-    /** Converts a failure to open or read a directory, and keeps its message. */
+    /** Converts a storage failure into a {@link DirectoryException} with the same message. */
     static DirectoryException inaccessible(StorageFailure e) {
         ErrorCode code =
                 e.kind() == StorageFailure.Kind.IN_USE ? ErrorCode.REFUSED : ErrorCode.FAILED;

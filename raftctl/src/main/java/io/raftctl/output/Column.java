@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 public record Column<T>(
         String header, Width width, Function<T, @Nullable Object> cell, Function<T, Tone> tone) {
     /**
-     * The table formats in which a column appears: both, only the default, or only {@code -o wide}.
+     * Says whether a column appears always, only without {@code -o wide}, or only with {@code -o
+     * wide}.
      */
     public enum Width {
         ANY,
@@ -35,7 +36,9 @@ public record Column<T>(
         return new Column<>(header, Width.WIDE, cell, row -> Tone.PLAIN);
     }
 
-    /** Returns a column that {@code -o wide} omits, usually in favour of a longer version. */
+    /**
+     * Returns a column that {@code -o wide} omits. Usually a more detailed column takes its place.
+     */
     public static <T> Column<T> narrow(String header, Function<T, @Nullable Object> cell) {
         return new Column<>(header, Width.NARROW, cell, row -> Tone.PLAIN);
     }

@@ -2,7 +2,7 @@ package io.raftctl.output;
 
 import java.util.function.Consumer;
 
-/** The complete result of a verb, which can be printed as text or as one JSON object. */
+/** The complete result of a command. The result can be printed as text or as one JSON object. */
 public interface Document {
     void text(TextPage page);
 

@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the members of one JSON object, in the order of the calls. An unknown value is written as
- * null, so that its key is never missing.
+ * Writes the fields of one JSON object, in the order of the calls. A field with an unknown value is
+ * written as null and is never omitted.
  */
 public final class Json {
     private static final long SCHEMA = 1;
@@ -24,19 +24,23 @@ public final class Json {
     }
 
     /**
-     * Returns a top-level object on one line. It holds {@code schema}, followed by the given
-     * members.
+     * Returns a top-level object on one line. The first field is {@code schema}, the version of the
+     * output format. The callback writes the other fields.
      */
     public static String object(Consumer<Json> members) {
         return element(json -> members.accept(json.put("schema", SCHEMA)));
     }
 
-    /** Returns the start of a document that holds one array, up to the opening bracket. */
+    /**
+     * Returns the start of a JSON document, up to the opening bracket of the array {@code name}.
+     */
     static String opening(String name) {
         return "{\"schema\":" + SCHEMA + ",\"" + name + "\":[";
     }
 
-    /** Returns an object without {@code schema} on one line, for use inside another object. */
+    /**
+     * Returns a one-line object for use inside another object. The {@code schema} field is omitted.
+     */
     static String element(Consumer<Json> members) {
         StringWriter text = new StringWriter();
         JsonWriter writer = new JsonWriter(text);
@@ -76,8 +80,8 @@ public final class Json {
     }
 
     /**
-     * Writes bytes as two members. The member {@code name} holds them as text, or null if they are
-     * not UTF-8. A second member with the suffix {@code Base64} holds them in Base64.
+     * Writes bytes as two fields. The field {@code name} holds the bytes as text, or null if they
+     * are not UTF-8. The field {@code name + "Base64"} holds the bytes in Base64.
      */
     public Json bytes(String name, byte[] value) {
         put(name, Text.utf8(value));

@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the members of one JSON object. If a member is missing or has the wrong type, its getter
- * throws an {@link IllegalArgumentException} that names the member. The {@code OrNull} getters also
+ * Reads the fields of one JSON object. If a field is missing or has the wrong type, the getter
+ * throws an {@link IllegalArgumentException} that names the field. The {@code OrNull} getters also
  * accept a JSON null.
  */
 public final class JsonFields {

@@ -10,7 +10,10 @@ import java.util.function.BiConsumer;
  * unterminated, so a script cannot mistake it for a complete result.
  */
 public final class Listing<T> {
-    /** The table columns and JSON members of a row. {@code name} is the key of the JSON array. */
+    /**
+     * Defines the table columns and the JSON fields of a row. {@code name} is the key of the JSON
+     * array.
+     */
     public record Shape<T>(String name, List<Column<T>> columns, BiConsumer<Json, T> members) {}
 
     private final Output output;

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
 /**
- * Writes the results of a verb to standard output, in the selected format. Text is always UTF-8.
+ * Writes the results of a command to standard output, in the selected format. Text is always UTF-8.
  */
 public final class Output {
     private final OutputStream stream;
@@ -37,8 +37,8 @@ public final class Output {
     }
 
     /**
-     * Prints {@code line} in the text formats, or an object with {@code members} in the JSON
-     * formats.
+     * Prints {@code line} if the format is text. For JSON, prints an object whose fields are
+     * written by {@code members}.
      */
     public void print(String line, Consumer<Json> members) {
         print(Document.line(line, members));

@@ -15,8 +15,9 @@ public final class OutputException extends UncheckedIOException {
     }
 
     /**
-     * Returns whether the reader closed the pipe, as {@code head} does. The JVM exposes only the
-     * operating system's message, so the launcher script ensures that this message is in English.
+     * Returns whether the reader closed the pipe, as {@code head} does. The JVM exposes no error
+     * code, so this method checks the operating system's message. The launcher script ensures that
+     * the message is in English.
      */
     public boolean isClosedPipe() {
         return text().contains("Broken pipe");

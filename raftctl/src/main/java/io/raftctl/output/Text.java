@@ -82,8 +82,7 @@ public final class Text {
     }
 
     /**
-     * Formats a duration rounded down to one unit, such as {@code 250ms}, {@code 12s} or
-     * {@code 8d}.
+     * Formats a duration in a single unit, rounding down: {@code 250ms}, {@code 12s} or {@code 8d}.
      */
     public static String duration(long ms) {
         if (ms < 1000) {
@@ -100,8 +99,8 @@ public final class Text {
     }
 
     /**
-     * Formats a duration without rounding, in the syntax of options: {@code 990ms}, {@code 90s},
-     * {@code 2m}.
+     * Formats a duration without rounding, as a user would type it in an option: {@code 990ms},
+     * {@code 90s} or {@code 2m}.
      */
     public static String exactly(long ms) {
         if (ms % 60_000 == 0) {
@@ -115,7 +114,10 @@ public final class Text {
         return Rfc3339.FORMAT.format(Instant.ofEpochMilli(epochMs));
     }
 
-    /** Creates the formatter on first use, because it loads slowly and most verbs print no time. */
+    /**
+     * Creates the formatter on first use. The formatter loads slowly, and most commands print no
+     * timestamps.
+     */
     private static final class Rfc3339 {
         static final DateTimeFormatter FORMAT =
                 new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);

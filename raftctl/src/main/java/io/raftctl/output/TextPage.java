@@ -2,7 +2,7 @@ package io.raftctl.output;
 
 import java.util.List;
 
-/** Builds the text output of a verb from lines and tables. */
+/** Builds the text output of a command from lines and tables. */
 public final class TextPage {
     private final StringBuilder text = new StringBuilder();
     private final TextStyle style;

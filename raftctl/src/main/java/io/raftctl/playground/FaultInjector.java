@@ -22,7 +22,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Sets and reads injected network and disk faults on the running nodes of a local cluster. */
+/**
+ * Injects network and disk faults into the running nodes of a local cluster, and reports which
+ * faults are active.
+ */
 public final class FaultInjector implements Closeable {
     private static final Request QUERY =
             Request.newBuilder().setStatus(StatusQuery.getDefaultInstance()).build();

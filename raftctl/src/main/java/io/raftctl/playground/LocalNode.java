@@ -12,7 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One node of a local cluster. Knows the node's files, and starts, finds and stops its process. */
+/**
+ * One node of a local cluster. This class locates the node's files and controls the node's process.
+ */
 public final class LocalNode {
     /** The state of the node's process. */
     public enum State {
@@ -88,7 +90,7 @@ public final class LocalNode {
         return Processes.isPaused(pid) ? State.PAUSED : State.RUNNING;
     }
 
-    /** Starts raftd with the given extra options. The new process can outlive this one. */
+    /** Starts raftd with the given extra options. The new process can outlive raftctl. */
     Process start(Path daemon, List<String> options) {
         List<String> command = new ArrayList<>(List.of(
                 daemon.toString(),
@@ -123,7 +125,10 @@ public final class LocalNode {
         }
     }
 
-    /** Prefixes the command with setsid, if available, so that terminal signals do not reach it. */
+    /**
+     * Prefixes the command with setsid, if available, to shield the new process from terminal
+     * signals.
+     */
     static List<String> inSession(String... command) {
         List<String> words = new ArrayList<>();
         for (String directory : System.getenv().getOrDefault("PATH", "").split(":", -1)) {
@@ -140,7 +145,10 @@ public final class LocalNode {
         return Files.exists(readyFile());
     }
 
-    /** Builds the error for a process that exited during startup, with the end of its log. */
+    /**
+     * Builds the error for a process that exited during startup. The message quotes the last lines
+     * of {@code raftd.log}.
+     */
     PlaygroundException failed(Process process) {
         Polling.until(STOP_TIME, this::isGone);
         return new PlaygroundException(
@@ -187,7 +195,7 @@ public final class LocalNode {
         return true;
     }
 
-    /** Returns whether both raftd and its log writer have exited. */
+    /** Returns whether both raftd and the script that writes {@code raftd.log} have exited. */
     private boolean isGone() {
         return pid() == null
                 && Processes.with(LOGGER_NAME, logFile().toString()).isEmpty();

@@ -149,8 +149,9 @@ public final class NodeLauncher {
     }
 
     /**
-     * Blocks until another command takes the playground down. If this thread is interrupted, stops
-     * the nodes and fails. A signal exits the process without returning from here.
+     * Blocks until another command shuts down the local cluster. If this thread is interrupted, the
+     * method stops the nodes and throws. If a signal terminates the process, the method never
+     * returns.
      */
     public void awaitDown() {
         Path dir = playground.dir();
@@ -167,7 +168,10 @@ public final class NodeLauncher {
         }
     }
 
-    /** Runs as the shutdown hook, where an uncaught exception would print a stack trace. */
+    /**
+     * Stops the nodes from the shutdown hook. A failure is caught so that no stack trace is
+     * printed.
+     */
     private void stopAtExit() {
         try {
             stop();

@@ -12,8 +12,9 @@ import java.util.List;
 /**
  * Stops the nodes of a local cluster when this process dies, even by SIGKILL.
  *
- * <p>The reaper is a shell that reads a pipe from this process. If the pipe closes before
- * {@link #dismiss} is called, the shell runs {@code raftctl playground down} for the nodes.
+ * <p>The reaper is a child shell that waits on a pipe from this process. The pipe closes when this
+ * process dies. The shell then runs {@code raftctl playground down} for the nodes, unless
+ * {@link #dismiss} was called first.
  */
 final class NodeReaper {
     private static final String SCRIPT = "read -r word; [ \"$word\" = dismissed ] || exec \"$@\"";

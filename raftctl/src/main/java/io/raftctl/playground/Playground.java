@@ -46,7 +46,10 @@ public final class Playground {
         this.nodes = List.copyOf(all);
     }
 
-    /** Returns whether the directory holds a playground. Fails if it holds other files instead. */
+    /**
+     * Returns whether the directory holds a playground. Fails if the directory holds unrelated
+     * files and no playground.
+     */
     public static boolean exists(Path dir) {
         if (PortLayout.isIn(dir)) {
             return true;
@@ -150,8 +153,8 @@ public final class Playground {
     }
 
     /**
-     * Returns the path of a marker file. {@link #up} creates the file, and {@link #down} deletes it
-     * once all nodes are stopped.
+     * Returns the path of the file that marks the playground as running. {@link #up} creates the
+     * file, and {@link #down} deletes it once all nodes are stopped.
      */
     Path running() {
         return dir.resolve("running");
@@ -201,7 +204,7 @@ public final class Playground {
         });
     }
 
-    /** Pauses or resumes a node. Returns false if it was already in that state. */
+    /** Pauses or resumes a node. Returns false if the node was already in the requested state. */
     public boolean pause(LocalNode node, boolean paused) {
         return locked(() -> {
             State wanted = paused ? State.PAUSED : State.RUNNING;

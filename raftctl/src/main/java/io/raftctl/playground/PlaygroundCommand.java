@@ -51,8 +51,8 @@ public final class PlaygroundCommand extends VerbGroup implements Callable<Integ
     }
 
     /**
-     * Returns the path of the script that starts raftd. raftctl's own start script passes this path
-     * as a system property. Fails if the property is not set.
+     * Returns the path of the script that starts raftd. The path comes from a system property,
+     * which the raftctl launcher sets. Fails if the property is missing.
      */
     public static Path daemon() {
         String daemon = System.getProperty("raftctl.daemon");
@@ -63,7 +63,8 @@ public final class PlaygroundCommand extends VerbGroup implements Callable<Integ
     }
 
     /**
-     * Validates the arguments and returns them as a layout. {@code basePort} is a number or "auto".
+     * Validates the node count and the first port of a new cluster. {@code basePort} is a number or
+     * "auto".
      */
     public static RequestedLayout plan(int nodes, String basePort) {
         return UpOptions.plan(nodes, basePort);

@@ -14,7 +14,7 @@ public final class PlaygroundException extends CodedException {
         super(code, message);
     }
 
-    /** Returns a one-line error of the form "WHAT: the operating system's reason". */
+    /** Returns a one-line error that consists of {@code what} and the operating system's reason. */
     static PlaygroundException failed(String what, IOException e) {
         return new PlaygroundException(ErrorCode.FAILED, what + ": " + FileProblem.reason(e));
     }

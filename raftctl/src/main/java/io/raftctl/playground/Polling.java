@@ -7,8 +7,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Polls for changes that come with no notification, such as the exit of a process that this JVM did
- * not start.
+ * Waits for a condition by checking it repeatedly. This is needed for changes that come with no
+ * notification, such as the exit of a process that this JVM did not start.
  */
 final class Polling {
     private static final long INTERVAL_NANOS = 20_000_000;

@@ -16,8 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The ports of the nodes n1, n2 and so on of a playground (a cluster on this machine). The ports
- * are stored in a properties file. A directory that contains this file is a playground.
+ * The ports of a playground, which is a cluster on this machine. The first port belongs to node n1,
+ * the second to n2, and so on. The ports are stored in a properties file, which also marks its
+ * directory as a playground.
  */
 record PortLayout(List<Integer> ports) {
     static final String FILE = "playground.properties";

@@ -51,7 +51,7 @@ final class Processes {
         return stat.startsWith(" T", stat.lastIndexOf(')') + 1);
     }
 
-    /** Returns the program's name. For raftd it includes the {@code --id}, as in "raftd n1". */
+    /** Returns the program's name. For raftd, the node id is appended, as in "raftd n1". */
     static String name(long pid) {
         String words = read(pid, "cmdline");
         Matcher id = NODE.matcher(words);

@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node count and ports that the user requested for a local cluster.
+ * The node count and ports that the user requested for a playground (a cluster on this machine).
  *
  * @param basePort the first of the nodes' consecutive ports, or null to pick free ports
  */

@@ -55,7 +55,10 @@ final class UpOptions {
         return 0;
     }
 
-    /** Returns the requested layout. An existing playground supplies the omitted values. */
+    /**
+     * Returns the requested node count and ports. If the directory already holds a cluster, omitted
+     * options default to that cluster's values.
+     */
     private RequestedLayout plan(Path dir) {
         boolean exists = Playground.exists(dir);
         int count = exists ? Playground.in(dir).nodes().size() : DEFAULT_NODES;

@@ -1,6 +1,6 @@
 /**
  * {@code raftctl playground}: runs a cluster of raftd processes on this machine and injects faults
- * into it. Drills and benchmarks also start their clusters through this package.
+ * into it. The drill and benchmark commands also start their clusters through this package.
  *
  * <pre>
  *   DIR/playground.properties   the nodes' ports; marks the directory as a playground

@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
  * last field is the SHA-256 of all preceding text, so a truncated or edited file is detected.
  */
 final class ChecksummedJson {
-    /** The read limit, which is larger than any valid document. */
+    /** The maximum number of bytes to read. Every valid document is smaller. */
     private static final int MAX_BYTES = 1 << 20;
 
     private static final Pattern DOCUMENT = Pattern.compile(

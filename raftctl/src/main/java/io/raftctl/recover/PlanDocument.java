@@ -12,8 +12,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The output of {@code raftctl recover plan} after a loss of quorum. It tells the operator from
- * which surviving node the new cluster starts, which writes may be lost, and what to run next.
+ * The output of {@code raftctl recover plan} after a loss of quorum. The output names the surviving
+ * node that the new cluster starts from. It also says which writes may be lost and what to run
+ * next.
  */
 record PlanDocument(RecoveryPlan plan, String cluster, String file) implements Document {
     @Override
@@ -48,8 +49,8 @@ record PlanDocument(RecoveryPlan plan, String cluster, String file) implements D
     }
 
     /**
-     * Lists the voters that can no longer vote. If a voter's data directory survived, its state is
-     * added, as in "n2 (damaged)".
+     * Lists the voters that can no longer vote. If a voter's data directory survived, the
+     * directory's condition follows the id, as in "n2 (damaged)".
      */
     private String missing() {
         List<MemberInfo> absent = plan.absent();

@@ -13,10 +13,11 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The file that {@code raftctl recover plan} writes and {@code raftctl recover apply} reads. It
- * names the surviving node from which a new cluster starts after a loss of quorum.
+ * The plan for recovering from a loss of quorum. {@code raftctl recover plan} writes this file, and
+ * {@code raftctl recover apply} reads it. The plan chooses the surviving node from which a new
+ * cluster starts.
  *
- * @param others all members of the old cluster except that node
+ * @param others all members of the old cluster except the chosen node
  * @param mayHaveLost whether acknowledged writes may be lost
  */
 record PlanFile(Instructions instructions, List<MemberInfo> others, boolean mayHaveLost) {

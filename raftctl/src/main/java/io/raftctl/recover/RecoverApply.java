@@ -28,9 +28,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The plan chooses the surviving node from which a new cluster starts.
  *
- * <p>For the chosen survivor, this class creates the new cluster's directory next to the old one,
- * renames the old one as a backup, and moves the new one into place. For any other survivor, it
- * only renames the directory. No old data is deleted. A second run resumes after a crash:
+ * <p>For the chosen survivor, this class creates the new cluster's directory next to the old
+ * directory. It then moves the old directory to a backup path and puts the new directory in its
+ * place. For any other survivor, only the move to the backup path happens. No old data is deleted.
+ * A second run resumes after a crash:
  *
  * <pre>
  *   DIR            DIR.new-1f6e0c4d    DIR.parent-7c9e6679    a second run
@@ -79,9 +80,11 @@ final class RecoverApply implements AutoCloseable {
 
     /** The action that a directory needs. The names appear in JSON output. */
     enum Step {
-        /** Create ("found") the new cluster from the chosen survivor's directory. */
+        /** Create the new cluster from the chosen survivor's directory. */
         FOUND,
-        /** Move the new cluster's directory into place. An interrupted run already created it. */
+        /**
+         * Move the new cluster's directory into place. An interrupted run has built that directory.
+         */
         FINISH,
         /** Rename this directory as a backup, because another survivor was chosen. */
         LEAVE,
@@ -161,9 +164,9 @@ final class RecoverApply implements AutoCloseable {
     }
 
     /**
-     * Handles a missing data directory, which an earlier run may have renamed as the backup. For
-     * the chosen survivor, the last move is then still to do. For any other survivor, nothing is
-     * left to do.
+     * Handles a missing data directory. An earlier run may have moved it to the backup path. In
+     * that case, the chosen survivor still needs {@link Step#FINISH}, and any other survivor is
+     * done.
      */
     private void inspectSiblings() {
         Identity old = identity(backup);
@@ -196,8 +199,8 @@ final class RecoverApply implements AutoCloseable {
     }
 
     /**
-     * Checks that the replica still matches its survey. A log that has grown since then suggests
-     * that the quorum is not lost.
+     * Checks that the directory still matches its survey. If the log has grown since the survey,
+     * the old cluster may still have a quorum.
      */
     private OfflineReplica checkUnchanged(SurveyedNode survivor, OfflineReplica found) {
         Position now = Survivor.position(found.end());

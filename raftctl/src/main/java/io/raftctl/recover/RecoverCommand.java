@@ -6,7 +6,7 @@ import io.raftctl.cli.VerbGroup;
 
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl recover}: groups the verbs that recover from a permanent loss of quorum. */
+/** {@code raftctl recover}: groups the subcommands that recover from a permanent loss of quorum. */
 public final class RecoverCommand extends VerbGroup {
     @Override
     public void describe(Syntax syntax) {

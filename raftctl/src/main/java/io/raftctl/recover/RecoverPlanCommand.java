@@ -17,8 +17,8 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * {@code raftctl recover plan}: chooses the most up-to-date node that survived a loss of quorum,
- * and writes a plan file. The input is one survey per node: the summary of its data directory that
- * {@code raftctl recover survey} prints.
+ * and writes a plan file. The input is one survey per node. A survey is a summary of a data
+ * directory, printed by {@code raftctl recover survey}.
  */
 final class RecoverPlanCommand extends Verb implements Callable<Integer>, ParserSettings {
     private List<Path> files = List.of();
@@ -50,9 +50,9 @@ final class RecoverPlanCommand extends Verb implements Callable<Integer>, Parser
     }
 
     /**
-     * Makes {@code -o} short for {@code --plan}. In other verbs, {@code -o} is short for
-     * {@code --output}. A user might type {@code -o json} out of habit, so {@link #checkFile}
-     * rejects a file name that is the name of an output format.
+     * Makes {@code -o} short for {@code --plan}. In other commands, {@code -o} is short for
+     * {@code --output}. A user might type {@code -o json} out of habit, so {@link #checkFile} does
+     * not accept an output format as the file name.
      */
     @Override
     public void adapt(CommandSpec spec) {

@@ -106,14 +106,17 @@ record RecoveryPlan(
         }
     }
 
-    /** Returns whether the node could start, vote, and still have all entries it acknowledged. */
+    /** Returns whether the node could start and vote, and still has every entry it acknowledged. */
     private static boolean canVote(Survivor survivor) {
         return survivor.isIntact()
                 && !survivor.replica().removed()
                 && !survivor.replica().rebuilding();
     }
 
-    /** Returns whether the node is a member and has at least one usable entry. */
+    /**
+     * Returns whether a new cluster can start from this node. The node must be a member of the old
+     * cluster and have at least one usable entry.
+     */
     private static boolean isEligible(Survivor survivor) {
         return !survivor.replica().removed()
                 && survivor.last().index() > 0
@@ -177,7 +180,9 @@ record RecoveryPlan(
         return halves.stream().allMatch(Half::missingAreQuorum);
     }
 
-    /** Returns the missing voters that are not among the survivors, not even as damaged nodes. */
+    /**
+     * Returns the missing voters for which no data directory was found, whether intact or damaged.
+     */
     List<MemberInfo> absent() {
         return missing.stream()
                 .filter(member -> ranked.stream().noneMatch(s -> s.is(member)))

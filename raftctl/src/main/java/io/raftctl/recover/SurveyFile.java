@@ -16,8 +16,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts a {@link Survivor} to and from the JSON document that {@code raftctl recover survey}
- * prints and {@code raftctl recover plan} reads.
+ * Converts a {@link Survivor}, the summary of a stopped node's data directory, to and from a JSON
+ * document called a survey. {@code raftctl recover survey} prints surveys, and {@code raftctl
+ * recover plan} reads them.
  */
 final class SurveyFile {
     private static final String KIND = "survey";

@@ -37,7 +37,8 @@ record Survivor(
     /**
      * The node's identity.
      *
-     * @param parent the origin of a recovered or restored cluster, or null for any other cluster
+     * @param parent the old cluster from which this cluster was recovered or restored, or null if
+     *     there is none
      * @param removed whether the node was removed from its cluster
      * @param rebuilding whether the node is rebuilding a lost log. Such a node may lack entries
      *     that it acknowledged, so it does not vote.
@@ -51,10 +52,11 @@ record Survivor(
             boolean rebuilding) {}
 
     /**
-     * The node's hard state.
+     * The node's hard state: its persisted term and vote.
      *
      * @param term the current term, or null if the hard state is lost
-     * @param votedFor the vote in that term, or null if there is none or the hard state is lost
+     * @param votedFor the vote in that term, or null if the node has not voted or the hard state is
+     *     lost
      */
     record Vote(@Nullable Long term, @Nullable String votedFor) {}
 
@@ -74,8 +76,8 @@ record Survivor(
     }
 
     /**
-     * The old cluster from which a new cluster was created, and the index and term of the last
-     * entry that was carried over.
+     * The old cluster from which a new cluster was created. {@code index} and {@code term} identify
+     * the last entry that was carried over.
      */
     record Parent(String cluster, long index, long term) {}
 
@@ -99,9 +101,10 @@ record Survivor(
     record MemberInfo(String id, String address, String disk) {}
 
     /**
-     * The node's newest configuration. It is empty and has index 0 if the node has none.
+     * The node's newest configuration. If the node has no configuration, the lists are empty and
+     * the index is 0.
      *
-     * @param oldVoters the outgoing voters of a joint configuration, or null if it is not joint
+     * @param oldVoters the outgoing voters, or null if the configuration is not joint
      */
     record Membership(
             long index,
@@ -109,8 +112,8 @@ record Survivor(
             List<MemberInfo> learners,
             @Nullable List<MemberInfo> oldVoters) {
         /**
-         * Returns the voter sets that each need a majority. A joint configuration has two sets, and
-         * any other configuration has one.
+         * Returns the sets of voters: two for a joint configuration, otherwise one. A quorum needs
+         * a majority of each set.
          */
         List<List<MemberInfo>> halves() {
             return oldVoters == null ? List.of(voters) : List.of(voters, oldVoters);
@@ -134,7 +137,9 @@ record Survivor(
         return damage.isEmpty();
     }
 
-    /** Returns this node as its newest configuration lists it, or null if it is not listed. */
+    /**
+     * Looks up this node in its own newest configuration. Returns null if the node is not listed.
+     */
     @Nullable
     MemberInfo member() {
         return Stream.concat(membership.allVoters(), membership.learners.stream())

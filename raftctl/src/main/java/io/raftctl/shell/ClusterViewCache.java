@@ -21,7 +21,10 @@ final class ClusterViewCache implements Closeable {
     private final Runnable changed;
     private final Thread thread = new Thread(this::probeLoop, "cluster watch");
 
-    /** The number of refreshes requested so far. {@code completed} counts how many are done. */
+    /**
+     * The number of refreshes requested so far. The field {@code completed} counts the finished
+     * refreshes.
+     */
     private long requested;
 
     private long completed;
@@ -63,8 +66,8 @@ final class ClusterViewCache implements Closeable {
     }
 
     /**
-     * Returns the latest view. If that view is older than {@code maxAge}, this method first
-     * requests a refresh and waits up to {@code timeout} for it.
+     * Returns the latest view. If the view is missing or older than {@code maxAge}, this method
+     * first requests a refresh and waits up to {@code timeout} for the result.
      */
     @Nullable
     ClusterView view(Duration maxAge, Duration timeout) {

@@ -14,8 +14,8 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
 /**
- * Computes tab completions for the shell. Verbs and options come from picocli's model of the
- * commands, and values come from {@link ValueSuggestions}.
+ * Computes tab completions for {@code raftctl shell}. The names of verbs (subcommands) and options
+ * come from picocli's model of the commands. Argument values come from {@link ValueSuggestions}.
  */
 final class CommandCompleter {
     private final Globals globals;

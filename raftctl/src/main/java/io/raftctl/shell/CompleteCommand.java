@@ -20,12 +20,12 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Implements the hidden verb {@code raftctl __complete}, from which the completion scripts get node
- * ids. Each output line holds an id, a tab and a description. On an error or timeout the verb
- * prints nothing and still succeeds.
+ * Implements the hidden command {@code raftctl __complete}, which supplies node ids to the shell
+ * completion scripts. Each output line holds an id, a tab and a description. After an error or
+ * timeout, the command prints nothing and still succeeds.
  *
- * <p>The default time limit is 200 ms. A user should wait at most 300 ms, and the JVM needs about
- * 100 ms to start.
+ * <p>A user should wait at most 300 ms, and the JVM needs about 100 ms to start. The default time
+ * limit is therefore 200 ms.
  */
 public final class CompleteCommand extends Verb implements Callable<Integer> {
     /** Matches text that is safe to print on a terminal. */
@@ -88,9 +88,9 @@ public final class CompleteCommand extends Verb implements Callable<Integer> {
     }
 
     /**
-     * Returns a line for each matching member. The probe gets only part of the time limit, which
-     * leaves time to print the result even if a node does not answer. Invalid ids are dropped,
-     * because a hostile node could put shell code in an id.
+     * Returns a line for each matching cluster member. Querying the nodes may use only part of the
+     * time limit, so that the result can still be printed if a node does not answer. Invalid ids
+     * are dropped, because a hostile node could put shell code in an id.
      */
     private List<String> members(Predicate<NodeView> wanted) {
         Duration timeout = Quantities.fraction(budget, 4, 5);

@@ -26,8 +26,9 @@ import org.jspecify.annotations.Nullable;
  * The interactive loop of {@code raftctl shell}, which reads commands from a terminal and runs
  * them.
  *
- * <p>Each verb runs on its own thread, which Ctrl-C interrupts. The loop waits for that thread, so
- * the verb and the line editor never use the terminal at the same time.
+ * <p>Each verb (raftctl subcommand) runs on its own thread. Ctrl-C interrupts that thread. The loop
+ * waits for the verb to finish, so the verb and the line editor never use the terminal at the same
+ * time.
  */
 final class InteractiveShell {
     /**
@@ -233,7 +234,9 @@ final class InteractiveShell {
         return true;
     }
 
-    /** Redraws the prompt. A background thread calls this when it has probed the cluster. */
+    /**
+     * Redraws the prompt. Called by a background thread after each query of the cluster's state.
+     */
     private void redraw() {
         // A dumb terminal cannot move the cursor, so it cannot redraw the prompt.
         if (reader.isReading() && !terminal.getType().startsWith(Terminal.TYPE_DUMB)) {

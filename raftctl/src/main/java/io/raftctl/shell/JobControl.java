@@ -17,9 +17,10 @@ import org.jline.utils.Signals;
  * Handles Ctrl-C and Ctrl-Z for the interactive shell, and resets the terminal when the process
  * exits.
  *
- * <p>The process must not be suspended while the line editor is reading. The read would resume
- * before the editor has restored its terminal settings, and would then ignore Ctrl-C. Ctrl-Z at the
- * prompt therefore aborts the read first, and {@link #stopIfAsked} suspends the process afterwards.
+ * <p>The process must not be suspended while the line editor is reading. Otherwise, when the
+ * process resumed, reading would continue before the editor had restored its terminal settings, and
+ * Ctrl-C would be ignored. For this reason, Ctrl-Z at the prompt only aborts the read.
+ * {@link #stopIfAsked} suspends the process afterwards.
  */
 final class JobControl {
     private static final String NO_BRACKETED_PASTE = "\033[?2004l";
@@ -39,8 +40,8 @@ final class JobControl {
         this.reader = reader;
         terminal.handle(Signal.INT, signal -> interrupt.run());
         if (terminal.getType().startsWith(Terminal.TYPE_DUMB)) {
-            // JLine does not forward signals from a dumb terminal. The operating system itself
-            // discards the partly typed line.
+            // JLine does not forward signals from a dumb terminal, so register for SIGINT
+            // directly. On Ctrl-C, the operating system discards the partly typed line.
             Signals.register(Signal.INT.name(), interrupt);
         } else {
             terminal.handle(Signal.TSTP, signal -> stopSoon());
@@ -58,7 +59,10 @@ final class JobControl {
         }
     }
 
-    /** If Ctrl-Z aborted the last read, suspends the process and returns true after resuming. */
+    /**
+     * Suspends the process if Ctrl-Z aborted the last read. Returns true if the process was
+     * suspended and has now resumed.
+     */
     boolean stopIfAsked() {
         boolean asked = stopping;
         stopping = false;

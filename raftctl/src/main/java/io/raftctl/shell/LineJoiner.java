@@ -18,8 +18,8 @@ final class LineJoiner {
     /**
      * One command, split into words.
      *
-     * @param number the line on which the command starts, or the line of its syntax error, counted
-     *     from 1
+     * @param number the line on which the command starts, counted from 1. If the command has a
+     *     syntax error, this is the line of the error instead.
      * @param error the syntax error, or null if there is none
      */
     record Line(int number, List<String> words, @Nullable String error) {}

@@ -7,7 +7,10 @@ import org.jline.reader.EOFError;
 import org.jline.reader.ParsedLine;
 import org.jline.reader.Parser;
 
-/** Makes JLine's line editor split and quote words by the rules of {@link WordSplitter}. */
+/**
+ * The parser for JLine's line editor. It splits and quotes words by the rules of
+ * {@link WordSplitter}.
+ */
 final class LineParser implements Parser {
     @Override
     public ParsedLine parse(String line, int cursor, ParseContext context) {

@@ -6,8 +6,8 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * An output stream that forwards all bytes and remembers the last, unterminated line. The shell
- * uses that line as the prompt when a verb asks a question.
+ * An output stream that forwards all bytes and remembers the text after the last line break. When a
+ * command prints a question and waits for input, the shell uses that text as the prompt.
  */
 final class LineTrackingOutput extends OutputStream {
     private final OutputStream target;

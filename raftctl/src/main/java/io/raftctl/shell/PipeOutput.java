@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /**
- * An output stream that remembers write errors, so that a script can stop when its output pipe is
- * closed.
+ * An output stream that remembers whether a write has failed, so that a script can stop when its
+ * output pipe is closed.
  */
 final class PipeOutput extends FilterOutputStream {
     private volatile boolean broken;

@@ -11,10 +11,11 @@ import org.jline.terminal.Terminal;
 import org.jline.utils.InfoCmp.Capability;
 
 /**
- * The standard input of a verb that runs in the interactive shell.
+ * The standard input of a command that runs in the interactive shell.
  *
- * <p>Input is read through the line editor, so that the terminal has only one reader. The verb's
- * last question becomes the editor's prompt. Ctrl-D ends the input, and Ctrl-C cancels the verb.
+ * <p>Input is read through the line editor, so that the terminal has only one reader. If the
+ * command has just printed a question, that question becomes the editor's prompt. Ctrl-D ends the
+ * input, and Ctrl-C cancels the command.
  */
 final class PromptInput extends InputStream {
     private final Terminal terminal;
@@ -24,7 +25,11 @@ final class PromptInput extends InputStream {
     private int position;
     private boolean ended;
 
-    /** {@code questions} is the stream to which the verb writes its questions. */
+    /**
+     * Creates the input for one command.
+     *
+     * @param questions the stream on which the command prints its questions to the user
+     */
     PromptInput(Terminal terminal, LineReader reader, LineTrackingOutput questions) {
         this.terminal = terminal;
         this.reader = reader;

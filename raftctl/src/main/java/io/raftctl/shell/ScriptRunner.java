@@ -23,9 +23,9 @@ final class ScriptRunner {
      * Creates a runner for one script.
      *
      * @param name the script's name in error messages
-     * @param text the script. The runner never reads past the current command. If the script comes
-     *     from standard input, a verb can therefore read the lines that follow.
-     * @param console the streams and environment for the verbs
+     * @param text the script. The runner never reads ahead, so if the script comes from standard
+     *     input, a command can read the following lines as its own input.
+     * @param console the streams and environment for the commands
      */
     ScriptRunner(ShellSession session, String name, InputStream text, Console console) {
         this.session = session;

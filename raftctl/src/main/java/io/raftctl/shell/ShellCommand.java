@@ -16,8 +16,8 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements {@code raftctl shell}, which runs many verbs in one process. It reads them from a
- * terminal, a script file or standard input.
+ * Implements {@code raftctl shell}, which runs many verbs (raftctl subcommands) in one process. The
+ * verbs come from a terminal, a script file or standard input.
  */
 public final class ShellCommand extends Verb implements Callable<Integer> {
     private @Nullable Path file;
@@ -68,7 +68,10 @@ public final class ShellCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    /** Returns a console whose input cannot be closed, so that successive verbs can share it. */
+    /**
+     * Returns a console whose input cannot be closed, so that successive verbs can share that
+     * input.
+     */
     private static Console withSharedInput(Console console) {
         InputStream in = new FilterInputStream(new BufferedInputStream(console.in())) {
             @Override

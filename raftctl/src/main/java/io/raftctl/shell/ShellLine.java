@@ -5,8 +5,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One command in the shell: a verb with its arguments, an empty line, or a request to exit. A
- * leading {@code raftctl} is dropped, so that users can paste examples.
+ * One line of input to {@code raftctl shell}: a subcommand with its arguments, an empty line, or a
+ * request to exit. If the first word is {@code raftctl}, it is dropped, so that users can paste
+ * examples.
  *
  * @param error the reason why the line is invalid, or null if it is valid
  */

@@ -21,12 +21,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one {@code raftctl shell}. The session runs each line with fresh command objects. It
- * also queries the cluster for the prompt and for tab completion. These queries have short timeouts
- * and never throw.
+ * The state of one {@code raftctl shell}. The session runs each input line with fresh command
+ * objects. It also queries the cluster to build the prompt and the tab completions. These queries
+ * have short timeouts and never throw.
  */
 final class ShellSession implements Closeable, LiveSuggestions {
-    /** Completion refreshes the list of members if it is older than this. */
+    /** How long tab completion may reuse the cached list of cluster members. */
     private static final Duration MAX_VIEW_AGE = Duration.ofSeconds(5);
 
     private static final Duration COMPLETION_TIMEOUT = Duration.ofMillis(300);
@@ -62,7 +62,7 @@ final class ShellSession implements Closeable, LiveSuggestions {
     /**
      * Runs one line and returns its exit code.
      *
-     * @param verbConsole the streams and environment for the verb
+     * @param verbConsole the streams and environment for the line's command
      * @param origin the location of the line, for error messages; may be empty
      */
     int run(Console verbConsole, String origin, List<String> words) {
@@ -140,7 +140,7 @@ final class ShellSession implements Closeable, LiveSuggestions {
                 : view.members().stream().map(NodeView::name).distinct().toList();
     }
 
-    /** Returns printable keys only. A stale read is good enough for suggestions. */
+    /** Returns printable keys only. The keys may be stale, which is acceptable for suggestions. */
     @Override
     public List<String> keys(String prefix) {
         Scan scan = Scan.newBuilder()

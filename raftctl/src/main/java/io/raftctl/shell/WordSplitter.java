@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits a line of the raftctl shell into words, with the quotes, backslashes and comments of POSIX
+ * Splits a line of the raftctl shell into words. Quotes, backslashes and comments work as in POSIX
  * sh.
  *
  * <p>Nothing is expanded, so {@code $ * ? ~} are ordinary characters. An unquoted sh operator, such
@@ -32,8 +32,8 @@ final class WordSplitter {
      * A syntax error in a line.
      *
      * @param at the index of the error in the text
-     * @param missing a label for the input that would complete the line, or empty if more input
-     *     cannot help
+     * @param missing what the line lacks, such as "quote". Empty if further input cannot fix the
+     *     error.
      */
     record SyntaxProblem(int at, String message, String missing) {
         boolean isIncomplete() {
@@ -186,7 +186,7 @@ final class WordSplitter {
     }
 
     /**
-     * Quotes a word so that {@link #split} returns it unchanged.
+     * Quotes a word so that {@link #split} turns the result back into the original word.
      *
      * @param quote the quote character to use, or 0 to use backslashes only
      * @param whole whether to add the closing quote

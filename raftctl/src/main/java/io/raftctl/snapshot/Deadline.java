@@ -9,13 +9,17 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The time limit of a snapshot verb. It expires when the overall timeout passes, or when there has
- * been no progress for the stall timeout.
+ * The time limit of a {@code raftctl snapshot} command. The time is up when either of two timeouts
+ * expires. The overall timeout limits the total time, and the stall timeout limits the time without
+ * progress.
  */
 final class Deadline {
     private static final long MAX_REQUEST_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** The minimum request timeout. A shorter one could expire while the answer is in flight. */
+    /**
+     * The lower bound for a request's timeout. A shorter timeout could expire while the answer is
+     * in flight.
+     */
     private static final long MIN_REQUEST_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);

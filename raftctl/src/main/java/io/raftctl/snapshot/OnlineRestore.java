@@ -15,7 +15,10 @@ import io.raftd.protocol.wire.Scan;
 import java.nio.file.Path;
 import java.util.UUID;
 
-/** Replaces all keys of a running cluster with those of a snapshot file, after confirmation. */
+/**
+ * Replaces all keys of a running cluster with the keys in a snapshot file. The operator must
+ * confirm first.
+ */
 final class OnlineRestore {
     private final Globals globals;
     private final SnapshotTimeouts timeouts;
@@ -72,8 +75,8 @@ final class OnlineRestore {
     }
 
     /**
-     * Uploads the keys, commits the restore, and returns the revision of the restored keys. A
-     * failure or interrupt before the commit aborts the restore.
+     * Uploads the keys, commits the restore, and returns the revision of the restored keys. The
+     * restore is aborted if a failure or an interrupt occurs before the commit.
      */
     private long restore(ClusterProbe probe, RestoreSource source, long revisionBefore) {
         RestoreSteps steps = new RestoreSteps(probe, timeouts.begin(globals), revisionBefore);

@@ -18,8 +18,8 @@ import java.util.List;
 /**
  * Lists, takes and reads the snapshots of a running node, retrying after transient errors.
  *
- * <p>A node answers BUSY while it writes a snapshot, which can take a long time. A BUSY answer
- * therefore counts as progress for the {@link Deadline}.
+ * <p>Writing a snapshot can take a long time, and the node answers BUSY meanwhile. A BUSY answer
+ * therefore counts as progress, so that the {@link Deadline} does not mistake the wait for a stall.
  */
 final class RemoteSnapshots {
     private static final int PART_BYTES = 1 << 20;
@@ -74,7 +74,10 @@ final class RemoteSnapshots {
         }
     }
 
-    /** Asks the node to take a snapshot, unless it has one at {@code minIndex} or later. */
+    /**
+     * Asks the node for a snapshot at {@code minIndex} or later. The node takes a new snapshot only
+     * if no existing snapshot qualifies.
+     */
     SnapshotInfo take(long minIndex, ProgressReporter progress) {
         Request.Builder take =
                 Request.newBuilder().setSnapshotTake(SnapshotTake.newBuilder().setEnough(minIndex));

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * The output of {@code raftctl snapshot restore} for a running cluster.
  *
  * @param keysBefore the number of keys before the restore
- * @param revisionBefore the store's revision before the restore
- * @param revision the store's revision after the restore, or null if it has not been performed
+ * @param revisionBefore the key-value store's revision before the restore
+ * @param revision the revision after the restore, or null if the restore is only planned
  */
 record RestoreDocument(
         String file,
@@ -35,7 +35,9 @@ record RestoreDocument(
         }
     }
 
-    /** Returns lines that compare the cluster's current state with the file that replaces it. */
+    /**
+     * Returns lines that compare the cluster's current state with the state in the snapshot file.
+     */
     String[] consequences() {
         boolean same = contents.clusterId().equals(clusterId);
         return new String[] {

@@ -17,12 +17,12 @@ import java.time.Duration;
 import java.util.UUID;
 
 /**
- * Sends the requests that restore a running cluster from a snapshot: a begin request, batches of
- * keys, and a commit request.
+ * Sends the requests that restore a running cluster from a snapshot: a {@code Begin} request,
+ * batches of keys, and a {@code Commit} request.
  *
  * <p>Every request can be retried, because the cluster detects duplicates by the restore's random
- * id and the batch number. The cluster only stages the batches, and applies them at the commit. A
- * failure before the commit therefore changes no key.
+ * id and the batch number. The cluster stages the batches: it stores them, but does not apply them
+ * until the {@code Commit} request. An earlier failure therefore changes no key.
  */
 final class RestoreSteps {
 
@@ -34,7 +34,10 @@ final class RestoreSteps {
     private final ByteString id = Uuids.bytes(UUID.randomUUID());
     private long next;
 
-    /** The highest revision seen so far. The commit creates a higher one. */
+    /**
+     * The highest revision of the key-value store seen so far. The restored keys will get a higher
+     * revision.
+     */
     private long revision;
 
     RestoreSteps(ClusterProbe probe, Deadline deadline, long revision) {
@@ -51,7 +54,7 @@ final class RestoreSteps {
         stage(step().setBegin(begin).build(), ByteString.EMPTY);
     }
 
-    /** Sends a batch, and splits it if it exceeds the node's request size limit. */
+    /** Sends a batch. If the node rejects the batch as too large, sends each half separately. */
     void send(Batch batch) {
         Restore.Batch.Builder wire = Restore.Batch.newBuilder().setNumber(next);
         ByteString values = ByteString.EMPTY;
@@ -97,8 +100,8 @@ final class RestoreSteps {
         switch (outcome.code()) {
             case UNKNOWN_OUTCOME, UNREACHABLE, NO_LEADER, NO_QUORUM, BUSY, NO_SPACE ->
                 deadline.awaitRetry(Failure.of(outcome));
-            // The cluster dropped the restore. Report FAILED, because a user would take NOT_FOUND
-            // to mean that the snapshot file is missing.
+            // The cluster has discarded the unfinished restore. Report FAILED, because a user
+            // would take NOT_FOUND to mean that the snapshot file is missing.
             case NOT_FOUND -> throw new Failure(ErrorCode.FAILED, outcome.message());
             default -> throw Failure.of(outcome);
         }

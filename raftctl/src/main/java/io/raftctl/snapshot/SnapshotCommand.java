@@ -6,7 +6,9 @@ import io.raftctl.cli.VerbGroup;
 
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl snapshot}: groups the verbs that take, save, check and restore snapshots. */
+/**
+ * {@code raftctl snapshot}: groups the subcommands that take, save, check and restore snapshots.
+ */
 public final class SnapshotCommand extends VerbGroup {
     @Override
     public void describe(Syntax syntax) {

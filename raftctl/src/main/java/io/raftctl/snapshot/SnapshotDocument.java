@@ -59,8 +59,8 @@ record SnapshotDocument(String file, Contents contents) implements Document {
     }
 
     /**
-     * Writes the JSON fields. {@code source} is always null, because a snapshot file does not
-     * record which node wrote it. Nodes with the same state write identical files.
+     * Writes the JSON fields. The {@code source} field is always null. A snapshot file does not
+     * record which node wrote it, so that nodes with the same state write identical files.
      */
     @Override
     public void json(Json json) {

@@ -120,7 +120,10 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    /** Shows the transfer's progress, and returns a number that grows as the member advances. */
+    /**
+     * Shows the transfer's progress. Returns the bytes transferred plus the member's match index.
+     * The caller uses this sum only to detect progress.
+     */
     private static long show(ProgressReporter progress, String name, @Nullable NodeView node) {
         Transfer transfer = node == null ? null : node.transfer();
         NodeView.Progress match = node == null ? null : node.progress();

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Selects the node on which a snapshot verb operates. */
+/** Selects the node on which a {@code raftctl snapshot} command operates. */
 final class SnapshotNodeSelector {
     /** A follower is fresh if it lags the leader by at most this many entries. */
     private static final long MAX_FRESH_LAG = 1000;
@@ -20,9 +20,9 @@ final class SnapshotNodeSelector {
     private SnapshotNodeSelector() {}
 
     /**
-     * Returns a view in which the leader's commit index covers all writes committed before this
-     * call. To ensure this, a read barrier must succeed between two probes that show the same
-     * leader and term.
+     * Returns a cluster view that is known to be current: its leader's commit index covers all
+     * writes committed before this call. The method polls the nodes, performs a linearizable read,
+     * and polls again. It repeats these steps until both polls show the same leader and term.
      */
     static ClusterView confirmed(Globals globals, ClusterProbe probe, Deadline deadline) {
         Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
@@ -65,7 +65,10 @@ final class SnapshotNodeSelector {
         return node;
     }
 
-    /** Returns the named node. The default is the leader, or else any reachable node. */
+    /**
+     * Returns the named node. If {@code name} is null, returns the leader, or any reachable node if
+     * there is no leader.
+     */
     static NodeView orLeader(ClusterView view, @Nullable String name) {
         if (name != null) {
             return named(view, name);
@@ -80,8 +83,9 @@ final class SnapshotNodeSelector {
     }
 
     /**
-     * Returns the named node. The default is the fresh follower with the highest applied index,
-     * which keeps load off the leader. If no follower is fresh, the default is the leader.
+     * Returns the named node. If {@code name} is null, prefers a follower, to keep load off the
+     * leader. Among the fresh followers, the highest applied index wins. If no follower is fresh,
+     * returns the leader.
      */
     static NodeView orFollower(ClusterView view, @Nullable String name) {
         return name != null

@@ -11,8 +11,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One snapshot in the output of {@code raftctl snapshot list} or {@code take}. The file name is
- * null for a running node. The index, term, checksum and time are null for a damaged snapshot.
+ * One row in the output of {@code raftctl snapshot list} or {@code raftctl snapshot take}. If the
+ * snapshot was reported by a running node, {@code file} is null. If the snapshot is damaged, the
+ * index, term, checksum and time are null.
  *
  * @param timeMs the creation time of the snapshot's last entry, in milliseconds since the epoch
  * @param valid whether the file is intact, or null if it was not verified

@@ -19,11 +19,12 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl snapshot save}: downloads and verifies a current snapshot as a backup file. */
+/**
+ * {@code raftctl snapshot save}: downloads a current snapshot, verifies it, and saves it as a
+ * backup file.
+ */
 final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
-    /**
-     * The most download attempts. A download is retried if the node deletes the snapshot midway.
-     */
+    /** The maximum number of download attempts. */
     private static final int ATTEMPTS = 5;
 
     private Path file = Path.of("");
@@ -73,8 +74,8 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
     }
 
     /**
-     * Takes and downloads a snapshot. If the download pauses for a while, the node may replace the
-     * snapshot with a newer one. This method then starts over.
+     * Takes and downloads a snapshot. If the download stalls, the node may take a newer snapshot
+     * and delete the file being downloaded. This method then starts over.
      */
     private Contents save(RemoteSnapshots snapshots, long commit, Path target) {
         try (ProgressReporter progress = globals().progress()) {

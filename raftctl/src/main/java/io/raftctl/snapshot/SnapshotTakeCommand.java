@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl snapshot take}: makes one node or all members take a snapshot now. */
+/** {@code raftctl snapshot take}: triggers a snapshot on one node or on every cluster member. */
 final class SnapshotTakeCommand extends Verb implements Callable<Integer> {
     private @Nullable String node;
     private boolean all;

@@ -5,7 +5,10 @@ import io.raftctl.cli.Syntax;
 
 import java.time.Duration;
 
-/** The {@code --stall-timeout} option, which limits how long a snapshot verb waits for progress. */
+/**
+ * The {@code --stall-timeout} option, which limits how long a {@code raftctl snapshot} command
+ * waits for progress.
+ */
 final class SnapshotTimeouts {
     /** A duration longer than any system's uptime. */
     private static final Duration NO_LIMIT = Duration.ofDays(10_000);
@@ -20,7 +23,7 @@ final class SnapshotTimeouts {
                 .takes(Duration.class, value -> stallTimeout = value);
     }
 
-    /** Starts a deadline. It has an overall limit only if {@code --timeout} is given. */
+    /** Starts the stall timer. The total time is unlimited unless {@code --timeout} is given. */
     Deadline begin(Globals globals) {
         return new Deadline(globals, stallTimeout, globals.timeout(NO_LIMIT));
     }

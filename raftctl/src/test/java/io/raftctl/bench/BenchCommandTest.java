@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the options, output and verification of {@code raftctl bench} against a fake cluster. */
+/**
+ * Runs {@code raftctl bench} against a fake cluster. Tests its options, its output, and its
+ * detection of wrong data.
+ */
 class BenchCommandTest {
     private final FakeCluster cluster = new FakeCluster();
     private final Set<String> keys = ConcurrentHashMap.newKeySet();
@@ -172,7 +175,7 @@ class BenchCommandTest {
                             "schema time op workload intervalMs ops opsPerSecond errors unknown");
             assertThat(part.get("intervalMs").getAsLong()).isBetween(0L, 250L);
         });
-        // The last interval may be shorter, because it ends with the load.
+        // The last interval may be shorter, because the end of the run cuts it off.
         assertThat(parts.subList(0, parts.size() - 1))
                 .allSatisfy(part ->
                         assertThat(part.get("intervalMs").getAsLong()).isGreaterThanOrEqualTo(50));
@@ -291,8 +294,8 @@ class BenchCommandTest {
     }
 
     /**
-     * A stale read is an error even if the final value is right. The 200th read is late enough that
-     * both keys have been overwritten.
+     * A stale read is an error even if the final value is right. The fake cluster answers the 200th
+     * read with revision 1. By then, both keys have newer revisions.
      */
     @Test
     void staleLinearizableReadFailsTheRun() {

@@ -18,7 +18,10 @@ class BenchFailoverCommandTest {
     private final BenchFailoverCommand failover = new Cli().attach(new BenchFailoverCommand());
     private final List<String> faults = new ArrayList<>();
 
-    /** The fault occurs at 1 s. Writes pending at that time succeed later but must not count. */
+    /**
+     * The fault occurs at 1 s. Writes sent just before the fault succeed at 1.1 s, but must not
+     * count as the end of the outage.
+     */
     @Test
     void measuresUntilAWriteSentAfterTheFaultSucceeds() {
         FakeTraffic traffic = new FakeTraffic(sent -> {

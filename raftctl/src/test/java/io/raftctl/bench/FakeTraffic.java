@@ -38,14 +38,16 @@ final class FakeTraffic implements Traffic {
     private long now;
     private long revision;
 
-    /** Takes a function from a request's send time to its answer time. */
+    /** Creates a store. {@code answeredAt} maps a request's send time to the time of its answer. */
     FakeTraffic(LongUnaryOperator answeredAt) {
         this.answeredAt = answeredAt;
     }
 
     /**
-     * Sets the result of the put with this request number, counted from 0. A put with
-     * UNKNOWN_OUTCOME takes effect.
+     * Sets the result code of a future put. If the code is UNKNOWN_OUTCOME, the value is still
+     * stored.
+     *
+     * @param put the position of the put among all requests, counted from 0
      */
     FakeTraffic end(long put, ErrorCode code) {
         outcomes.put(put, code);

@@ -11,7 +11,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Tests the pacing and measurements of closed-loop and open-loop loads, using simulated time. */
+/**
+ * Tests how a benchmark paces and measures its requests, using simulated time. A closed loop sends
+ * a request after each answer. An open loop sends requests on a fixed schedule.
+ */
 class LoadLoopTest {
     private static final int KEYS = 10;
     private static final int SIZE = 32;
@@ -81,15 +84,18 @@ class LoadLoopTest {
         assertThat(measured.unsent()).isZero();
     }
 
-    /** A one-second stall slows one request in a closed loop, but a hundred in an open loop. */
+    /**
+     * In a closed loop, a 1 s stall delays one request. In an open loop, it delays 100 requests.
+     */
     @Test
     void openLatencyCountsFromWhenARequestWasDue() {
         LoadResult measured = run(
                 plan(1, 100, 0), new FakeTraffic(sent -> stalled(sent) ? 1500 * MS : sent + MS));
         assertThat(measured.ops()).isEqualTo(200);
         assertThat(measured.latencyUs().getMaxValue()).isCloseTo(1_000_000, within(2000L));
-        // The first stalled request waits 1 s. Each later request is due 10 ms later and answered 1
-        // ms later, so it waits 9 ms less. The 75th percentile of 200 is the 50th slowest.
+        // The first stalled request waits 1 s. The following requests are due 10 ms apart but
+        // answered 1 ms apart, so each waits 9 ms less than its predecessor. The 75th percentile is
+        // the 50th slowest of 200 requests, which waits about 1000 - 50 * 9 = 550 ms.
         assertThat(measured.percentile(75)).isCloseTo(550_000, within(10_000L));
         assertThat(measured.percentile(40)).isCloseTo(1000, within(10L));
         assertThat(measured.unsent()).isZero();

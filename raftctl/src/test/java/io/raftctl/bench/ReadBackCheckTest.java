@@ -11,7 +11,8 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests benchmark verification by running a load, corrupting the store, and reading the keys back.
+ * Tests that a benchmark detects wrong data. The tests run a workload, corrupt the store, and read
+ * the keys back.
  */
 class ReadBackCheckTest {
     private static final int KEYS = 100;

@@ -8,7 +8,7 @@ import io.raftctl.output.TextStyle;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests the median and the text and JSON output of a benchmark's timing report. */
+/** Tests a benchmark's timing report: the median, the text output and the JSON output. */
 class TimingReportTest {
     private static final TimingReport REPORT = new TimingReport(
             "W7", "failover", "Ms", List.of(9L, 3L, 5L), "5 ms", json -> json.put("fault", "kill"));
@@ -27,7 +27,7 @@ class TimingReportTest {
         assertThat(page).hasToString("W7, failover: 5 ms\n");
     }
 
-    /** The object includes the fields of a throughput report, set to null. */
+    /** Fields that apply only to throughput benchmarks are present, but null. */
     @Test
     void jsonIsOneObject() {
         assertThat(Json.object(REPORT::json))

@@ -6,7 +6,7 @@ import io.raftctl.bench.WriteLedger.Verdict;
 import io.raftd.protocol.wire.Got;
 import org.junit.jupiter.api.Test;
 
-/** Tests how a benchmark checks reads against its recorded writes. */
+/** Tests how a benchmark compares the values that it reads with the writes that it recorded. */
 class WriteLedgerTest {
     private static final int SIZE = 40;
 
@@ -110,8 +110,9 @@ class WriteLedgerTest {
     }
 
     /**
-     * The ledger stores a limited number of writes with unknown outcomes. Once it has dropped such
-     * a write, it accepts any newer value of that key, to avoid a false alarm.
+     * The ledger stores only a limited number of writes with unknown outcomes. If a write does not
+     * fit, the ledger cannot recognize its value later. To avoid a false alarm, the ledger then
+     * accepts any newer value of that key.
      */
     @Test
     void unknownOutcomesAreKeptWithinBounds() {

@@ -49,19 +49,22 @@ public final class Cli {
         return new Result(exit, out.toString(UTF_8), err.toString(UTF_8), out.toByteArray());
     }
 
-    /** Runs a command that writes to {@code out}. The result's standard output is empty. */
+    /** Runs a command and sends its standard output to {@code out} instead of capturing it. */
     public Result run(OutputStream out, String... words) {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         int exit = RUNNER.run(console(out, err), words);
         return new Result(exit, "", err.toString(UTF_8), new byte[0]);
     }
 
-    /** Returns default global options with this environment. All output is discarded. */
+    /** Like {@link #globals(OutputStream)}, but discards standard error too. */
     public Globals globals() {
         return globals(OutputStream.nullOutputStream());
     }
 
-    /** Returns default global options with this environment. Messages go to {@code err}. */
+    /**
+     * Returns default global options that use the environment variables set by {@link #with}.
+     * Standard error goes to {@code err}, and standard output is discarded.
+     */
     public Globals globals(OutputStream err) {
         return globals(console(OutputStream.nullOutputStream(), err));
     }
@@ -76,7 +79,7 @@ public final class Cli {
                 new ByteArrayInputStream(in), out, new PrintStream(err, true, UTF_8), environment);
     }
 
-    /** Gives a verb the global options, so that a test can call its methods directly. */
+    /** Sets a subcommand's global options, so that a test can call the subcommand directly. */
     public <V extends Verb> V attach(V verb) {
         verb.with(globals());
         return verb;

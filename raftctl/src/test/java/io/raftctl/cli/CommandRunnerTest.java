@@ -10,8 +10,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Tests that the parser registers only the verb given on the command line, even if options precede
- * that verb.
+ * Tests that the parser registers only the verb (subcommand) named on the command line, even if
+ * options precede that verb.
  */
 class CommandRunnerTest {
     @Test

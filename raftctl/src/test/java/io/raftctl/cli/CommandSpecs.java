@@ -6,11 +6,14 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
-/** Gives tests picocli's model of raftctl, to generate manual pages and to check command lines. */
+/**
+ * Provides picocli's model of the raftctl commands. Tests use the model to generate manual pages
+ * and to check command lines.
+ */
 public final class CommandSpecs {
     private CommandSpecs() {}
 
-    /** Returns the root command with all verbs registered. */
+    /** Returns the root command with all subcommands registered. */
     public static CommandSpec all() {
         return line().getCommandSpec();
     }
@@ -19,9 +22,7 @@ public final class CommandSpecs {
         return Cli.RUNNER.parser(new Cli().globals(), List.of());
     }
 
-    /**
-     * Parses arguments without running them. Throws if they are invalid or name no runnable verb.
-     */
+    /** Parses a command line without running it. Throws if it is invalid or lacks a subcommand. */
     public static void parse(List<String> words) {
         ParseResult line = line().parseArgs(words.toArray(String[]::new));
         while (line.hasSubcommand()) {

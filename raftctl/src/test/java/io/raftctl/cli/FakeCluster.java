@@ -22,9 +22,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * A cluster of three {@link FakeNode}s for tests of verbs. By default it is healthy, n1 is the
- * leader, and the leader accepts membership changes. Tests can replace the response to any request
- * type and start more nodes.
+ * A cluster of three {@link FakeNode}s for testing raftctl commands. By default the cluster is
+ * healthy, and its leader, n1, accepts membership changes. Tests can start more nodes, and can
+ * override the response to any request type.
  */
 public final class FakeCluster implements Closeable {
     private static final ByteString CLUSTER = ByteString.copyFromUtf8("the cluster's id");

@@ -19,9 +19,9 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The membership of a {@link FakeCluster}. It applies valid changes and rejects invalid ones, so
- * that tests can check how raftctl handles a rejection. It assumes that all members are reachable,
- * so it makes no quorum checks.
+ * The membership of a {@link FakeCluster}. This class applies valid membership changes. It rejects
+ * invalid changes, so that tests can check how raftctl handles a rejection. All members are assumed
+ * to be reachable, so there are no quorum checks.
  */
 final class FakeMembers {
     private static final long MAX_LAG = 1000;

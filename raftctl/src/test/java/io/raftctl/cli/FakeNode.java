@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * A fake raftd node on a loopback port. It performs the client handshake and answers requests as
- * its {@link FakeCluster} specifies.
+ * A fake raftd node on a loopback port. It performs the client handshake and passes each request to
+ * its {@link FakeCluster}, which supplies the answer.
  */
 public final class FakeNode implements Closeable {
     /** The header and body of a response. */
@@ -40,7 +40,7 @@ public final class FakeNode implements Closeable {
         }
     }
 
-    /** Computes the response to a request. Each connection calls it from its own thread. */
+    /** Computes the response to a request. Runs on a separate thread for each connection. */
     public interface Behaviour {
         Answer answer(FakeNode node, Request request, byte[] body);
     }

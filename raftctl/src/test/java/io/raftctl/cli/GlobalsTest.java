@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests the behaviour that all verbs share: help, global options, usage errors and output errors.
+ * Tests the behaviour that all raftctl verbs (subcommands) share: help, global options, usage
+ * errors and output errors.
  */
 class GlobalsTest {
     private static List<List<String>> verbs() {

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Tests how a verb on a {@link VerbThread} defers interrupts during work that must not be
- * cancelled.
+ * Tests {@link VerbThread}, which runs a raftctl verb (subcommand). The thread must defer
+ * interrupts during work that is unsafe to cancel.
  */
 @Timeout(60)
 class VerbThreadTest {

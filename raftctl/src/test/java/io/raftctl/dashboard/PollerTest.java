@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests that the dashboard's {@link Poller} keeps polling through node failures and records its
- * polls.
+ * Tests that the dashboard's {@link Poller} keeps polling when nodes fail, and that it can record
+ * the results in a file.
  */
 class PollerTest {
     private static final Duration REFRESH = Duration.ofMillis(50);

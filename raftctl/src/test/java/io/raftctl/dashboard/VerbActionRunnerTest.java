@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests that dashboard actions run as the right raftctl commands against a fake cluster. */
+/** Tests that each dashboard action runs the right raftctl command. Uses a fake cluster. */
 class VerbActionRunnerTest {
     private final FakeCluster cluster = new FakeCluster();
     private final UiEventQueue answers = new UiEventQueue();

@@ -24,8 +24,8 @@ class AddressCheckTest {
     }
 
     /**
-     * raftctl knows only the old address of n3, so waiting for n3 would not help. Both findings
-     * must suggest updating the address instead.
+     * raftctl tries n3 only at its old address, so waiting for n3 would not help. The findings
+     * MOVED and UNREACHABLE must both suggest updating the address.
      */
     @Test
     void detectsMoveFromPeerReports() {

@@ -27,8 +27,8 @@ class DigestCheckTest {
     }
 
     /**
-     * Neither poll alone shows the divergence, because n1 and n2 report their digests for index 256
-     * in different polls.
+     * n1 reports its digest for index 256 in the first poll, and n2 does so in the second. The
+     * divergence shows only when the polls are compared.
      */
     @Test
     void comparesDigestsAcrossPolls() {

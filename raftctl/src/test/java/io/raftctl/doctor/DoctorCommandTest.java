@@ -37,7 +37,10 @@ class DoctorCommandTest {
         cluster.close();
     }
 
-    /** Uses long timeouts. They cost no time, because stopped nodes refuse connections at once. */
+    /**
+     * Returns a CLI with long timeouts. These timeouts do not slow the tests, because connecting to
+     * a stopped node fails at once.
+     */
     private Cli cli() {
         return cluster.cli().with("RAFTCTL_TIMEOUT", "30s").with("RAFTCTL_DIAL_TIMEOUT", "15s");
     }
@@ -175,7 +178,10 @@ class DoctorCommandTest {
                 .containsExactly("JOURNAL_UNREAD", "JOURNAL_UNREAD", "JOURNAL_UNREAD");
     }
 
-    /** The digest of n3 is for an older index until the third poll, which reveals the mismatch. */
+    /**
+     * In the first two polls, n3 reports its digest for an older index than the other nodes. In the
+     * third poll the indexes match, and the digests turn out to differ.
+     */
     @Test
     void pollsUntilDigestsAreComparable() {
         AtomicInteger asked = new AtomicInteger();

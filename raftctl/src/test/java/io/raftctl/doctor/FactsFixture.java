@@ -26,8 +26,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Builds the input for the checks of {@code raftctl doctor}, and runs those checks for a test.
  *
- * <p>The fixture starts with two polls of a healthy cluster, taken one second apart. n1 leads term
- * 7. Tests then modify the fixture to introduce problems.
+ * <p>The input includes two polls, taken one second apart. A poll holds the status of every node.
+ * Initially both polls show a healthy cluster in which n1 leads term 7. Tests then modify the
+ * fixture to introduce problems.
  */
 final class FactsFixture {
     static final long NOW_MS = 1_700_000_000_000L;
@@ -117,7 +118,7 @@ final class FactsFixture {
                 .build();
     }
 
-    /** Changes a node's status in one poll. The first poll is 0. */
+    /** Changes a node's status in one poll. Pass 0 for the first poll, or 1 for the second. */
     FactsFixture at(int poll, String id, Consumer<Status.Builder> change) {
         Sighting sighting = requireNonNull(polls.get(poll).get(id), id);
         Status.Builder changed = requireNonNull(sighting.status(), id).toBuilder();
@@ -160,7 +161,7 @@ final class FactsFixture {
         return this;
     }
 
-    /** Adds a node that answers, without adding it to the configuration. */
+    /** Adds a node's status to both polls. The node is not added to the cluster's configuration. */
     FactsFixture nonMember(String key, Status status) {
         polls.forEach(poll -> poll.put(key, Sighting.answered(status.getAddress(), status, 0)));
         return this;
@@ -234,7 +235,10 @@ final class FactsFixture {
                 NOW_MS, all, clocks, new CollectedEvents(events, unread, flaws), maxLag);
     }
 
-    /** Runs all checks, and asserts that every suggested command parses. */
+    /**
+     * Runs all checks and returns their findings. Asserts that each finding suggests a command that
+     * raftctl can parse.
+     */
     List<Finding> findings() {
         List<Finding> findings = Diagnosis.of(facts()).findings();
         for (Finding finding : findings) {

@@ -22,8 +22,8 @@ class HealthCheckTest {
     }
 
     /**
-     * Each health reason becomes a finding with the same code name. {@code doctor} and
-     * {@code health} reach the same verdict.
+     * Each problem that {@code health} reports (a {@link Reason}) becomes a finding whose code has
+     * the same name. {@code doctor} and {@code health} reach the same verdict.
      */
     @ParameterizedTest
     @EnumSource(
@@ -107,7 +107,10 @@ class HealthCheckTest {
         assertThat(fixture.codes()).containsExactly(FindingCode.REBUILDING);
     }
 
-    /** An election needs the vote of n2, but n2 cannot vote until a leader has sent it the log. */
+    /**
+     * n3 is down, so an election needs the vote of n2. But n2 is rebuilding its log, and cannot
+     * vote until it has received that log from a leader.
+     */
     @Test
     void suggestsRecoveryWhenRebuildBlocksElection() {
         FactsFixture fixture = new FactsFixture()

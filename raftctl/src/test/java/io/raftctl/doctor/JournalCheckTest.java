@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class JournalCheckTest {
     private static final long MINUTE_MS = 60_000;
 
-    /** Builds a history with one leader failure per minute, ending a minute ago. */
+    /** Builds a history with one leader failure per minute. The last failure was a minute ago. */
     private static FactsFixture elections(int times) {
         FactsFixture fixture = new FactsFixture();
         for (int i = 0; i < times; i++) {

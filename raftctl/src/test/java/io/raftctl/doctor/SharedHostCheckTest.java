@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the findings of {@code raftctl doctor} about voters that share a host. */
 class SharedHostCheckTest {
-    /** Builds a cluster with one voter at each address, starting with n1. */
+    /**
+     * Builds a cluster with one voter at each address. n1 gets the first address, n2 the second,
+     * and so on.
+     */
     private static FactsFixture at(String... addresses) {
         return new FactsFixture(addresses.length).all(status -> {
             for (int i = 0; i < addresses.length; i++) {

@@ -86,7 +86,9 @@ class DrillTest {
         assertThat(e).hasMessage("nothing was seen for claim empty");
     }
 
-    /** A cluster with one fault, which makes the given claim of the split-brain drill false. */
+    /**
+     * A cluster with one deliberate bug. The bug violates the given claim of the split-brain drill.
+     */
     private static final class FaultyCluster extends ModelCluster {
         private final String claim;
         private @Nullable LogLine uncommitted;

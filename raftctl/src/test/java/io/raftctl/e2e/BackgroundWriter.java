@@ -14,12 +14,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Writes keys one by one in the background, so that a test can check that no acknowledged write is
+ * Writes keys one by one in the background. Tests use it to check that no acknowledged write is
  * lost.
  *
  * <p>The writer starts with the cluster's current endpoints and discovers members that join later.
- * If a write fails despite retries, the writer stops. The next call to any of its methods then
- * throws.
+ * If a write fails despite retries, the writer stops, and the next method call on it throws.
  */
 final class BackgroundWriter implements AutoCloseable {
     private final ProcessCluster cluster;

@@ -27,8 +27,8 @@ class CutOffIT {
     void aLeaderWithoutFollowersStepsDownAndAcknowledgesNothing() {
         try (RealCluster cluster = new RealCluster(temp.resolve("playground"));
                 ClusterClient client = cluster.client(Duration.ofSeconds(4))) {
-            // This write connects the client, so the next write arrives well before the leader
-            // steps down.
+            // Connect the client now. The "in-between" write below then reaches the leader well
+            // before the leader steps down.
             assertThat(put(client, "before").ok()).isTrue();
             String leader = cluster.awaitLeader();
             List<String> followers = RealCluster.othersThan(leader);

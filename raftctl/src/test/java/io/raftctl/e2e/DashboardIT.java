@@ -38,8 +38,8 @@ class DashboardIT {
     }
 
     /**
-     * Starts the dashboard. The shell saves the exit code in the file "code", and the terminal
-     * modes in the files "before" and "after".
+     * Starts the dashboard. The shell saves the dashboard's exit code in the file "code". It saves
+     * the terminal settings before and after the run in the files "before" and "after".
      */
     private static void dashboard(Tmux tmux, String options) {
         tmux.line("modes() { stty -a | sed 's/rows .* columns [0-9]*;//'; }");

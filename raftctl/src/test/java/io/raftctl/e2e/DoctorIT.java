@@ -18,7 +18,10 @@ class DoctorIT {
     @TempDir
     Path temp;
 
-    /** A finding's code and its comma-separated node ids. */
+    /**
+     * One problem reported by {@code doctor}: its code and the ids of the affected nodes, separated
+     * by commas.
+     */
     private record Found(String code, String nodes) {}
 
     @Test

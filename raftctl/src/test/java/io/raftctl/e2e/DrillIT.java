@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the split-brain drill on real processes, then injects faults with {@code raftctl
- * playground}.
+ * Runs {@code raftctl drill split-brain}, a scripted failure scenario, on real processes. Then
+ * injects faults into the same cluster with {@code raftctl playground}.
  */
 class DrillIT {
     @TempDir

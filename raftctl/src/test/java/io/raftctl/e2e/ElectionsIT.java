@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Causes several kinds of leader change in a real cluster, and checks that {@code raftctl elections
- * history} reports the right cause for each.
+ * Triggers several kinds of leader change in a real cluster, and checks that {@code raftctl
+ * elections history} reports the right cause for each change.
  */
 class ElectionsIT {
     private static final List<String> NODES = List.of("n1", "n2", "n3");
@@ -25,10 +25,13 @@ class ElectionsIT {
     @RegisterExtension
     private final LaunchedDaemons daemons = new LaunchedDaemons();
 
-    /** The leaders that the test has observed, starting with the first election. */
+    /** The elections that the test has observed, oldest first. */
     private final List<Election> seen = new ArrayList<>();
 
-    /** A term's leader and the cause of its election. An empty cause is not checked. */
+    /**
+     * A term, its leader, and the cause of the election. The test does not check the cause if it is
+     * the empty string.
+     */
     private record Election(long term, String leader, String cause) {}
 
     /** Applies an action to the leader and waits for a new leader. */
@@ -44,8 +47,8 @@ class ElectionsIT {
     }
 
     /**
-     * Returns the current leader's election, or null if there is no leader or the leader is still
-     * the node {@code before}.
+     * Returns the election that the current leader won. Returns null if there is no leader or if
+     * {@code before} still leads.
      */
     private @Nullable Election election(String before, String cause) {
         Ended ended = daemons.inside("status", "-o", "json", "--timeout", "300ms");
@@ -87,8 +90,8 @@ class ElectionsIT {
         change("leader_silent", leader -> signal("STOP", leader));
         signal("CONT", seen.get(2).leader);
         daemons.awaitHealthy();
-        // The cause "leader_stopped" appears only in the stopped node's event journal. It is
-        // checked at the end of the test, which reads the journals from disk.
+        // The cause "leader_stopped" appears only in the stopped node's event journal. The test
+        // checks this cause at the end, by reading the journals from disk.
         change("", leader -> daemons.get(leader).stop());
 
         List<JsonObject> history = history();
@@ -115,7 +118,7 @@ class ElectionsIT {
         List<Election> reported = history.stream().map(ElectionsIT::reported).toList();
         for (int i = 0; i < seen.size(); i++) {
             Election election = seen.get(i);
-            // The cause is certain only if this term directly follows the previously observed term.
+            // If a term was skipped, an unobserved election took place, so the cause is uncertain.
             long before = i == 0 ? 0 : seen.get(i - 1).term;
             boolean known = election.term == before + 1 && !election.cause.isEmpty();
             assertThat(reported).as("of %s", history).anySatisfy(t -> {

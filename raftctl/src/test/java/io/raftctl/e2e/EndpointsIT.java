@@ -15,8 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests how raftctl uses its endpoints on a real cluster. Any single node's address must be enough,
- * and a dead endpoint may delay a command by at most the dial timeout.
+ * Tests how raftctl uses its endpoints on a real cluster. Commands must work when given the address
+ * of just one node, whichever node that is. A dead endpoint may delay a command by at most the dial
+ * timeout.
  */
 class EndpointsIT {
     @TempDir

@@ -75,7 +75,7 @@ public final class LaunchedDaemon {
         }
     }
 
-    /** Makes all later starts use the raftd of another source checkout. */
+    /** Switches to the raftd of another source checkout, effective from the next start. */
     public void use(Path other) {
         checkout = other;
     }

@@ -27,10 +27,7 @@ public final class LaunchedDaemons
         implements ProcessCluster, BeforeEachCallback, AfterEachCallback {
     private static final int MAX_DAEMONS = 5;
 
-    /**
-     * The first port to use, set with {@code -Dcluster.port=N}. By default, any free ports are
-     * used.
-     */
+    /** The first port to use, from {@code -Dcluster.port=N}. If null, any free ports are used. */
     private static final @Nullable Integer PORT = Integer.getInteger("cluster.port");
 
     private static final AtomicInteger TAKEN = new AtomicInteger();

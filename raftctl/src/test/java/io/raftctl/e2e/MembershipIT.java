@@ -68,7 +68,10 @@ class MembershipIT {
         writer.awaitMore(5);
     }
 
-    /** Removes the leader. Its process must exit and refuse to restart on the same directory. */
+    /**
+     * Removes the leader. Its process must exit, and must exit again when restarted with the same
+     * data directory.
+     */
     private void removeTheLeader(BackgroundWriter writer, String id) {
         daemons.succeed("leader", "transfer", id);
         Ended removed = daemons.succeed("member", "remove", id, "--yes");
@@ -82,8 +85,8 @@ class MembershipIT {
     }
 
     /**
-     * Removes a node that is down. On restart, the node must learn of its removal from its former
-     * peers and exit.
+     * Removes a node that is down. On restart, the node must exit as soon as its former peers tell
+     * it that it was removed.
      */
     private void removeDeadNode(BackgroundWriter writer, String id) {
         LaunchedDaemon down = daemons.get(id);

@@ -25,7 +25,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests how {@code raftctl playground} starts, stops and cleans up real raftd processes. */
+/**
+ * Tests how {@code raftctl playground} starts, stops and cleans up a playground, which is a local
+ * cluster of real raftd processes.
+ */
 class PlaygroundIT {
     private static final Duration BOUND = Duration.ofSeconds(60);
 

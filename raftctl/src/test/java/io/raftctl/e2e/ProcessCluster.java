@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A cluster of real raftd processes, with methods that let tests run raftctl and clients against
- * it.
+ * A cluster of real raftd processes. Tests use these methods to run raftctl and clients against the
+ * cluster.
  */
 public interface ProcessCluster {
     Duration BOUND = Duration.ofSeconds(60);
@@ -62,14 +62,14 @@ public interface ProcessCluster {
     }
 
     /**
-     * Runs a command like {@link #ctl}, but inside this JVM, which is much faster. Use it for
-     * set-up and queries that are not the subject of the test.
+     * Does the same as {@link #ctl}, but runs the command inside this JVM, which is much faster.
+     * Use this method for commands that are not themselves under test, such as set-up and queries.
      */
     default Ended inside(String... words) {
         return Launchers.inside(Map.of("RAFTCTL_ENDPOINTS", endpoints()), List.of(words));
     }
 
-    /** Runs a command like {@link #json}, but inside this JVM. */
+    /** Does the same as {@link #json}, but runs the command inside this JVM. */
     default JsonObject look(String... words) {
         String[] all = more(words, "-o", "json");
         return document(succeeded(inside(all), all));

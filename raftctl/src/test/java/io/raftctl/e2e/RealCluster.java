@@ -12,7 +12,7 @@ import java.util.List;
 
 /**
  * A test cluster of three raftd processes on free ports, managed through {@code raftctl
- * playground}. Closing it stops the processes and deletes their data.
+ * playground}. Closing the cluster stops the processes and deletes their data.
  */
 final class RealCluster implements ProcessCluster, AutoCloseable {
     final Path dir;

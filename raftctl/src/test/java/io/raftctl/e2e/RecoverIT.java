@@ -158,7 +158,8 @@ class RecoverIT {
     }
 
     /**
-     * The survivor that stopped earlier has a shorter log, so it rejoins with an empty directory.
+     * n1 and n2 survive, but n2 stopped earlier and has the shorter log. Recovery must choose n1,
+     * and n2 rejoins with an empty directory.
      */
     @Test
     void choosesSurvivorWithNewestLog() throws IOException {

@@ -63,8 +63,8 @@ class RestoreIT {
     }
 
     /**
-     * Waits until all nodes report the same digest for the same log index. That log index must be
-     * greater than {@code index}.
+     * Waits until all nodes report the same state digest, computed at the same log entry. That
+     * entry must come after {@code index}.
      */
     private static void awaitEqual(RealCluster cluster, long index) {
         await().atMost(RealCluster.BOUND).until(() -> {

@@ -18,11 +18,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Tests that real nodes take snapshots automatically, send them to each other and restart from
- * them.
+ * Tests that real nodes take snapshots automatically, send snapshots to each other, and restart
+ * from a snapshot.
  */
 class SnapshotIT {
-    /** How often the single-node test kills its node. Use {@code -Dkills=20} for a long run. */
+    /**
+     * How many times the single-node test kills its node. Use {@code -Dkills=20} for a long run.
+     */
     private static final int KILLS = Integer.getInteger("kills", 3);
 
     private static final int CORRUPT = 65;

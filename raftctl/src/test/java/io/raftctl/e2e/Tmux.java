@@ -68,7 +68,7 @@ final class Tmux implements AutoCloseable {
         return run("capture-pane", "-p");
     }
 
-    /** Waits until the screen matches, and returns it. */
+    /** Waits until the screen's text satisfies {@code wanted}, and returns that text. */
     String await(Predicate<String> wanted) {
         return Awaitility.await().atMost(ProcessCluster.BOUND).until(this::screen, wanted);
     }

@@ -17,7 +17,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/** Adds an event journal to each node of a fake cluster. The nodes send two events per page. */
+/**
+ * Adds an event journal to each node of a fake cluster. A node sends at most two events per
+ * response.
+ */
 final class FakeJournals {
     static final long START = 1_700_000_000_000L;
     private static final int PAGE = 2;

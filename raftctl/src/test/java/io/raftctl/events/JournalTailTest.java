@@ -13,8 +13,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that {@link JournalTail} returns each new journal event once. The fake nodes send two
- * events per page.
+ * Tests that {@link JournalTail} returns each new journal event once. The fake nodes send their
+ * journals in pages of two events.
  */
 class JournalTailTest {
     private final FakeCluster cluster = new FakeCluster();

@@ -17,9 +17,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The exceptions to the size limits of {@link TidyTest}, read from allowed.txt. Each line holds a
- * rule, a location and the allowed size. When the code shrinks, its entry must be lowered or
- * removed.
+ * The exemptions from the size limits of {@link TidyTest}, read from allowed.txt. Each line holds a
+ * rule, a location and the allowed size. When exempted code shrinks, the allowed size must be
+ * lowered or the line removed.
  */
 final class Allowances {
     /** The measured size of a piece of code. {@code where} is a path or {@code path#method}. */

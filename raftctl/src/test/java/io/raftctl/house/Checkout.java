@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A temporary checkout and a fake machine, for tests of the launcher scripts.
+ * A temporary copy of the repository layout and a fake machine, for tests of the launcher scripts.
  *
  * <p>The launchers are copies of the real scripts. They see only the tools, JVMs and locales in the
- * fake machine's directories {@code bin}, {@code jvm} and {@code locale}. Java and Maven are shell
- * scripts that each test supplies.
+ * fake machine's directories {@code bin}, {@code jvm} and {@code locale}. Each test supplies shell
+ * scripts that stand in for Java and Maven.
  */
 final class Checkout {
     final Path root;
@@ -89,7 +89,10 @@ final class Checkout {
         return directory;
     }
 
-    /** Creates a named pipe. A script that reads it blocks until the test writes to it. */
+    /**
+     * Creates a named pipe. A script that reads from the pipe will block until the test writes to
+     * the pipe.
+     */
     Path gate() throws IOException, InterruptedException {
         var gate = machine.resolve("gate");
         assertThat(new ProcessBuilder("mkfifo", gate.toString()).start().waitFor())
@@ -106,7 +109,7 @@ final class Checkout {
         script(machine.resolve("bin").resolve(name), script);
     }
 
-    /** Creates the files that a finished build leaves. */
+    /** Creates the files that a successful build would produce. */
     void built() throws IOException {
         for (var program : List.of("raftctl", "raftd")) {
             var lib = Files.createDirectories(root.resolve("raftctl/target/run/0123/lib"));

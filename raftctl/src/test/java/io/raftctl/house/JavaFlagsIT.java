@@ -23,9 +23,10 @@ class JavaFlagsIT {
     private static final String TRIM = "-XX:TrimNativeHeapInterval=1000";
 
     /**
-     * A fake {@code java} that prints its flags and, like a real JVM, fails on an unknown or locked
-     * flag. The format argument is the status of {@link #TRIM} in this Java version: unknown,
-     * experimental, product or dropped.
+     * A fake {@code java} that prints its flags. Like a real JVM, it rejects unknown flags, and
+     * flags that lack their {@code -XX:+Unlock...} option. The placeholder {@code %1$s} takes the
+     * status of {@link #TRIM} in the simulated Java version: "unknown", "experimental", "product"
+     * or "dropped".
      */
     private static final String STRICT = """
             refuse() {
@@ -147,8 +148,8 @@ class JavaFlagsIT {
     }
 
     /**
-     * The JVM reads these variables before the launcher's flags, and the last setting of a flag
-     * wins.
+     * The JVM reads these variables before the command line, and the last setting of a flag wins. A
+     * flag from the launcher would therefore override the operator's setting.
      */
     @ParameterizedTest
     @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"})

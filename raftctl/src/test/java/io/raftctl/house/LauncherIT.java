@@ -17,8 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests the launcher scripts of raftd and raftctl with a fake Java and a fake Maven. It covers the
- * choice of JVM, the program's environment and the build on first use.
+ * Tests the launcher scripts of raftd and raftctl with a fake Java and a fake Maven. The tests
+ * cover how a launcher chooses a JVM, sets up the environment, and builds the project on first use.
  */
 class LauncherIT {
     private static final String CTL = "raftctl/bin/raftctl";
@@ -298,8 +298,8 @@ class LauncherIT {
     void reportsUnwritableCheckout() throws Exception {
         checkout.java("jvm/a", "17", PRINT_ARGS);
         checkout.maven(BUILD);
-        // A file in place of the target directory simulates a read-only checkout. Permissions would
-        // not stop the root user.
+        // Simulate a read-only checkout by putting a file where the target directory belongs.
+        // Removing the write permission would have no effect if the test runs as root.
         Files.createFile(checkout.root.resolve("raftctl/target"));
         assertRefused(checkout.run(CTL), "can't be written");
     }
@@ -308,8 +308,8 @@ class LauncherIT {
     void reportsUnwritableTargetDirectory() throws Exception {
         checkout.java("jvm/a", "17", PRINT_ARGS);
         checkout.maven(BUILD);
-        // A directory in place of the lock file makes the lock unwritable. Permissions would not
-        // stop the root user.
+        // The launcher cannot open its lock file if a directory has that name. Unlike file
+        // permissions, this stops even the root user.
         Files.createDirectories(checkout.root.resolve("raftctl/target/build.lock"));
         assertRefused(checkout.run(CTL), "can't be written");
     }

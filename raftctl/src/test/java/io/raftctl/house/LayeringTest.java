@@ -53,12 +53,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Checks the dependencies of the compiled main classes in all modules. It restricts which layers
- * and libraries each layer may use, forbids cycles, and keeps the simulated code deterministic.
+ * Checks the dependencies of the compiled production classes in all modules. The rules say which
+ * layers and libraries each layer may use, and they forbid cycles. Further rules ensure that the
+ * code that runs in the simulator is deterministic.
  *
  * <p>A layer is a direct subpackage of {@code io.raftd} or {@code io.raftctl}, together with the
- * packages below it. The two root packages, the event timeline and the dashboard's subpackages are
- * separate layers.
+ * packages below it. There are four more layers: each of the two root packages, {@link #TIMELINE}
+ * and {@link #DASHBOARD_UI}. A verb package implements subcommands of raftctl.
  */
 class LayeringTest {
     private static final String RAFT = "io.raftd.raft";
@@ -92,12 +93,11 @@ class LayeringTest {
     private static final String SNAPSHOT = "io.raftctl.snapshot";
     private static final String KV_VERBS = "io.raftctl.kv";
 
-    /** The subpackages of the dashboard, which draw it and handle its keys. */
+    /** The layer of all dashboard subpackages. They draw the screen and handle key presses. */
     private static final String DASHBOARD_UI = "io.raftctl.dashboard.*";
 
     /**
-     * The layers that each layer may use. The next two tables cover the packages of verbs, which
-     * implement raftctl's subcommands.
+     * Maps each layer to the layers it may use. Verb packages are covered by the next two fields.
      */
     private static final Map<String, Set<String>> LAYERS = Map.ofEntries(
             Map.entry(RAFT, Set.of()),
@@ -123,11 +123,11 @@ class LayeringTest {
             Map.entry(TIMELINE, Set.of()),
             Map.entry(DASHBOARD_UI, Set.of(PROTOCOL, CLIENT, OUTPUT, TIMELINE, LOG, CLUSTER, CLI)));
 
-    /** The layers that every package of verbs may use. */
+    /** The layers that every verb package may use. */
     private static final Set<String> FOR_ALL_VERBS =
             Set.of(CLI, OUTPUT, CLUSTER, CLIENT, PROTOCOL, FILES, UNITS);
 
-    /** The additional layers that some packages of verbs may use. */
+    /** Maps a verb package to the layers it may use in addition to {@link #FOR_ALL_VERBS}. */
     private static final Map<String, Set<String>> FOR_SOME_VERBS = Map.ofEntries(
             Map.entry(BENCH, Set.of(PLAYGROUND)),
             Map.entry(DASHBOARD, Set.of(DASHBOARD_UI, EVENTS, TIMELINE, LOG)),
@@ -139,11 +139,14 @@ class LayeringTest {
             Map.entry(SHELL, Set.of(PLAYGROUND)),
             Map.entry(SNAPSHOT, Set.of(OFFLINE)));
 
-    /** The packages of verbs: every package of raftctl that is not listed in {@link #LAYERS}. */
+    /**
+     * Matches the classes of verb packages: all subpackages of raftctl that are not in
+     * {@link #LAYERS}.
+     */
     private static final DescribedPredicate<JavaClass> VERBS =
             describe("are in a package of verbs", type -> isVerbLayer(layer(type)));
 
-    /** The only classes that may use each library. */
+    /** Maps each library to the classes that may use it. */
     private static final Map<String, DescribedPredicate<JavaClass>> LIBRARIES = Map.of(
             "io.netty", in(TRANSPORT, SERVER, DAEMON),
             "com.google.protobuf", in(PROTOCOL, CLIENT, TRANSPORT, SERVER).or(VERBS),
@@ -197,7 +200,7 @@ class LayeringTest {
                                         .resideInAPackage(library.getKey() + "..")));
     }
 
-    /** Each subpackage counts as a package of its own here. */
+    /** This rule applies to individual packages, so it also finds cycles within a layer. */
     @Test
     void packagesFormNoCycle() {
         slices().matching("io.(**)").should().beFreeOfCycles().check(CLASSES);
@@ -245,7 +248,7 @@ class LayeringTest {
                         "java.util.stream",
                         "java.util.zip",
                         "org.jspecify.annotations"))));
-        // System.arraycopy is allowed, because it depends only on its arguments.
+        // System.arraycopy is allowed, because it is deterministic.
         check(noClasses()
                 .that(in(RAFT))
                 .should()

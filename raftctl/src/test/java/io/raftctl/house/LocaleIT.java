@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests that raftd and raftctl handle paths with umlauts and spaces in the locales that cron, ssh
- * and containers typically set. The steps run in a shell script, because the test's own JVM may be
- * unable to encode such paths.
+ * Tests that raftd and raftctl handle paths that contain umlauts and spaces. The tests use the
+ * locales that are typical of cron, ssh and containers. The steps run in a shell script, because
+ * the test's own JVM may be unable to encode such paths.
  */
 class LocaleIT {
     private static final String INSTALL = """

@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests that the real build produced usable ahead-of-time caches for the Java version that the
- * launchers select. Without a cache the programs only start more slowly, so no other test would
- * notice.
+ * Tests that the real build produced usable ahead-of-time (AOT) caches for the Java version that
+ * the launcher scripts select. No other test would notice a missing cache, because its only effect
+ * is a slower start.
  */
 class PublicationIT {
-    /** The first Java version whose ahead-of-time caches hold profiles from a training run. */
+    /** The first Java version that can store method profiles in an AOT cache. */
     private static final int FIRST_AOT_VERSION = 25;
 
     private static final String PRINT_JAVA_VERSION =

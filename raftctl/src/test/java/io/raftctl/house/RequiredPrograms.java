@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public final class RequiredPrograms {
     private RequiredPrograms() {}
 
-    /** Skips or fails the current test unless the program is on the PATH. */
+    /** If the program is not on the PATH, skips or fails the current test. */
     public static void needs(String program) {
         boolean found = Stream.of(System.getenv().getOrDefault("PATH", "").split(":", -1))
                 .anyMatch(place -> Files.isExecutable(Path.of(place, program)));

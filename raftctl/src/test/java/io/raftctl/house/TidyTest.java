@@ -29,7 +29,9 @@ class TidyTest {
     private static final Pattern BANNED_NAME =
             Pattern.compile(".*(Impl|Utils?|Helper|Manager)|(Abstract|Base)[A-Z].*");
 
-    /** The literals are split so that this file does not match its own pattern. */
+    /**
+     * Text that no source may contain. The literals are split so that this file passes the check.
+     */
     private static final Pattern BANNED_TEXT = Pattern.compile("\\b(TO" + "DO|FIX" + "ME|XX"
             + "X)\\b" + "|@Dis" + "abled\\b|\\bThread\\.sl" + "eep\\b|\\.printStack" + "Trace\\b");
 
@@ -127,8 +129,9 @@ class TidyTest {
     }
 
     /**
-     * Records, enums and sealed interfaces do not count, because they are plain values. raftctl is
-     * exempt, because it has one package per feature, whatever the feature's size.
+     * Records, enums and sealed interfaces do not count towards the limit, because they are plain
+     * values. The raftctl module is exempt, because it keeps each feature in one package, however
+     * large.
      */
     @Test
     void packagesHoldFewFiles() {

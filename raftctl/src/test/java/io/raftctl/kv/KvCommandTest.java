@@ -28,7 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Tests the requests, output and exit codes of the {@code raftctl kv} verbs against a fake cluster.
+ * Tests the {@code raftctl kv} subcommands against a fake cluster: their requests, their output and
+ * their exit codes.
  */
 class KvCommandTest {
     private final FakeCluster cluster = new FakeCluster();

@@ -145,7 +145,7 @@ class LogCommandTest {
 
     /**
      * Runs {@code log show} while the commit index rises from 3 to 5, and returns the printed
-     * indexes. After index 5, the fake node answers with an error to end the command.
+     * indexes. After index 5, the fake node answers with an error, which makes the command exit.
      */
     private List<String> followed(String... range) {
         AtomicLong committed = new AtomicLong(3);

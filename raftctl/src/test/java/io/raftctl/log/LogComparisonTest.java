@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that {@link LogComparison} finds where logs differ, and reads few entries to do so. */
+/** Tests that {@link LogComparison} finds where logs differ while reading only a few entries. */
 class LogComparisonTest {
     /**
      * An in-memory log that remembers which indexes are read. Records before {@code firstIndex}
@@ -48,7 +48,10 @@ class LogComparisonTest {
         return new Sample(name, first, records, commit, new HashSet<>());
     }
 
-    /** Appends a record with a chained checksum. Different salts stand for different payloads. */
+    /**
+     * Appends a record whose checksum depends on the previous record's checksum. Different salts
+     * stand for different payloads.
+     */
     private static void append(List<ComparedLog.Fingerprint> records, int term, int salt) {
         long crc = records.isEmpty() ? 0 : records.get(records.size() - 1).crc();
         long chained = (crc << 32) + term * 16L + salt;
@@ -137,7 +140,7 @@ class LogComparisonTest {
         assertThat(diverged).isBetween(50, 950);
     }
 
-    /** Returns a random log that shares a prefix with one of the others. */
+    /** Returns a random log that shares a prefix with one of the logs in {@code others}. */
     private static Sample random(SplittableRandom random, String name, List<Sample> others) {
         List<ComparedLog.Fingerprint> records = new ArrayList<>();
         if (!others.isEmpty()) {

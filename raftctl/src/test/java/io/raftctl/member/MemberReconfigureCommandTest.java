@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests {@code member reconfigure}, which sets all voters at once, against a fake cluster. */
+/**
+ * Tests {@code member reconfigure} against a fake cluster. The command replaces the whole set of
+ * voters.
+ */
 class MemberReconfigureCommandTest {
     private final FakeCluster cluster = new FakeCluster();
 

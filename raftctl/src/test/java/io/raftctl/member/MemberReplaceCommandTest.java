@@ -13,7 +13,9 @@ import io.raftd.protocol.wire.Response;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests {@code member replace}, which swaps a voter for another node, against a fake cluster. */
+/**
+ * Tests {@code member replace} against a fake cluster. The command swaps a voter for another node.
+ */
 class MemberReplaceCommandTest {
     private final FakeCluster cluster = new FakeCluster();
 

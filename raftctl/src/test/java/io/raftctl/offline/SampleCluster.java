@@ -39,7 +39,10 @@ public final class SampleCluster {
         return new UUID(4, Long.parseLong(node.substring(1)));
     }
 
-    /** Creates a node's directory with the first {@code count} entries, at most 40. */
+    /**
+     * Creates a node's directory with the first {@code count} log entries. {@code count} must not
+     * exceed 40.
+     */
     public Path stopped(Path directory, String node, int count) throws IOException {
         try (DataDirectory storage = open(directory, node).storage()) {
             List<Entry> entries = log.entries();
@@ -79,7 +82,7 @@ public final class SampleCluster {
         return Configuration.of(List.of(member("n1", 1), member("n2", 2), member("n3", 3)));
     }
 
-    /** Opens a directory as its daemon would. */
+    /** Opens a node's data directory in the same way as the daemon. */
     public static Opened open(Path directory, String node) throws IOException {
         Iterator<UUID> ids = Stream.concat(Stream.of(disk(node)), Stream.generate(UUID::randomUUID))
                 .iterator();

@@ -48,8 +48,8 @@ public final class SampleLog {
     }
 
     /**
-     * Appends put commands until the log reaches {@code index}. Each value has the size
-     * {@code valueBytes}.
+     * Appends {@code Put} commands until the log reaches {@code index}. Each value is
+     * {@code valueBytes} long.
      */
     public SampleLog fill(long index, int valueBytes) {
         while (entries.size() < index) {
@@ -98,7 +98,10 @@ public final class SampleLog {
         entries.add(Entry.view(record.array(), 0));
     }
 
-    /** Returns the records starting at {@code from}, encoded as a node sends them. */
+    /**
+     * Returns the entries from index {@code from} onwards, in the encoding in which a node sends
+     * them.
+     */
     public byte[] records(long from) {
         ByteArrayOutputStream records = new ByteArrayOutputStream();
         for (Entry e : entries.subList((int) from - 1, entries.size())) {
@@ -137,7 +140,7 @@ public final class SampleLog {
         storage.persist(List.of(new Write(1, hardState, null, entries)));
     }
 
-    /** Opens the directory of n1, as its daemon would. */
+    /** Opens the data directory of n1 in the same way as the daemon. */
     public static DataDirectory open(Path directory) throws IOException {
         UUID[] next = {new UUID(3, 2)};
         return DataDirectory.open(

@@ -27,8 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests {@code playground partition}, {@code slow} and {@code heal}. Fake nodes answer the
- * requests. Each node has an idle shell process, so that the playground sees the node as running.
+ * Tests the commands that inject faults into a playground (a local cluster): {@code partition},
+ * {@code slow} and {@code heal}. Fake nodes answer the requests. An idle shell process is started
+ * for each fake node, so that the playground sees the node as running.
  */
 class FaultInjectorTest {
     @TempDir

@@ -14,9 +14,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests starting, finding and stopping a playground node. A shell script stands in for raftd. */
+/**
+ * Tests how a node of a local cluster is started, found and stopped. A shell script stands in for
+ * raftd.
+ */
 class LocalNodeTest {
-    /** A script that creates the ready file and then waits for a signal. */
+    /** A script that reports readiness by creating a file, and then waits for SIGTERM. */
     private static final String RUNS_UNTIL_SIGTERM = """
             trap 'echo bye; exit 0' TERM
             echo hello

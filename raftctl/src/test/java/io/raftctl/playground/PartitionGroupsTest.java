@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests how partition arguments become faults, and how the playground's fault commands reject
- * invalid arguments.
+ * Tests how {@code raftctl playground partition} turns groups of nodes into blocked network links.
+ * Also tests that {@code partition}, {@code slow} and {@code heal} reject invalid arguments.
  */
 class PartitionGroupsTest {
     @TempDir

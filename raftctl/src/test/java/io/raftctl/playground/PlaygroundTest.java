@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests failed starts and the shutdown of a local cluster. An idle script stands in for raftd. */
+/** Tests a local cluster's startup failures and shutdown. An idle script stands in for raftd. */
 class PlaygroundTest {
     @TempDir
     private Path dir;
@@ -59,8 +59,8 @@ class PlaygroundTest {
     }
 
     /**
-     * Causes the error by putting a directory at the lock file's path. Removing write permission
-     * would have no effect when the test runs as root.
+     * The test provokes a write error by putting a directory at the lock file's path. Removing
+     * write permission would have no effect when the test runs as root.
      */
     @Test
     void reportsUnwritableDirectoryInOneLine() throws IOException {

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests how a local cluster chooses its ports and stores them in its marker file. */
+/**
+ * Tests how a local cluster chooses its ports and stores them in its marker file,
+ * {@code playground.properties}.
+ */
 class RequestedLayoutTest {
     @TempDir
     private Path dir;

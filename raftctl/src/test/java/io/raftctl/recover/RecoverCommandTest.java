@@ -437,8 +437,9 @@ class RecoverCommandTest {
     }
 
     /**
-     * {@code recover apply} writes a new directory, moves the old one aside, and moves the new one
-     * into place. This test simulates a crash between the moves, then a crash during the write.
+     * {@code recover apply} writes a new data directory, renames the old directory, and renames the
+     * new directory into place. The test simulates two crashes: first between the renames, and then
+     * while the new directory is being written.
      */
     @Test
     void secondRunResumesAfterCrash() throws IOException {

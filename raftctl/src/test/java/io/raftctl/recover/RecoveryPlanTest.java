@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests which surviving node {@link RecoveryPlan} chooses after a loss of quorum, and when the plan
- * warns of lost writes.
+ * Tests {@link RecoveryPlan}, which chooses the surviving node to rebuild a cluster from after a
+ * loss of quorum. Also tests the plan's warning that writes may be lost.
  */
 class RecoveryPlanTest {
     private static final String NOBODY = "nobody";
@@ -160,7 +160,9 @@ class RecoveryPlanTest {
         assertThat(plan.others()).extracting(MemberInfo::id).containsExactly("n1", "n2", "n3");
     }
 
-    /** The voters change from n1, n2, n3 to n3, n4, n5. A quorum needs two of each set. */
+    /**
+     * The voters change from {n1, n2, n3} to {n3, n4, n5}. A quorum needs two nodes of each set.
+     */
     @Test
     void aJointConfigurationNeedsBothHalves() {
         Membership joint = new Membership(30, members(3, 5), List.of(), members(1, 3));
@@ -182,7 +184,7 @@ class RecoveryPlanTest {
         assertThat(leaving.isVoter(leaving.chosen())).isTrue();
     }
 
-    /** The chosen log defines the voters, even if other logs have older configurations. */
+    /** The voter list comes from the chosen node's log. Older configurations are ignored. */
     @Test
     void theNewestConfigurationCounts() {
         Survivor old = survivor("n2", 3, 40, voters(3));
@@ -203,7 +205,8 @@ class RecoveryPlanTest {
     }
 
     /**
-     * A node that is rebuilding a lost log has valid entries, but may lack some and cannot vote.
+     * A rebuilding node is restoring its lost log from a leader. The entries that it has are valid,
+     * but its log may be incomplete, so it cannot vote.
      */
     @Test
     void rebuildingNodeIsNotCountedForQuorum() {
@@ -215,7 +218,7 @@ class RecoveryPlanTest {
         assertThat(plan.mayHaveLost()).isTrue();
     }
 
-    /** All nodes survive, but no leader can be elected, because two of them are rebuilding. */
+    /** All three nodes survive, but two are rebuilding, so no leader can be elected. */
     @Test
     void quorumIsLostWhenMajorityIsRebuilding() {
         RecoveryPlan plan =
@@ -263,7 +266,10 @@ class RecoveryPlanTest {
         }
     }
 
-    /** n1 has committed writes with n3 and n4, and has then appended its own removal. */
+    /**
+     * n1 has the newest log, but cannot be chosen because its last entry removes n1 from the
+     * cluster. n1, n3 and n4 may have committed writes that n2 lacks.
+     */
     @Test
     void warnsWhenTheNewestLogCannotBeChosen() {
         Membership withoutN1 = new Membership(60, members(2, 4), List.of(), null);

@@ -18,8 +18,8 @@ final class CommandPage {
     private CommandPage() {}
 
     /**
-     * Returns the first line of the description for the NAME section, with a lower-case initial and
-     * no full stop.
+     * Returns the summary for the NAME section. This is the first line of the command's
+     * description, starting in lower case and without the full stop.
      */
     static String summary(CommandSpec spec) {
         String text = spec.usageMessage().description()[0];
@@ -69,10 +69,7 @@ final class CommandPage {
         });
     }
 
-    /**
-     * Returns the description of an argument. Unlike a command's description, it is already
-     * formatted by picocli.
-     */
+    /** Returns an argument's description. Picocli has already expanded its format specifiers. */
     private static String text(ArgSpec arg) {
         return String.join(" ", arg.description());
     }

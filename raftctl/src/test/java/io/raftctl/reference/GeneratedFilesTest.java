@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * definitions.
  */
 class GeneratedFilesTest {
-    /** The command that regenerates the files. Review its changes before you commit them. */
+    /** The command that regenerates the files. Review the resulting diff before committing. */
     private static final String COMMAND = "mvn -q -B -pl raftctl -am test"
             + " -Dtest=GeneratedFilesTest -Dsurefire.failIfNoSpecifiedTests=false"
             + " -Dgenerated.update=true";

@@ -9,13 +9,14 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * The verbs, options and arguments of a program, from which its completion scripts are generated.
+ * Describes a program's verbs (subcommands), options and arguments. Shell completion scripts are
+ * generated from this description.
  *
  * @param section the section number of the program's manual page
  * @param conditions the conditions that {@code raftctl wait} accepts; empty for raftd
  */
 record Program(String name, int section, Verb root, List<String> conditions) {
-    /** Decides how to complete the value of an option or argument of the verb at {@code path}. */
+    /** Decides how a shell completes an option value or argument. {@code path} names the verb. */
     interface ValueRules {
         ValueCompletion values(String path, ArgSpec arg);
     }
@@ -88,10 +89,9 @@ record Program(String name, int section, Verb root, List<String> conditions) {
     }
 
     /**
-     * Returns the names of the wait conditions that take a value.
+     * Returns the names of the {@code raftctl wait} conditions that have the form NAME=VALUE.
      *
-     * @param withNodeId true selects the conditions that take a node id, and false selects the
-     *     others
+     * @param withNodeId true for the conditions whose value is a node id, false for the rest
      */
     List<String> conditions(boolean withNodeId) {
         return conditions.stream()

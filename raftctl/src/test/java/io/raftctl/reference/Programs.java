@@ -11,14 +11,14 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Model.ArgSpec;
 
 /**
- * Describes raftctl and raftd for the generators of completion scripts, and defines how each kind
- * of value is completed.
+ * Describes raftctl and raftd for the generators of shell completion scripts. Also defines what a
+ * shell suggests for each kind of value.
  */
 final class Programs {
     /** The shells that have completion scripts. */
     static final List<String> SHELLS = List.of("bash", "zsh", "fish");
 
-    /** The labels of values that cannot be completed, such as new names, numbers and addresses. */
+    /** The placeholders for which a shell can suggest nothing, such as numbers and new names. */
     private static final Set<String> OPAQUE = Set.of(
             "ADDR",
             "B",
@@ -64,7 +64,9 @@ final class Programs {
                 .orElseThrow();
     }
 
-    /** Returns a verb as a topic of {@code raftctl help}, without its options and arguments. */
+    /**
+     * Copies a subcommand for use as a topic of {@code raftctl help}. Omits options and arguments.
+     */
     private static Verb topic(String above, Verb verb) {
         String path = above + " " + verb.name();
         return new Verb(

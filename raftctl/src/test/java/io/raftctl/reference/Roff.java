@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Builds a manual page with the man macros that both groff and mandoc support. The input is plain
- * text, in which backquotes mark bold words.
+ * Builds the roff source of a manual page, using only macros that both groff and mandoc support.
+ * The input is plain text. Words between backquotes are set in bold.
  */
 final class Roff {
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
@@ -19,7 +19,7 @@ final class Roff {
     /** Matches a term and its explanation, separated by two or more spaces. */
     private static final Pattern EXPLAINED = Pattern.compile("(\\S.*?) {2,}(\\S.*)");
 
-    /** The width of text on a terminal of 80 columns. */
+    /** The number of columns available for the page's text on an 80-column terminal. */
     private static final int WIDTH = 71;
 
     /** The maximum length of a text line in the roff source. */
@@ -76,7 +76,7 @@ final class Roff {
     }
 
     /**
-     * Adds the description of a command. Indented lines form tables, and the other lines form
+     * Adds the description of a command. Indented lines become tables, and the other lines become
      * paragraphs.
      */
     Roff description(List<String> lines) {
@@ -137,8 +137,9 @@ final class Roff {
     }
 
     /**
-     * Adds a list item, such as an option. {@code tag} must already be roff, for example from
-     * {@link #bold}.
+     * Adds a list item, such as an option.
+     *
+     * @param tag the item's label, already formatted as roff, for example by {@link #bold}
      */
     Roff item(String tag, String text) {
         return line(".TP").line(guarded(tag)).text(text);
@@ -179,8 +180,8 @@ final class Roff {
     }
 
     /**
-     * Returns the index of the space at which to wrap a command. It prefers a space before an
-     * option or after {@code &&}, unless that leaves a very short line.
+     * Returns the index of the space at which to wrap a command. Prefers a space before an option
+     * or after {@code &&}, unless the first line would then be very short.
      */
     private static int breakOf(String command) {
         int option = command.lastIndexOf(" -", WIDTH - 2);

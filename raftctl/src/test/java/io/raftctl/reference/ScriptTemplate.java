@@ -14,8 +14,10 @@ import java.util.Objects;
  * Fills in the template of a completion script for one shell and one program.
  *
  * <p>Placeholders are upper-case words. {@link #block} replaces a whole line, and {@link #word}
- * replaces text within lines. The directives {@code #if live}, {@code #else} and {@code #end}
- * select lines depending on whether the program can fetch values from a cluster.
+ * replaces text within lines.
+ *
+ * <p>A template may contain the directives {@code #if live}, {@code #else} and {@code #end}. The
+ * condition {@code live} is true if the program can fetch completions from a running cluster.
  */
 final class ScriptTemplate {
     private final List<String> lines;

@@ -27,7 +27,10 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests the completion scripts in real bash, zsh and fish, and renders the manual pages with man.
  */
 class ShellsIT {
-    /** A fake raftctl that logs its arguments, and answers {@code __complete} with one value. */
+    /**
+     * A fake raftctl. It answers {@code __complete} with one completion, and logs the arguments of
+     * every other call.
+     */
     private static final String FAKE = """
         #!/bin/sh
         if [ "$1" = __complete ]; then

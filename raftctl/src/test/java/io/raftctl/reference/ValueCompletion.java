@@ -5,10 +5,10 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * Specifies how a completion script completes the value of an option or argument.
+ * Specifies what a shell completion script offers for the value of an option or argument.
  *
- * @param text either a space-separated list of words, or an at sign followed by a kind of value,
- *     such as files or members. Empty text means that the value cannot be completed.
+ * @param text either a space-separated list of words, or a kind of value such as "@files" or
+ *     "@members". Empty text means that the script offers nothing.
  */
 record ValueCompletion(String text) {
     static final ValueCompletion UNKNOWN = new ValueCompletion("");
@@ -24,7 +24,7 @@ record ValueCompletion(String text) {
         return new ValueCompletion(String.join(" ", words));
     }
 
-    /** Completes the constants of an enum, in lower case. */
+    /** Offers the constants of an enum, in lower case. */
     static ValueCompletion of(Class<?> enumeration) {
         return words(Stream.of(enumeration.getEnumConstants())
                 .map(value -> value.toString().toLowerCase(Locale.ROOT))

@@ -47,7 +47,10 @@ final class ZshScript {
                 .filled();
     }
 
-    /** Returns false for a help topic without subtopics, because nothing can follow it. */
+    /**
+     * Returns whether the verb needs a completion function. A help topic without subtopics needs
+     * none, because it always ends the command line.
+     */
     private boolean hasFunction(Verb verb) {
         return !verb.flags().isEmpty() || !verb.verbs().isEmpty();
     }

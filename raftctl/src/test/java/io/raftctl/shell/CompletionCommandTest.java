@@ -25,8 +25,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests {@code raftctl completion}, and the hidden verb {@code __complete} that the completion
- * scripts call for node ids.
+ * Tests {@code raftctl completion} and the hidden subcommand {@code __complete}. The completion
+ * scripts run {@code __complete} to get node ids.
  */
 class CompletionCommandTest {
     @ParameterizedTest

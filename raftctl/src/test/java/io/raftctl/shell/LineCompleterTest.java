@@ -41,11 +41,15 @@ class LineCompleterTest {
         cluster.close();
     }
 
-    /** Returns the completions for the end of each line, quoted as the editor would insert them. */
+    /**
+     * Returns the completions offered at the end of each line. They are quoted the way the line
+     * editor would insert them.
+     */
     private static Map<String, List<String>> offered(Cli cli, String... lines) {
         Map<String, List<String>> all = new LinkedHashMap<>();
         try (ShellSession session = new ShellSession(cli.globals())) {
-            // Fetch the cluster's state now. The first fetch can outlast the completion timeout.
+            // Fetch the cluster's state in advance, because the first fetch can take longer than
+            // tab completion is willing to wait.
             session.refresh(Duration.ofSeconds(20));
             try (DumbTerminal terminal = new DumbTerminal(
                     InputStream.nullInputStream(), OutputStream.nullOutputStream())) {

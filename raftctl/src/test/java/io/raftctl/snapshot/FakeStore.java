@@ -46,7 +46,7 @@ final class FakeStore {
         return Answer.of(response);
     }
 
-    /** Handles one step of a restore. Only the leader, n1, accepts it. */
+    /** Handles one step of a restore. All nodes except the leader, n1, answer NOT_LEADER. */
     synchronized Answer restore(FakeNode node, Request request, byte[] body) {
         if (!node.id().equals("n1")) {
             return Answer.failed(ErrorCode.NOT_LEADER, "n1 leads");

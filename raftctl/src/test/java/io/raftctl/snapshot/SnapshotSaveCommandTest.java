@@ -285,7 +285,9 @@ class SnapshotSaveCommandTest {
         return result;
     }
 
-    /** The file is valid in itself, but its digest differs from the one that the node announced. */
+    /**
+     * The downloaded file is a valid snapshot, but the node announced a different digest for it.
+     */
     @Test
     void rejectsSnapshotWithWrongDigest() {
         snapshots.replace(new SampleSnapshot(

@@ -40,8 +40,9 @@ final class AcknowledgedWrites {
     }
 
     /**
-     * Checks that each key has its last value, and that the compare-and-sets and increments form
-     * unbroken sequences.
+     * Checks that each key holds the value last written to it. Each compare-and-set of the shared
+     * key must have replaced the value that its predecessor wrote. The increments must have
+     * returned 1, 2, 3 and so on, without gaps or repeats.
      */
     void check(ProcessCluster cluster) {
         Map<String, String> stored = new HashMap<>();
@@ -57,7 +58,10 @@ final class AcknowledgedWrites {
         assertThat(stored).containsEntry(ClientLoad.COUNT, Integer.toString(sums.size()));
     }
 
-    /** Follows the successful compare-and-sets in order and returns the final value. */
+    /**
+     * Returns the value that the shared key should hold. Finds that value by following the
+     * successful compare-and-sets from each old value to the new value.
+     */
     private String endOfTheChain() {
         String value = ClientLoad.ABSENT;
         Set<String> passed = new HashSet<>();

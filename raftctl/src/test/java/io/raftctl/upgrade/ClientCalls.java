@@ -23,8 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A test program that calls each operation of the client library and prints one line with the
- * result. Upgrade tests compare its output between releases.
+ * A test program that calls each operation of the client library and prints one result line per
+ * call. Upgrade tests check that the output is the same for different releases.
  */
 public final class ClientCalls {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -11,8 +11,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests that a program compiled against the previous client library gets the same results with
- * every combination of old and new library and nodes.
+ * Tests the compatibility of the client library between releases. A program is compiled against the
+ * previous release's library. It then runs with the previous and the current library, each against
+ * nodes of both releases. All four runs must give the same results.
  */
 @Tag("upgrade")
 class ClientLibraryIT {

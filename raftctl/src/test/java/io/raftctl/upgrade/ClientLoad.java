@@ -17,9 +17,11 @@ import java.util.Map;
 /**
  * A test program that keeps a cluster busy during an upgrade. The program stops when it receives a
  * line on stdin. It prints {@code put KEY VALUE}, {@code cas KEY OLD NEW} or {@code sum KEY SUM}
- * for each acknowledged write. Every value is unique. The program exits with code 1 and a message
- * if an operation fails despite retries, or if a read of one of its own keys does not return the
- * value last written.
+ * for each acknowledged write. Every value is unique.
+ *
+ * <p>Several instances can run at once. Each instance has private keys that no other instance
+ * writes. If a read of a private key misses the latest write, the program prints a message and
+ * exits with code 1. The same happens if an operation fails despite retries.
  */
 public final class ClientLoad {
     /** The placeholder value for a missing key. */
@@ -43,7 +45,7 @@ public final class ClientLoad {
         this.name = name;
     }
 
-    /** Takes a unique name for this instance and the comma-separated endpoints. */
+    /** Takes two arguments: a unique name for this instance, and the comma-separated endpoints. */
     public static void main(String[] args) throws IOException {
         ClientOptions options = new ClientOptions(Endpoint.parseList(args[1]), TIMEOUT, TIMEOUT);
         try (ClusterClient client = new ClusterClient(options)) {

@@ -14,8 +14,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Tests that a node of the current release can join a cluster of the previous release, and vice
- * versa. The log is compacted, so the node must install a snapshot. The node then becomes leader,
- * sends a snapshot itself, and is removed.
+ * versa. The cluster's log has been compacted, so the joining node must install a snapshot. That
+ * node then becomes leader and sends a snapshot to a third node. Finally the test removes the new
+ * leader from the cluster.
  */
 @Tag("upgrade")
 class JoinIT {

@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A built checkout of one version, which provides the programs and the client library for upgrade
- * tests.
+ * One version of this project, checked out and built. Upgrade tests take raftd, raftctl and the
+ * client library from the checkout.
  */
 record Release(String name, Path checkout) {
     static final Release CURRENT = new Release("today", Launchers.ROOT);

@@ -23,17 +23,21 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("upgrade")
 class RollingUpgradeIT {
-    /** The number of upgrade and downgrade cycles. */
+    /** How often the cluster is upgraded and then downgraded again. */
     private static final int ROUNDS = Integer.getInteger("upgrade.rounds", 3);
 
-    /** The output that each client must print between two steps, about a hundred writes. */
+    /**
+     * The number of bytes that each client must print before the test takes its next step. This
+     * much output corresponds to about a hundred writes.
+     */
     private static final int SOME_BYTES = 3_000;
 
     @TempDir
     private Path directory;
 
     /**
-     * Small limits ensure that each data directory holds segments and snapshots of both releases.
+     * The nodes take snapshots and start new log segments often, so that each data directory holds
+     * files written by both releases.
      */
     @RegisterExtension
     final LaunchedDaemons daemons = new LaunchedDaemons(
@@ -41,7 +45,7 @@ class RollingUpgradeIT {
 
     private final List<ClientProgram> loads = new ArrayList<>();
 
-    /** Whether the read lease is on. The test toggles it after each restart. */
+    /** Whether the read lease is on. The test toggles the lease after each restart. */
     private boolean leased;
 
     @Test
@@ -76,8 +80,8 @@ class RollingUpgradeIT {
     }
 
     /**
-     * Restarts a node with the given release, and checks that it can catch up, lead, and take a
-     * snapshot.
+     * Restarts a node with the given release. Checks that the node can catch up, become leader and
+     * take a snapshot.
      */
     private void restart(LaunchedDaemon node, Release next) throws Exception {
         System.out.println(node.id() + " goes on with the release of " + next);

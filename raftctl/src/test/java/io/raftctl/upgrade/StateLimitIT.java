@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Tests the limit on the state's size with data and clients of the first release, which had no
- * limit.
+ * Tests the size limit of the key-value state. The first release had no such limit, so these tests
+ * use data and clients from that release.
  */
 @Tag("upgrade")
 class StateLimitIT {
@@ -27,7 +27,7 @@ class StateLimitIT {
     void upgradedNodeJustAboveTheDefaultLimitAcceptsWrites() {
         old.bootstrap(1);
         NumberedKeys keys = new NumberedKeys(old, "key-", VALUE_BYTES);
-        // 182 MiB, where the default heap gives a limit of about 178 MiB.
+        // Write 182 MiB. With the default heap size, the limit is about 178 MiB.
         keys.write(182 * 16);
         LaunchedDaemon node = old.get("n1");
         node.use(Release.CURRENT.checkout());

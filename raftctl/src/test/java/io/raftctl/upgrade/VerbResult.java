@@ -13,10 +13,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The result of a raftctl command run with JSON output, for comparison between releases.
+ * The result of running a raftctl command with JSON output. Upgrade tests compare these results
+ * between releases.
  *
- * @param error the name of the error, or empty
- * @param document the last line of stdout, or JSON null if that line is not an object
+ * @param error the name of the error, or an empty string if there was no error
+ * @param document the last line of stdout, or JSON null if that line is not a JSON object
  */
 record VerbResult(int exit, String error, JsonElement document) {
     static VerbResult of(Ended ended) {
@@ -35,8 +36,9 @@ record VerbResult(int exit, String error, JsonElement document) {
     }
 
     /**
-     * Lists the differences in {@code other} that would break a script written for this result.
-     * JSON values are compared only if {@code exact} is set.
+     * Compares {@code other} with this result. Lists each difference that would break a script that
+     * expects this result. JSON keys are always compared, but their values only if {@code exact} is
+     * true.
      */
     List<String> missingIn(VerbResult other, boolean exact) {
         List<String> missing = new ArrayList<>();

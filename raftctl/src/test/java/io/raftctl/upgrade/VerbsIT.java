@@ -25,8 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("upgrade")
 class VerbsIT {
     /**
-     * One command per line. JSON values are compared only for kv commands, because other commands
-     * print times and sizes that vary.
+     * The raftctl commands to test, one per line. JSON values are compared only for kv commands,
+     * because the output of other commands contains varying times and sizes.
      */
     private static final String VERBS = """
             kv put a 1

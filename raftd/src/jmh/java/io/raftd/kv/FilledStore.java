@@ -14,10 +14,11 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Benchmark state: a prefilled key-value store and a generator of puts for it.
+ * Benchmark state: a prefilled key-value store and a generator of puts for that store.
  *
- * <p>Keys have 16 bytes and values 256. The puts cycle through the keys in a fixed random order,
- * and through 64 sessions. Cluster time advances by 1 ms per 1,000 puts.
+ * <p>Each key has 16 bytes, and each value has 256 bytes. The puts cycle through the keys in a
+ * fixed random order. They come from 64 client sessions in turn. The timestamp in the log entries
+ * advances by 1 ms per 1,000 puts.
  */
 @State(Scope.Thread)
 public class FilledStore {
@@ -68,7 +69,10 @@ public class FilledStore {
         return key;
     }
 
-    /** Returns a log entry that overwrites the next key. The caller must apply it. */
+    /**
+     * Returns a log entry that overwrites the next key. The caller must apply the entry to the
+     * store.
+     */
     Entry put() {
         long sequence = puts / SESSIONS + 1;
         SessionStamp stamp = new SessionStamp(new UUID(7, puts % SESSIONS), sequence, sequence, 0);

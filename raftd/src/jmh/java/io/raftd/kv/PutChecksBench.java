@@ -12,7 +12,10 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Measures the overhead that the state digest and write deduplication add to each put. */
+/**
+ * Measures two overheads of each put: updating the state digest (a hash of the whole store), and
+ * detecting duplicate writes.
+ */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -34,7 +37,10 @@ public class PutChecksBench {
         return Items.Cell.of(key, value, 1, 2, 2).hash();
     }
 
-    /** Measures deduplication: looking up the session, caching the result and rehashing. */
+    /**
+     * Measures duplicate detection: looking up the client's session, caching the result and
+     * updating the session's hash.
+     */
     @Benchmark
     public CommandResult session() {
         sequence++;

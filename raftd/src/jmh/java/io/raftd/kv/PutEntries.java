@@ -7,18 +7,25 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** Benchmark state: the put entries for one invocation, encoded outside the measured time. */
+/**
+ * Benchmark state: the log entries for one invocation of a benchmark method. Each entry holds a
+ * put. Encoding the entries is not part of the measured time.
+ */
 @State(Scope.Thread)
 public class PutEntries {
-    /** The entries per invocation. A large batch makes the cost of reading the clock negligible. */
+    /**
+     * The number of entries per invocation. A large batch makes the cost of reading the clock
+     * negligible.
+     */
     static final int COUNT = 1000;
 
     private final Entry[] entries = new Entry[COUNT];
     private KeyValueStore store;
 
     /**
-     * Encodes the next batch. Benchmarks must get the store from {@link #store}, because JMH would
-     * inject a different {@link FilledStore} instance into the benchmark method.
+     * Encodes the next batch. A benchmark method must get its store from {@link #store}. If the
+     * method had a {@link FilledStore} parameter, JMH would pass it a different instance than
+     * {@code filled}.
      */
     @Setup(Level.Invocation)
     public void encode(FilledStore filled) {

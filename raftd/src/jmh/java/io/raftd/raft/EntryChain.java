@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Generates consecutive log entries with valid checksums for benchmarks, as the leader of
- * {@link ThreeVoters} would in term 1. It keeps only the last entry.
+ * Generates consecutive log entries for benchmarks. The entries have term 1 and valid checksums,
+ * and follow {@link ThreeVoters#GENESIS}. Only the newest entry is kept in memory.
  */
 public final class EntryChain {
     private Entry last = ThreeVoters.GENESIS;

@@ -24,12 +24,12 @@ import org.openjdk.jmh.infra.Blackhole;
 
 /**
  * Measures a follower's consensus core under load, without I/O. Each turn (event loop iteration)
- * completes the previous write, handles one AppendEntries, and produces the reply and the committed
- * entries.
+ * completes the previous disk write, handles one AppendEntries, and produces the reply and the
+ * committed entries.
  *
- * <p>The benchmark reuses {@value #LOG} entries, so they stay in the CPU cache like freshly decoded
- * ones. After the last entry, the benchmark starts over with a new replica. Creating that replica
- * is part of the measured time.
+ * <p>The benchmark reuses the same {@value #LOG} entries. They therefore stay in the CPU cache,
+ * where a real follower also finds the entries that it has just decoded. After the last entry, the
+ * benchmark starts over with a new follower. Creating that follower is part of the measured time.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -103,7 +103,7 @@ public class FollowerBench {
         last = raft.ready();
     }
 
-    /** Checks that all entries were appended, and all but the last batch committed. */
+    /** Checks that all entries were appended, and that only the last batch is uncommitted. */
     @TearDown(Level.Iteration)
     public void check() {
         long expected = 1 + (long) next * batch;

@@ -12,14 +12,14 @@ import java.util.SplittableRandom;
 
 /**
  * Drives a leader's consensus core for benchmarks, one turn (event loop iteration) at a time. The
- * simulated disk and followers always respond by the next turn. The clock advances 10 microseconds
- * per turn, so heartbeats are as rare as under real load.
+ * simulated disk and followers always respond by the next turn. The clock advances only 10
+ * microseconds per turn, so few turns send a heartbeat, as in a real leader under load.
  */
 final class InstantLeader {
     static final long TURN = 10_000;
     static final Settings SETTINGS = Settings.of(1_000_000_000, 100_000_000);
 
-    /** An upper bound on the turns that the election takes. */
+    /** The maximum number of turns to wait for the election to finish. */
     private static final int TURNS = 10;
 
     private final Raft raft;
@@ -42,14 +42,18 @@ final class InstantLeader {
         check(0);
     }
 
-    /** Completes the previous turn's writes and messages, then proposes the commands, if any. */
+    /**
+     * Completes the previous turn's disk write and answers that turn's messages. Then proposes the
+     * commands, if any.
+     */
     Ready turn(List<byte[]> commands) {
         now += TURN;
         raft.advance(now, now / 1_000_000);
         if (last.write() != null) {
             raft.persisted(last.write().id());
         }
-        // Supply the first entry. Otherwise nothing is applied and all entries stay in memory.
+        // The core asks to read the first entry from disk. Without an answer, it would apply
+        // nothing and would keep all entries in memory.
         for (Fetch f : last.fetches()) {
             raft.fetched(f, List.of(ThreeVoters.GENESIS));
         }
@@ -77,7 +81,10 @@ final class InstantLeader {
         throw new IllegalStateException("no answer to " + m);
     }
 
-    /** Throws unless exactly the last {@code proposed} entries are uncommitted. */
+    /**
+     * Checks that the last {@code proposed} entries are uncommitted, and that all earlier entries
+     * are committed.
+     */
     void check(int proposed) {
         if (!raft.canPropose() || raft.commit() != raft.lastIndex() - proposed) {
             throw new IllegalStateException(raft.roleName() + " with commitIndex " + raft.commit()

@@ -45,7 +45,10 @@ public class LeaderBench {
         leader.turn(commands);
     }
 
-    /** Measures the time per 256-byte command from proposal to commit, including its encoding. */
+    /**
+     * Measures the time from proposal to commit, per 256-byte command. The time includes encoding
+     * the command as a log entry.
+     */
     @Benchmark
     @OperationsPerInvocation(Batches.ENTRIES)
     public void commit(Blackhole hole) {

@@ -12,8 +12,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Measures encoding an fsync mark. Every log write includes one, to record that the previous batch
- * is durable.
+ * Measures encoding an {@link FsyncMark}. Every write to the log includes such a mark, which
+ * records that the previous batch of entries is durable.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

@@ -20,8 +20,9 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Measures sustained appends to a log in real files. The time includes zeroing space ahead of the
- * writes, starting new segments, and deleting full ones as compaction would.
+ * Measures sustained appends to a log that is stored in real files. The time includes filling file
+ * space with zeros before use, starting new segments, and deleting full segments as compaction
+ * would.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -38,7 +39,7 @@ public class LogAppendBench {
     @Param({"true", "false"})
     private boolean fsync;
 
-    /** A directory on the disk to measure. */
+    /** A directory on the disk that is to be measured. */
     @Param("target/jmh")
     private String directory = "";
 

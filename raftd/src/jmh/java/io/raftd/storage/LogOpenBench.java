@@ -56,8 +56,8 @@ public class LogOpenBench {
     }
 
     /**
-     * Measures reading and verifying an intact log of 256-byte commands, and opening it for
-     * appends.
+     * Measures the time to read an intact log, verify it and open it for appending. The log holds
+     * 256-byte commands.
      */
     @Benchmark
     public LogSummary open(Blackhole hole) {

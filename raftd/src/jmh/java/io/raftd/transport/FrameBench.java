@@ -34,9 +34,9 @@ import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.Blackhole;
 
 /**
- * Measures encoding and decoding the client frame of a put with a 16-byte key and a 256-byte value.
- * Both implementations are measured: the CLI uses {@link Frame}, and a node uses the Netty
- * handlers.
+ * Measures encoding and decoding the frame in which a client sends a put. The put has a 16-byte key
+ * and a 256-byte value. Framing has two implementations, and both are measured: the CLI uses
+ * {@link Frame}, and a node uses Netty handlers.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -111,7 +111,10 @@ public class FrameBench {
         return Request.parseFrom(frame.header());
     }
 
-    /** Measures the time per frame to write and flush frames whose headers are already encoded. */
+    /**
+     * Measures writing and flushing frames through Netty, per frame. The headers are already
+     * encoded.
+     */
     @Benchmark
     @OperationsPerInvocation(FRAMES)
     public int nettyEncode() {
@@ -127,7 +130,10 @@ public class FrameBench {
         return check(sent, read.readableBytes());
     }
 
-    /** Measures the time per frame to split one read into frames, without parsing the headers. */
+    /**
+     * Measures splitting a buffer of received bytes into frames, per frame. The headers are not
+     * parsed.
+     */
     @Benchmark
     @OperationsPerInvocation(FRAMES)
     public int nettyDecode(Blackhole hole) {

@@ -60,7 +60,10 @@ public class MessageCodecBench {
         }
     }
 
-    /** Measures writing the message to a buffer. Records are copied without re-encoding. */
+    /**
+     * Measures writing the message to a buffer. The entries are already encoded, so they are only
+     * copied.
+     */
     @Benchmark
     public ByteBuf encode() {
         MessageCodec.Encoded encoded = MessageCodec.encode(message);
@@ -69,7 +72,7 @@ public class MessageCodecBench {
         return out;
     }
 
-    /** Measures decoding the message, including the verification of each record's checksum. */
+    /** Measures decoding the message, including the verification of each entry's checksum. */
     @Benchmark
     public Message decode() {
         return MessageCodec.decode(frame, ThreeVoters.N1, ThreeVoters.N2);

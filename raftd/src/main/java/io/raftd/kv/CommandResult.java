@@ -11,9 +11,9 @@ public sealed interface CommandResult extends StateMachine.Result {
      * The command succeeded.
      *
      * @param revision the store's revision after the command
-     * @param existed whether the key existed before. When a restore is aborted, it says whether
-     *     that restore was in progress. For other restore steps, it says whether the step had
-     *     already been applied.
+     * @param existed whether the key existed before the command. For the abort step of a restore,
+     *     true means that the restore was in progress. For other restore steps, true means that the
+     *     step had already been applied.
      * @param value the new value after an increment, otherwise 0
      */
     record Written(long revision, boolean existed, long value) implements CommandResult {}
@@ -37,17 +37,23 @@ public sealed interface CommandResult extends StateMachine.Result {
         STALE
     }
 
-    /** The reason why a restore step was rejected without effect. */
+    /** The reason why one step of a snapshot restore was rejected without effect. */
     enum NotRestored implements CommandResult {
-        /** No restore with this id is in progress. It was aborted, expired or replaced. */
+        /**
+         * No restore with this id is in progress. The restore has expired, or was aborted or
+         * replaced.
+         */
         NO_STAGING,
-        /** The batch is neither the next one nor a repeat of the previous one. */
+        /** The batch is neither the next in sequence nor a repeat of the latest batch. */
         OUT_OF_SEQUENCE,
-        /** A key is not greater than the one before. */
+        /** The keys are not in strictly ascending order. */
         OUT_OF_ORDER,
         /** The restore exceeds {@link RestoreStep#MAX_BYTES} or its announced size. */
         TOO_LARGE,
-        /** The staged items do not match the announced count, size or digest. */
+        /**
+         * The items received do not match the count, size or digest announced at the start of the
+         * restore.
+         */
         INCOMPLETE
     }
 

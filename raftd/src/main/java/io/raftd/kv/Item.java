@@ -11,7 +11,7 @@ public record Item(byte[] key, byte[] value, long createRevision, long modRevisi
     private static final int OVERHEAD = 32;
 
     /**
-     * Returns the size that counts towards a scan's page limit: the key, the value, and
+     * Returns how many bytes this item takes up in a page of scan results: the key, the value, and
      * {@value #OVERHEAD} bytes for the metadata.
      */
     public long bytes() {

@@ -27,12 +27,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the store's keys and values and executes commands and queries on them. Every write that
- * changes a key increments the store's revision.
+ * Holds the store's items (keys with their values), and executes commands and queries. Every write
+ * that changes a key increments the store's revision.
  *
- * <p>A restore stages a new set of items and then replaces all current items at once. Stored
- * revisions are relative to the last restore, so committing a restore does not have to update or
- * rehash any item. Clients see the stored revision plus {@link #base}.
+ * <p>A restore first collects ("stages") a new set of items. Committing the restore replaces all
+ * current items at once. Stored revisions are relative to the last restore, so the commit does not
+ * have to update or rehash any item. Clients see the stored revision plus {@link #base}.
  */
 final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler<CommandResult> {
     /** The hash seed of an item: "item" in ASCII. */
@@ -166,7 +166,10 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
             return new Cell(value, createRevision, modRevision, version, hash);
         }
 
-        /** Returns the cell of a restored key. The restore itself is relative revision 1. */
+        /**
+         * Returns the cell of a restored key. Its revisions are 1, because relative revisions count
+         * the restore as the first write.
+         */
         static Cell restored(byte[] key, byte[] value) {
             return of(key, value, 1, 1, 1);
         }
@@ -315,8 +318,8 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
     }
 
     /**
-     * Parses the value, or returns empty unless it has exactly the format of
-     * {@link Long#toString(long)}.
+     * Parses the value as a number. Returns empty if {@link Long#toString(long)} could not have
+     * produced the text.
      */
     private static OptionalLong number(byte[] value) {
         String text = new String(value, StandardCharsets.ISO_8859_1);
@@ -355,8 +358,8 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
         }
 
         /**
-         * Returns the smallest key that the page can contain. The smallest key greater than
-         * {@code after} is {@code after} with a zero byte appended.
+         * Returns the smallest key that the page can contain. Appending a zero byte to a key gives
+         * the next possible key.
          */
         byte[] from() {
             byte[] after = scan.after();

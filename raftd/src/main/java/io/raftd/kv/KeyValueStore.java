@@ -101,7 +101,7 @@ public final class KeyValueStore implements StateMachine {
     /**
      * Answers a query.
      *
-     * @throws IllegalArgumentException if it is not an {@link io.raftd.kv.Query}
+     * @throws IllegalArgumentException if the argument is not an {@link io.raftd.kv.Query}
      */
     @Override
     public io.raftd.kv.QueryResult query(Query query) {
@@ -132,7 +132,10 @@ public final class KeyValueStore implements StateMachine {
                 : proposal.command().accept(new StateGrowth(items));
     }
 
-    /** Returns a frozen view that can be written repeatedly in the {@link StateCodec} format. */
+    /**
+     * Returns a frozen view of the store. The view can be serialized any number of times, in the
+     * {@link StateCodec} format.
+     */
     @Override
     public View view() {
         KeyValueStore frozen = fork();

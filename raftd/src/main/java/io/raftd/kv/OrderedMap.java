@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
  * A sorted map that can be forked (copied) in O(1). Keys are byte arrays in unsigned lexicographic
  * order.
  *
- * <p>The map is a copy-on-write B+tree. Each node carries the owner token of the map that created
- * it. A map modifies the nodes that it owns in place, and copies any other node before changing it.
- * Forking gives both maps new tokens, so shared nodes never change.
+ * <p>The map is a copy-on-write B+tree. Each map has an owner token, and marks every node that it
+ * creates with this token. A map changes a node in place only if their tokens match. Otherwise the
+ * map copies the node first. Forking gives both maps new tokens, so shared nodes never change.
  *
  * <p>A map is not thread-safe, but different threads may use different forks. Keys and values are
  * never copied, so callers must not modify a key after inserting it.
@@ -223,12 +223,13 @@ final class OrderedMap<V> {
     }
 
     /**
-     * A tree node. A leaf has height 0 and holds values in its slots. An inner node holds children,
-     * separated by its keys: {@code keys in child i - 1 < keys[i] <= keys in child i}. An inner
-     * node does not use {@code keys[0]}.
+     * A tree node. A leaf has height 0 and holds values in its slots. An inner node holds children
+     * in its slots, and uses its keys as separators: {@code keys in child i - 1 < keys[i] <= keys
+     * in child i}. An inner node does not use {@code keys[0]}.
      *
-     * <p>Searching a large map is dominated by cache misses on the keys. To avoid most of them, a
-     * node stores eight bytes of each key in {@link #heads} and compares those first.
+     * <p>In a large map, most of the search time goes to CPU cache misses while reading keys. To
+     * avoid most of these misses, a node copies eight bytes of each key into {@link #heads}. A
+     * search compares those bytes first.
      */
     private static final class Node<V> {
         private static final int CAPACITY = 32;
@@ -243,7 +244,10 @@ final class OrderedMap<V> {
         private final Object[] slots;
         private int count;
 
-        /** The length of a prefix that all keys in use have in common. */
+        /**
+         * The length of the common prefix of this node's keys. The keys may share more bytes than
+         * this.
+         */
         private int skip;
 
         Node(Object owner, int height) {
@@ -387,7 +391,10 @@ final class OrderedMap<V> {
             return child(indexOfChild(key));
         }
 
-        /** Moves the upper half of a full, owned child into a new right sibling. */
+        /**
+         * Moves the upper half of a full child into a new right sibling. The child must have this
+         * node's owner.
+         */
         void splitChild(int i) {
             Node<V> left = child(i);
             Node<V> right = new Node<>(owner, left.height);
@@ -424,9 +431,9 @@ final class OrderedMap<V> {
         }
 
         /**
-         * Rebalances after a removal from the owned child {@code i}. An empty child is dropped, and
-         * a small child is merged with a small sibling. When inner nodes merge, their separator key
-         * moves down into the merged node.
+         * Rebalances after a key was removed from child {@code i}, which must have this node's
+         * owner. An empty child is dropped, and a small child is merged with a small sibling. When
+         * inner nodes merge, their separator key moves down into the merged node.
          */
         void shrinkChild(int i) {
             if (child(i).count == 0) {

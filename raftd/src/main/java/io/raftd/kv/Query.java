@@ -14,7 +14,7 @@ public sealed interface Query extends StateMachine.Query {
      * @param after the key after which the page starts, or empty to start at the first key
      * @param limit the maximum number of items, or 0 for no limit
      * @param maxBytes the maximum sum of {@link Item#bytes}. The first item is returned even if it
-     *     is larger.
+     *     exceeds this size.
      */
     record Scan(byte[] prefix, byte[] after, int limit, int maxBytes) implements Query {
         /** The default and maximum size of a page. */

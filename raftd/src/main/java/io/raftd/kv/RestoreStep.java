@@ -4,21 +4,27 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * One command of a restore, which replaces all items in the store with those of a snapshot. A
- * restore consists of a {@link Begin}, any number of {@link Batch}es and a {@link Commit}.
+ * One command of a restore. A restore replaces all items in the store with the items of a snapshot.
+ * It consists of a {@link Begin}, any number of {@link Batch}es and a {@link Commit}.
  *
- * <p>Staged items are invisible until the commit. A restore has no effect if it is aborted, or if
- * it is idle for {@link StagedRestore#LIFETIME_MS} of cluster time. The constructors throw
- * IllegalArgumentException for arguments that are out of bounds.
+ * <p>The items of a batch are staged: clients cannot see them until the commit. A restore has no
+ * effect if it is aborted, or if it is idle for {@link StagedRestore#LIFETIME_MS}. Idle time is
+ * measured by the timestamps of log entries.
+ *
+ * <p>The constructors throw IllegalArgumentException for arguments that are out of bounds.
  */
 public sealed interface RestoreStep extends Command {
     /**
      * The maximum size of a restore, as a sum of {@link Pair#bytes}. The limit is not configurable,
-     * because all replicas must agree on it. A node's heap may be too small for this much.
+     * because all replicas must agree on it. A restore within the limit may still be too large for
+     * a node's heap.
      */
     long MAX_BYTES = 16L << 30;
 
-    /** The maximum size of a batch with more than one pair, so that a batch is quick to apply. */
+    /**
+     * The maximum size of a batch. The limit keeps batches quick to apply. A batch with only one
+     * pair may be larger.
+     */
     int BATCH_BYTES = 256 << 10;
 
     /** Returns the id of the restore, which the client chooses at random. */
@@ -84,8 +90,8 @@ public sealed interface RestoreStep extends Command {
     }
 
     /**
-     * Replaces all items with the staged ones, if they match the totals in {@link Begin}. This
-     * counts as a single write that creates every key.
+     * Replaces all current items with the staged items. The staged items must match the totals in
+     * {@link Begin}. The commit counts as a single write that creates every key.
      */
     record Commit(UUID id) implements RestoreStep {
         @Override

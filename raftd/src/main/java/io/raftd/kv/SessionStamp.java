@@ -10,9 +10,10 @@ import java.util.UUID;
  *
  * @param session the session id, which the client chooses at random
  * @param sequence the number of the write, from 1. Concurrent writes may be applied in any order.
- * @param firstIncomplete the lowest sequence whose result the client has not yet received
- * @param clusterTimeMs the cluster time known to the client when it created the session. All writes
- *     of the session carry the same value.
+ * @param firstIncomplete the lowest sequence number whose result the client has not yet received
+ * @param clusterTimeMs the cluster time that the client knew when it created the session. Cluster
+ *     time is the clock that timestamps log entries. All writes of the session carry the same
+ *     value.
  */
 public record SessionStamp(UUID session, long sequence, long firstIncomplete, long clusterTimeMs) {
     /**

@@ -6,11 +6,12 @@ import io.raftd.kv.CommandResult.Written;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store's record of one client session: its expiry time, and the cached answers to writes that
- * the client may still retry.
+ * The store's record of one client session. It holds the session's expiry time, and the cached
+ * answers to writes that the client may still retry.
  *
- * <p>Forks of the store share instances. Only the owner may modify an instance. Any other fork must
- * first get a copy from {@link #ownedBy}.
+ * <p>Several forks (copy-on-write copies) of the store may share one instance. Only the fork that
+ * owns the instance may modify it. Any other fork must first get its own instance from
+ * {@link #ownedBy}.
  */
 final class SessionState {
     /** The hash seed of a session: "session" in ASCII. */
@@ -19,7 +20,10 @@ final class SessionState {
     /** The hash seed of an answer: "answer" in ASCII. */
     private static final long ANSWER_TAG = 0x616e73776572L;
 
-    /** The approximate heap bytes of a session and its index entries, without answers. */
+    /**
+     * The approximate heap size of a session and its entries in the session table, excluding
+     * answers.
+     */
     private static final int OVERHEAD = 200;
 
     /** The approximate heap size of one cached answer. */
@@ -68,7 +72,7 @@ final class SessionState {
         return id;
     }
 
-    /** Returns the cluster time at which the session expires. */
+    /** Returns when the session expires, by the clock that timestamps log entries. */
     long expiresMs() {
         return expiresMs;
     }

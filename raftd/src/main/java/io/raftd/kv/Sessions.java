@@ -20,9 +20,9 @@ final class Sessions {
     static final long LIFETIME_MS = 600_000;
 
     /**
-     * The maximum number of expired sessions removed per log entry, so that an entry is quick to
-     * apply. All replicas must agree on this value. An entry opens at most one session, so expired
-     * sessions cannot pile up.
+     * The maximum number of expired sessions to remove per log entry. The limit keeps entries quick
+     * to apply, and must be the same on all replicas. Removal keeps pace with new sessions, because
+     * an entry opens at most one session.
      */
     static final int SWEPT_PER_ENTRY = 64;
 
@@ -31,7 +31,10 @@ final class Sessions {
     /** The session ids, ordered by expiry time and then by id. */
     private final OrderedMap<byte[]> byExpiry;
 
-    /** The copy-on-write token. Sessions with another owner may be shared with a fork. */
+    /**
+     * The token that marks the sessions that this table may change in place. Other sessions may be
+     * shared with a {@link #fork}, and must be copied first.
+     */
     private Object owner = new Object();
 
     private long digest;

@@ -90,7 +90,10 @@ final class StagedRestore {
                 : null;
     }
 
-    /** Stages a batch that has passed {@link #rejection}, and extends the expiry time. */
+    /**
+     * Stages a batch and extends the expiry time. {@link #rejection} must have returned null for
+     * the batch.
+     */
     void add(Batch batch, long nowMs) {
         byte[] last = mark.lastKey;
         long bytes = mark.bytes;
@@ -105,7 +108,9 @@ final class StagedRestore {
         mark = new Mark(mark.next + 1, bytes, digest, last, nowMs + LIFETIME_MS);
     }
 
-    /** Returns whether the staged items match the announced count, size and digest. */
+    /**
+     * Returns whether the staged items match the count, size and digest announced in {@link Begin}.
+     */
     boolean isComplete() {
         return cells.size() == begin.items()
                 && mark.bytes == begin.bytes()

@@ -26,14 +26,14 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   state    = version(1) applied index(8) cluster time in ms(8)
  *              restored                             in version 2 only
- *              revision(8)                          since the last restore, as in items
+ *              revision(8)                          relative to the last restore
  *              count(8) item*                       in order of keys, unsigned
  *              count(8) session*                    in order of ids, unsigned
  *              staging                              in version 2 only
  *              digest(8)                            KeyValueStore.digest
  *              applied index(8)                     repeated, because the digest omits it
  *   item     = length(2) key length(4) value
- *              create revision(8) mod revision(8) version(8)
+ *              create revision(8) mod revision(8) version(8)        revisions are relative
  *   session  = id(16) expiry in ms(8) first incomplete(8)
  *              count(2) answer*                     in order of sequences
  *   answer   = sequence(8) result
@@ -41,8 +41,8 @@ import org.jspecify.annotations.Nullable;
  *            | 2 create revision(8) mod revision(8) version(8)        compare failed
  *            | 3                                                      overflow
  *            | 4                                                      not a number
- *            | 5 | 6 | 7 | 8 | 9                                      step of a restore refused
- *   restored = 0 | 1 id(16) revision before it(8)
+ *            | 5 | 6 | 7 | 8 | 9                                      rejected restore step
+ *   restored = 0 | 1 id(16) revision before the restore(8)
  *   staging  = 0 | 1 id(16) items(8) bytes(8) digest(8)               the announced totals
  *                    next batch(8) expiry in ms(8)
  *                    count(8) (length(2) key length(4) value)*        in order of keys, unsigned
@@ -223,8 +223,8 @@ public final class StateCodec {
     }
 
     /**
-     * Receives the items of a state in key order. They can be trusted only after the whole state
-     * has been validated.
+     * Receives the items of a state in key order. The items arrive while validation is still
+     * running, so they can be trusted only after it succeeds.
      */
     @FunctionalInterface
     public interface ItemVisitor {

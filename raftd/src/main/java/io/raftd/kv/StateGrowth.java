@@ -27,13 +27,16 @@ record StateGrowth(Items items) implements Command.Handler<Long> {
         return Pair.bytes(c.key(), c.value()) - bytes(c.key());
     }
 
-    /** Counts only a new key. Extra digits in an existing value are ignored. */
+    /**
+     * Reports growth only if the increment creates the key. Digits added to an existing value are
+     * ignored.
+     */
     @Override
     public Long increment(Increment c) {
         return bytes(c.key()) > 0 ? 0 : Pair.bytes(c.key(), new byte[1]);
     }
 
-    /** Returns 0, because staged items have a separate memory limit. */
+    /** Returns 0, because the items of a restore in progress have a separate memory limit. */
     @Override
     public Long restore(RestoreStep step) {
         return 0L;

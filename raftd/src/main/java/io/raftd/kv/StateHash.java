@@ -35,7 +35,7 @@ final class StateHash {
 
     /**
      * Returns the hash. Two final mixing steps spread the input over all bits, so that different
-     * sets are unlikely to have the same sum of hashes.
+     * store contents are unlikely to give the same sum of hashes.
      */
     long end() {
         return add(0).add(0).state;

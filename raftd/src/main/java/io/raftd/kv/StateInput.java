@@ -44,7 +44,10 @@ final class StateInput {
         return next(Long.BYTES).getLong();
     }
 
-    /** Reads {@code length} bytes. The caller must have checked that this is safe to allocate. */
+    /**
+     * Reads {@code length} bytes. The caller must have checked that an array of this size is safe
+     * to allocate.
+     */
     byte[] bytes(int length) throws IOException {
         byte[] bytes = new byte[length];
         int buffered = Math.min(length, buffer.remaining());

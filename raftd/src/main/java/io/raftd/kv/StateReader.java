@@ -16,13 +16,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses and validates a serialized store in the {@link StateCodec} format. It passes each part to
- * a {@link Sink} and keeps none in memory.
+ * Parses and validates a serialized key-value store in the {@link StateCodec} format. The reader
+ * passes each part to a {@link Sink} and does not keep the parts in memory. Some parts describe a
+ * restore, in which a client uploads items that replace all of the store's items.
  *
- * <p>Input that no store could have written causes an IOException with the byte offset. This covers
- * unknown versions, unsorted keys, values out of bounds, a wrong digest, truncation and trailing
- * bytes. The digest is checked at the end, so the sink can trust its data only after {@link #read}
- * has returned.
+ * <p>Invalid input causes an IOException that names the byte offset. The reader detects unknown
+ * versions, unsorted keys, values out of bounds, a wrong digest, truncation and trailing bytes. The
+ * digest is checked at the end, so the parts can be trusted only after {@link #read} has returned.
  */
 final class StateReader {
     /** Receives the parts of the state in the order in which they are stored. */
@@ -48,7 +48,7 @@ final class StateReader {
     private final StateInput in;
     private final Sink sink;
 
-    /** The copy-on-write owner token of the sessions that this reader creates. */
+    /** The copy-on-write token that lets this reader modify the sessions it creates in place. */
     private final Object owner = new Object();
 
     private long clusterTimeMs;

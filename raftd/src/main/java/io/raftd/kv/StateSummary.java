@@ -4,10 +4,11 @@ package io.raftd.kv;
  * The counters and totals of a serialized key-value store.
  *
  * @param appliedIndex the index of the last applied entry, or 0 if there is none
- * @param clusterTimeMs the cluster time of that entry
+ * @param clusterTimeMs the timestamp of that entry, on the cluster's replicated clock
  * @param revision the store's revision
  * @param items the number of keys
- * @param sessions the number of sessions, including expired ones that are not yet removed
+ * @param sessions the number of client sessions, including expired sessions that are not yet
+ *     removed
  * @param digest the value of {@link KeyValueStore#digest}
  * @param bytes the serialized size
  */

@@ -13,13 +13,13 @@
  * <h2>Determinism</h2>
  *
  * The state depends only on the applied entries. The store's only clock is the cluster time in
- * those entries. It uses no random numbers, hash iteration order, platform-dependent arithmetic or
- * node settings. Every limit that affects a result is a constant of the format, such as the session
- * lifetime and the maximum key length.
+ * those entries. The store uses no random numbers, hash iteration order, platform-dependent
+ * arithmetic or node settings. Every limit that affects a result is a constant of the format, such
+ * as the session lifetime and the maximum key length.
  *
- * <p>A malformed command stops the node, because skipping an entry that another replica might
- * execute would make their states diverge. Such a command would stop every replica, so a server
- * proposes only bytes encoded by {@link io.raftd.kv.CommandCodec}. The constructors of
+ * <p>A malformed command stops the node. Skipping the command is unsafe, because another replica
+ * might execute it. In the log, such a command would stop every replica, so a server proposes only
+ * bytes encoded by {@link io.raftd.kv.CommandCodec}. The constructors of
  * {@link io.raftd.kv.Command} and {@link io.raftd.kv.SessionStamp} reject values out of bounds.
  *
  * <p>The digest is the sum, modulo 2^64, of the hashes of the items, the sessions and the store's
@@ -32,11 +32,11 @@
  * write therefore carries a random session id and a sequence number (Raft dissertation 6.3). The
  * store executes the first copy, caches the result, and returns that result for later copies.
  *
- * <p>Each write also carries the lowest sequence whose result the client has not yet received. The
- * store drops the results below that sequence, and answers STALE if such a write appears again. A
- * session may have up to {@link io.raftd.kv.SessionStamp#WINDOW} writes in flight, which may be
- * applied in any order. A write outside this window is rejected before it is proposed. It therefore
- * never takes effect, whatever the state of the store.
+ * <p>Each write also carries the lowest sequence number whose result the client has not yet
+ * received. The store drops the results below that number, and answers STALE to any write with a
+ * lower number. A session may have up to {@link io.raftd.kv.SessionStamp#WINDOW} writes in flight,
+ * which may be applied in any order. A write outside this window is rejected before it is proposed.
+ * It therefore never takes effect, whatever the state of the store.
  *
  * <p>The first write opens the session, so a single write costs only one entry. Expiry must not let
  * a late copy reopen the session. Let T be the cluster time of the entry being applied, and L the
@@ -44,7 +44,7 @@
  * Every write of the session carries C.
  *
  * <ul>
- *   <li>A session expires at T + L of the last entry that used it, but never before C + L.
+ *   <li>Each entry that uses a session sets the session's expiry to max(T, C) + L.
  *   <li>An unknown session is opened only if |T - C| &lt; L. Otherwise the result is
  *       SESSION_EXPIRED.
  * </ul>
@@ -61,7 +61,8 @@
  * removed yet.
  *
  * <p>SESSION_EXPIRED means only that this copy of the write was not executed. If the client sent an
- * earlier copy, the outcome is unknown. Otherwise it can safely resend the write in a new session.
+ * earlier copy, the outcome is unknown. Otherwise the client can safely resend the write in a new
+ * session.
  *
  * <h2>Restores</h2>
  *
@@ -73,8 +74,9 @@
  *
  * <p>Restore steps are ordinary session writes, and they are also idempotent. The store remembers
  * the staged restore's id, its next batch number, and the id of the last committed restore. A new
- * restore replaces one in progress, whose next batch is then rejected. A restore expires after it
- * has been idle for {@link io.raftd.kv.StagedRestore#LIFETIME_MS} of cluster time.
+ * restore cancels any restore in progress. The cancelled restore's next batch is rejected. A
+ * restore expires after it has been idle for {@link io.raftd.kv.StagedRestore#LIFETIME_MS} of
+ * cluster time.
  *
  * <p>A restore counts as one write that creates every key. If the store's revision was R, it
  * becomes R + 1. Every key gets createRevision and modRevision R + 1, and version 1. A
@@ -96,8 +98,8 @@
  * sessions that are not yet removed. It holds no tree structure or history, so equal states produce
  * equal bytes (see {@link io.raftd.kv.StateCodec}).
  *
- * <p>A snapshot is written from a fork of the store, which another thread may use for as long as it
- * needs. Shared data never changes. Items and results are immutable, and tree nodes and sessions
+ * <p>A snapshot is written from a fork of the store. Another thread may use the fork for any length
+ * of time. Shared data never changes. Items and results are immutable, and tree nodes and sessions
  * are copied on their first write after a fork. The threads need no synchronization beyond handing
  * over the fork. Writing the snapshot copies no state.
  *

@@ -26,11 +26,11 @@ public final class Counters {
         CAMPAIGNS,
         /** Elections that this node won. */
         ELECTIONS_WON,
-        /** How often this node learned of a leader, itself included. */
+        /** The number of times that this node learned of a leader or became leader itself. */
         LEADER_CHANGES
     }
 
-    /** The constructor adds every key, so reading the map needs no lock. */
+    /** The map never changes after construction, so reading it needs no lock. */
     private final Map<Counter, AtomicLong> counts = new EnumMap<>(Counter.class);
 
     /** Creates counters that start at 0. */

@@ -30,8 +30,8 @@ public final class Histogram {
     }
 
     /**
-     * The count, percentiles and maximum of the values, or all 0 if there are none. Percentiles are
-     * accurate to the width of a bucket.
+     * The count, percentiles and maximum of the recorded values. All are 0 if the histogram is
+     * empty. Percentiles are accurate to the width of a bucket.
      */
     public record Summary(long count, long p50, long p90, long p99, long p999, long max) {}
 

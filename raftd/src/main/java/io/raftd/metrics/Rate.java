@@ -25,8 +25,8 @@ public final class Rate {
     }
 
     /**
-     * Counts events. All calls must come from the same thread, and {@code now} must not be before
-     * the start.
+     * Adds {@code events} to the current second's count. All calls must come from the same thread.
+     * {@code now} must not be earlier than the time passed to the constructor.
      */
     public void mark(long now, int events) {
         long number = (now - begin) / SECOND_NS;

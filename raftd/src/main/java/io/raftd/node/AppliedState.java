@@ -39,12 +39,15 @@ final class AppliedState {
         return last;
     }
 
-    /** Returns the hash that the state had at {@link #digestIndex}. */
+    /** Returns the state machine's digest (a hash of its state) as of {@link #digestIndex}. */
     long recordedDigest() {
         return digest;
     }
 
-    /** Returns the index of the last recorded digest, a multiple of {@value Node#DIGEST_EVERY}. */
+    /**
+     * Returns the log index at which the digest was last recorded. The index is a multiple of
+     * {@value Node#DIGEST_EVERY}.
+     */
     long digestIndex() {
         return digestIndex;
     }
@@ -64,7 +67,7 @@ final class AppliedState {
         return machine.query(query);
     }
 
-    /** Replaces the state machine with one that has applied all entries up to {@code index}. */
+    /** Switches to a state machine that has applied all entries up to {@code index}. */
     void replace(StateMachine replacement, long index) {
         machine = replacement;
         applied = index;

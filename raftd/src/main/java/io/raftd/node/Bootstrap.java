@@ -20,21 +20,22 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a cluster for an empty node, either by forming a new cluster or by waiting to be admitted.
+ * Gets an empty node (a node without data) into a cluster. The node either takes part in forming a
+ * new cluster or waits to be added to an existing cluster.
  *
- * <p>All nodes of the bootstrap list send greetings to each other. Only the first node of the list
- * may form the cluster. It waits until every listed node is empty, has the same list and has heard
- * from all the others. It then picks a random cluster id and writes the first log entry (the
- * genesis entry) to its own disk. That entry holds each member's node id, address and disk id (the
- * random id of its data directory). Any node that has the entry passes it on, but only to empty
- * nodes that the entry lists.
+ * <p>All nodes in the {@code --bootstrap} list send greetings to each other. Only the first node in
+ * the list may form the cluster. That node waits until every listed node has reported that it is
+ * empty, has the same list and has heard from all the others. The first node then picks a random
+ * cluster id and writes the first log entry (the genesis entry) to its own disk. That entry holds
+ * each member's node id, address and disk id (the random id of its data directory). Any node that
+ * has the entry passes it on, but only to empty nodes named in the entry.
  *
  * <p>A node that is added later starts with an empty log. The leader notifies that node once the
  * new configuration is committed.
  *
- * <p>The same disks can never form two live clusters. A disk joins at most one cluster, because the
- * node stores the cluster id before it answers as a member. Two clusters would therefore need two
- * disjoint majorities of those disks.
+ * <p>One set of disks can never form two working clusters. Each cluster would need a majority of
+ * the disks, so some disk would have to belong to both. But a disk joins at most one cluster,
+ * because a node stores the cluster id before it acts as a member.
  */
 final class Bootstrap {
     private static final long GREETING_INTERVAL = 100_000_000;
@@ -50,7 +51,8 @@ final class Bootstrap {
     private long greetAt;
 
     /**
-     * The cluster to enter. {@code genesis} is its first entry, or null if the log starts empty.
+     * The cluster to join. {@code genesis} is the cluster's first log entry, or null if this node
+     * starts with an empty log.
      */
     record Target(UUID cluster, @Nullable Entry genesis) {}
 
@@ -105,7 +107,7 @@ final class Bootstrap {
     }
 
     /**
-     * Sends greetings if they are due. Returns the cluster to enter, or null if there is none yet.
+     * Sends greetings if they are due. Returns the cluster to join, or null if there is none yet.
      */
     @Nullable
     Target turn(long now, long wallMillis, Supplier<UUID> ids) {

@@ -14,12 +14,15 @@ public sealed interface BootstrapMessage {
     String address();
 
     /**
-     * Announces the sender. Empty nodes greet each other to form a cluster. A member of a cluster
-     * sends a greeting to say that the receiver is not part of that cluster.
+     * Announces the sender. A greeting has two uses. Empty nodes greet each other to form a
+     * cluster. A node that already belongs to a cluster sends a greeting to say that the receiver
+     * is not a member.
      *
      * @param cluster the sender's cluster id, or null if the sender is empty
-     * @param bootstrap an empty sender's bootstrap list, as sorted {@code id=address} strings
-     * @param heard the listed replicas that an empty sender has heard from, including itself
+     * @param bootstrap if the sender is empty, its {@code --bootstrap} list as sorted
+     *     {@code id=address} strings
+     * @param heard if the sender is empty, the sender itself and the listed replicas that it has
+     *     heard from
      */
     record Greeting(
             ReplicaId from,
@@ -34,8 +37,8 @@ public sealed interface BootstrapMessage {
             implements BootstrapMessage {}
 
     /**
-     * Says that a committed configuration has made {@code admitted} a member. The leader replicates
-     * the log to that member from now on.
+     * Says that the replica named by {@code admitted} is a member of a committed configuration. The
+     * leader replicates the log to that replica from now on.
      */
     record Admitted(ReplicaId from, String address, UUID cluster, ReplicaId admitted)
             implements BootstrapMessage {}

@@ -9,11 +9,12 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Batches the node's log reads and writes into jobs for the disk thread.
+ * Groups the reads and writes of the node's log into jobs for the disk thread.
  *
- * <p>Only one job runs at a time. Each job takes everything that is queued, so many writes share
- * one fsync. A job reads, then writes, then compacts the log. Reads come first, because a write
- * queued later may truncate the requested entries.
+ * <p>Only one job runs at a time. Each job takes everything that is queued, so a single fsync
+ * covers many writes. A job first does the reads, then does the writes, and finally compacts the
+ * log. Reads come first, because a write that was queued after a read may truncate the entries to
+ * be read.
  */
 final class DiskQueue {
     private final Ports ports;
@@ -28,7 +29,10 @@ final class DiskQueue {
 
     private record Read(long from, int maxBytes, Consumer<List<Entry>> then) {}
 
-    /** Creates a queue. When a job finishes, {@code persisted} gets the id of its last write. */
+    /**
+     * Creates a queue. After each job that wrote, {@code persisted} is called with the id of the
+     * job's last write.
+     */
     DiskQueue(Ports ports, LongConsumer persisted) {
         this.ports = ports;
         this.persisted = persisted;
@@ -94,8 +98,9 @@ final class DiskQueue {
     }
 
     /**
-     * Returns whether {@link #idle} has work to do and no job is running. There is work if the last
-     * batch has not yet been marked as fsynced, or if a full disk must be checked for free space.
+     * Returns whether {@link #idle} should be called. This is the case if no job is running and the
+     * storage has housekeeping to do: recording that the last writes were fsynced, or checking
+     * whether a full disk has space again.
      */
     boolean wantsIdle() {
         return !busy && (dirty || ports.storage().isFull());

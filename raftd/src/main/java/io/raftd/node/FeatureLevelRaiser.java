@@ -11,12 +11,13 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Raises the cluster's feature level when a command needs a higher one. The feature level
+ * Raises the cluster's feature level when a command needs a higher level. The feature level
  * determines which kinds of entry the cluster may write. The level is raised only on demand,
- * because raising it prevents a rollback to an older release.
+ * because raising it prevents a rollback to an older version of raftd.
  *
- * <p>Commands wait here until the new level is committed. They are refused unless every member has
- * reported support for the level. Even learners and members that are down must have reported it.
+ * <p>Such a command waits here until the new level is committed. The command is refused unless
+ * every member has reported that it supports the level. This includes members that are down, and
+ * learners.
  */
 final class FeatureLevelRaiser {
     private final Raft raft;
@@ -49,7 +50,7 @@ final class FeatureLevelRaiser {
         waiting.add(request);
     }
 
-    /** Returns the total size of the log entries that the waiting commands will become. */
+    /** Returns how many bytes the waiting commands will occupy in the log. */
     long bytes() {
         return waiting.stream().mapToLong(Input.Propose::bytes).sum();
     }

@@ -12,16 +12,17 @@ import java.util.Map;
  * Describes how far the cluster's feature level can be raised. The feature level determines which
  * kinds of entry the cluster may write.
  *
- * @param highest the highest level that all members support, but at least the current level
- * @param heldBackBy the members that support a lower level than some other member. A member that
- *     does not even support the current level receives no entries.
+ * @param highest the highest level that all members support. The value is never below the cluster's
+ *     current level.
+ * @param heldBackBy the members whose maximum level is lower than another member's. If a member's
+ *     maximum is below the cluster's current level, that member receives no entries.
  */
 public record FeatureLevelSupport(int highest, List<Laggard> heldBackBy) {
     /**
      * A member that supports a lower level than other members.
      *
-     * @param featureLevel its highest level, or 0 if it has not reported one since this node
-     *     started
+     * @param featureLevel the member's maximum level, or 0 if the member has not reported a level
+     *     since this process started
      */
     public record Laggard(String node, int featureLevel) {}
 
@@ -40,7 +41,7 @@ public record FeatureLevelSupport(int highest, List<Laggard> heldBackBy) {
         List<Laggard> laggards = new ArrayList<>();
         for (Member m : c.members()) {
             PeerCapabilities t = capabilities.get(m.replica());
-            // Assume that a member that has not reported supports exactly the current level.
+            // Without a report, assume that the member supports exactly the current level.
             int supported = t == null ? c.featureLevel() : t.featureLevel();
             if (supported < newest) {
                 laggards.add(new Laggard(m.replica().node(), t == null ? 0 : supported));

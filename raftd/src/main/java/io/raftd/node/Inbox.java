@@ -1,8 +1,8 @@
 package io.raftd.node;
 
 /**
- * Accepts inputs for the node. Only the event loop's thread may call it. The node processes the
- * inputs in one batch, after all available inputs have been offered.
+ * Accepts inputs for the node. Only the event loop's thread may use the inbox. The event loop first
+ * offers all available inputs, and the node then processes them in one batch.
  */
 @FunctionalInterface
 public interface Inbox {

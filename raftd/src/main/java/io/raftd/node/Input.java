@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** An event for a node to process: a peer's message, a client's request or a finished disk job. */
 public sealed interface Input {
-    /** An input from a client, which gets exactly one reply. */
+    /** An input from a client. Every request gets exactly one reply. */
     sealed interface Request extends Input {
         Reply<?> reply();
     }
@@ -34,7 +34,7 @@ public sealed interface Input {
      * @param featureLevel the feature level that all members must support to apply the command
      */
     record Propose(byte[] command, int featureLevel, Reply<Result> reply) implements Request {
-        /** Creates a command that every release supports. */
+        /** Creates a proposal for a command that every version of raftd supports. */
         public Propose(byte[] command, Reply<Result> reply) {
             this(command, Configuration.FIRST_LEVEL, reply);
         }
@@ -60,8 +60,9 @@ public sealed interface Input {
     /**
      * Changes the membership. The reply is sent when the change is committed.
      *
-     * @param ifConfig the index that the current configuration must have, or null for any
-     * @param dryRun whether to only plan and check the change
+     * @param ifConfig the expected log index of the current configuration, or null to accept any
+     *     index
+     * @param dryRun whether to plan and check the change without making it
      * @param force whether to skip the check that a quorum is reachable
      */
     record ChangeMembers(
@@ -85,19 +86,20 @@ public sealed interface Input {
     }
 
     /**
-     * Reads {@code maxBytes} of a stored snapshot from {@code offset}, or fewer at its end. Each
-     * read protects the snapshot from deletion for a while, unless too many snapshots are protected
-     * already. The request is refused with NOT_FOUND if the snapshot is gone.
+     * Reads {@code maxBytes} bytes of a stored snapshot, starting at {@code offset}. The reply is
+     * shorter if the snapshot ends first. Each request protects the snapshot from deletion for a
+     * while, unless too many snapshots are protected already. The request is refused with NOT_FOUND
+     * if the snapshot is gone.
      */
     record ReadSnapshot(long index, long term, long offset, int maxBytes, Reply<SnapshotPart> reply)
             implements Request {}
 
     /**
-     * Asks the leader to send its newest snapshot to a peer, unless the peer has acknowledged all
-     * entries that the snapshot covers. The reply is immediate. Clients repeat the request to learn
-     * whether the peer has caught up.
+     * Asks the leader to send its newest snapshot to a peer. Nothing is sent if the peer has
+     * already acknowledged all entries that the snapshot covers. The reply does not wait for the
+     * transfer. Clients repeat the request to learn whether the peer has caught up.
      *
-     * @param disk the peer's disk id, or null for any
+     * @param disk the id of the peer's data directory, or null to match the peer by node id alone
      */
     record SendSnapshot(String node, @Nullable UUID disk, Reply<SnapshotSendResult> reply)
             implements Request {}
@@ -109,8 +111,8 @@ public sealed interface Input {
     record Met(ReplicaId replica, PeerCapabilities capabilities) implements Input {}
 
     /**
-     * A replica's process seems to have exited: its connection was reset, and its port refused a
-     * new one.
+     * A replica's process seems to have exited. The connection to the replica was reset, and
+     * reconnecting failed with "connection refused".
      */
     record Gone(ReplicaId replica) implements Input {}
 

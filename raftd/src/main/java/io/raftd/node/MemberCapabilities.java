@@ -9,16 +9,17 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Remembers the feature level and state size limit that each member reported in its last handshake.
- * The data is kept in memory only. A member is unknown until its first handshake with this process,
- * and stays known if it goes down.
+ * Remembers two values that each cluster member reported in its last handshake: its highest feature
+ * level (which kinds of entry it understands) and its size limit for the state machine. The values
+ * are kept in memory only. They are unknown until the member's first handshake with this process,
+ * and are kept if the member goes down.
  */
 final class MemberCapabilities {
     private final ReplicaId self;
 
     /**
-     * The last report of each replica. Removed replicas are kept, because they still receive the
-     * entry that removes them.
+     * The last report of each replica. The report of a removed replica is kept, because that
+     * replica must still be sent the entry that removes it.
      */
     private final Map<ReplicaId, PeerCapabilities> reported = new TreeMap<>();
 
@@ -33,7 +34,7 @@ final class MemberCapabilities {
         use(configuration);
     }
 
-    /** Returns the smallest state size limit that any member has reported. */
+    /** Returns the smallest size limit that any member has reported for its state machine. */
     long maxStateBytes() {
         return maxStateBytes;
     }
@@ -68,7 +69,10 @@ final class MemberCapabilities {
         }
     }
 
-    /** Returns an immutable map of the capabilities of this node and of all known members. */
+    /**
+     * Returns the capabilities of this node and of every member that has reported them. The map is
+     * immutable.
+     */
     Map<ReplicaId, PeerCapabilities> known() {
         return known;
     }

@@ -16,8 +16,9 @@ public sealed interface MembershipChange {
     /**
      * Identifies a member.
      *
-     * @param disk distinguishes two members with the same node id. If it is null, the kind of
-     *     change determines which member is meant.
+     * @param disk the id of the member's data directory, which distinguishes two members with the
+     *     same node id. If {@code disk} is null, each kind of change has its own rule for that
+     *     case.
      */
     record Name(String node, @Nullable UUID disk) {
         @Override
@@ -30,11 +31,12 @@ public sealed interface MembershipChange {
     record Seat(Name name, String address) {}
 
     /**
-     * Adds a learner, which receives the log but counts towards no quorum.
+     * Adds a learner, which receives the log but does not count towards a quorum.
      *
      * @param inPlace whether the learner will replace a voter that has the same node id and has
      *     lost its disk
-     * @param featureLevel the highest feature level that the learner supports, or 0 if unknown
+     * @param featureLevel the highest feature level that the learner supports, or 0 if unknown. The
+     *     level determines which kinds of entry a node understands.
      */
     record AddLearner(Member member, boolean inPlace, int featureLevel)
             implements MembershipChange {
@@ -49,7 +51,7 @@ public sealed interface MembershipChange {
         }
     }
 
-    /** Makes a learner a voter. */
+    /** Promotes a learner to voter. */
     record Promote(Name name) implements MembershipChange {
         @Override
         public <R> R accept(Handler<R> handler) {
@@ -57,7 +59,7 @@ public sealed interface MembershipChange {
         }
     }
 
-    /** Makes a voter a learner. */
+    /** Demotes a voter to learner. */
     record Demote(Name name) implements MembershipChange {
         @Override
         public <R> R accept(Handler<R> handler) {
@@ -94,7 +96,8 @@ public sealed interface MembershipChange {
     }
 
     /**
-     * Makes the listed members the voters, at the given addresses, and removes all other members.
+     * Replaces the whole membership. The listed members become voters at the given addresses, and
+     * all other members are removed.
      */
     record Reconfigure(List<Seat> voters) implements MembershipChange {
         public Reconfigure {

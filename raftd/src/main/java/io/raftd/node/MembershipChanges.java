@@ -20,14 +20,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans, proposes and answers membership changes on the leader.
+ * Handles requests for membership changes on the leader: plans each change, proposes it, and
+ * replies to the client.
  *
- * <p>After this node receives a request, a quorum must confirm that the node is still the leader.
- * Only then does the request arrive here. Any change that an earlier leader began is settled by
- * then. Every answer, including "unchanged", therefore reflects the newest configuration.
+ * <p>A request is passed to this class only after a quorum has confirmed that this node is still
+ * the leader. By then, any change begun by an earlier leader has been committed or discarded. Every
+ * reply, including "unchanged", therefore reflects the newest configuration.
  *
- * <p>A proposed change is answered when its configuration is committed, or when this node loses
- * leadership.
+ * <p>Once a change is proposed, the reply waits until the new configuration is committed or this
+ * node loses leadership.
  */
 final class MembershipChanges {
     private final Raft raft;
@@ -85,9 +86,10 @@ final class MembershipChanges {
     }
 
     /**
-     * Returns the match index of each peer that has answered within an election timeout.
-     * {@link PeerView#active} is not enough, because a new leader starts with all peers active.
-     * Peers that are rebuilding a lost log are left out, because they cannot vote.
+     * Returns the match index of each peer that has answered within an election timeout. Checking
+     * {@link PeerView#active} is not enough, because a new leader treats all peers as active before
+     * they have answered. Peers that are rebuilding a lost log are left out, because they cannot
+     * vote.
      */
     private Map<ReplicaId, Long> matches() {
         Map<ReplicaId, Long> matches = new HashMap<>();
@@ -135,7 +137,10 @@ final class MembershipChanges {
         };
     }
 
-    /** Answers the change in progress if it has been committed or if leadership was lost. */
+    /**
+     * Replies to the client if the proposed change has been committed or this node has lost
+     * leadership.
+     */
     void settle() {
         Started s = started;
         if (s == null) {

@@ -38,10 +38,10 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>There is at least one voter.
  *   <li>Node ids and addresses are unique. The only exception is a voter that has lost its disk,
- *       which may share them with the learner that will replace it.
+ *       which may have the same id and address as its replacement (a learner).
  *   <li>A new voter has answered recently and has nearly the whole log (4.2.1).
- *   <li>A removed replica never returns, because it may remember things that the others have
- *       forgotten.
+ *   <li>A removed replica never rejoins, because its disk may hold state that the cluster has since
+ *       discarded.
  *   <li>Majorities of both the old and the new voters are reachable, because joint consensus needs
  *       both (4.3). {@code --force} skips this rule.
  * </ul>
@@ -49,8 +49,8 @@ import org.jspecify.annotations.Nullable;
 final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan> {
     /**
      * The maximum number of entries that a learner may lack when it is promoted. If the quorum
-     * needs the new voter, writes wait until that voter has caught up. This limit keeps the wait to
-     * a small part of an election timeout.
+     * needs the new voter, nothing can be committed until that voter has caught up. The limit keeps
+     * this delay well below an election timeout.
      */
     static final long MAX_LAG = 1_000;
 
@@ -449,8 +449,8 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
     }
 
     /**
-     * Returns a refusal if another member has the address. Members with the same node id as
-     * {@code mover} may share it.
+     * Returns a refusal if a member already has the address. Members with the same node id as
+     * {@code mover} are ignored.
      */
     private @Nullable Refusal addressTaken(String address, @Nullable ReplicaId mover) {
         for (Member m : members()) {

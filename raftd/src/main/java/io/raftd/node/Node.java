@@ -41,15 +41,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Node {
     /**
-     * The state's digest is recorded whenever the applied index is a multiple of this number, so
-     * that nodes can be compared.
+     * A digest of the state is recorded whenever the applied index is a multiple of this number.
+     * Nodes thus record digests at the same indexes, so their states can be compared.
      */
     public static final int DIGEST_EVERY = 256;
 
-    /** How long the disk must be idle before its last batch is marked as fsynced, in ns. */
+    /**
+     * How long the disk must be idle, in ns, before the node records in the log that the last write
+     * was fsynced.
+     */
     private static final long IDLE_AFTER = 100_000_000;
 
-    /** The time between turns while the node has no timers to serve, in ns. */
+    /** The time between turns while no timer is running, in ns. */
     private static final long IDLE_TURN_INTERVAL = 1_000_000_000;
 
     /** The interval between a leader's invitations (see {@link #admit}), in ns. */
@@ -79,7 +82,9 @@ public final class Node {
         final PendingRequests requests;
         final SnapshotCoordinator snapshots;
         final MemberCapabilities capabilities;
-        /** When the leader sends its next invitations, in ns. */
+        /**
+         * The time at which the leader sends its next invitations (see {@link Node#admit}), in ns.
+         */
         long admitAt;
 
         /** Whether the current configuration lists this replica as removed. */
@@ -156,8 +161,8 @@ public final class Node {
     }
 
     /**
-     * Queues an input for the next turn. A command is dropped instead if it would exceed the byte
-     * limit for pending commands. Returns whether the input was queued.
+     * Queues an input for the next turn, and returns whether it was queued. A command is not queued
+     * if the pending commands would then exceed their byte limit.
      */
     public boolean offer(Input input) {
         if (input instanceof Input.Propose p) {
@@ -172,7 +177,8 @@ public final class Node {
     }
 
     /**
-     * Processes all queued inputs. {@code nowNs} is a monotonic time, read after the last offer.
+     * Processes all queued inputs. {@code nowNs} must be read from a monotonic clock after the last
+     * call to {@link #offer}.
      */
     public void turn(long nowNs, long wallMillis) {
         now = nowNs;
@@ -222,8 +228,8 @@ public final class Node {
     }
 
     /**
-     * On the leader, invites each member that has never answered. Such a member may still be
-     * waiting to learn the cluster id, which the invitation carries.
+     * Sends an invitation to each member that has never answered this leader. An invitation carries
+     * the cluster id, which such a member may not know yet. Only the leader sends invitations.
      */
     private void admit(Cluster c) {
         if (c.raft.roleName() != RoleName.LEADER
@@ -241,8 +247,9 @@ public final class Node {
     }
 
     /**
-     * Builds an invitation. For a member of the cluster's first configuration, it includes the
-     * first log entry, which allows that member to vote.
+     * Builds an invitation. If the receiver belongs to the cluster's first configuration, the
+     * invitation includes the first log entry. That entry lists the receiver as a voter and thus
+     * allows it to vote.
      */
     private BootstrapMessage invitation(Cluster c, ReplicaId member) {
         Entry genesis = c.genesis;
@@ -307,8 +314,8 @@ public final class Node {
     }
 
     /**
-     * Strips the entries from a message if the disk has no space for them. The leader treats them
-     * as lost, and resends them until there is space.
+     * Strips the entries from an incoming message if the disk has no space for them. To the leader,
+     * the entries appear lost, so it resends them until there is space.
      */
     private Message fitToDisk(Raft raft, Message message) {
         long room = ports.storage().room();
@@ -395,8 +402,9 @@ public final class Node {
     }
 
     /**
-     * Returns the feature level that the receiver needs to read a message. The level is checked for
-     * each message, because a member may have been restarted with an older release.
+     * Returns the feature level (the version of the log format) that a member must support to read
+     * this message. The caller checks every message, because a member can be restarted with an
+     * older software version at any time.
      */
     private static int levelOf(Message m, Raft raft) {
         boolean isStored = m instanceof Message.InstallSnapshot
@@ -414,7 +422,10 @@ public final class Node {
         return cluster == null ? 0 : cluster.raft.term();
     }
 
-    /** Returns whether the cluster has removed this replica and the disk has recorded that. */
+    /**
+     * Returns whether this replica has been removed from the cluster and has recorded its removal
+     * on disk.
+     */
     public boolean isRemoved() {
         return removed;
     }

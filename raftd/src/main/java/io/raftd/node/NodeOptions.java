@@ -8,10 +8,11 @@ import java.util.List;
  * The settings with which a node starts.
  *
  * @param address where other nodes reach this node
- * @param bootstrap the nodes of a new cluster, including this one. If the list is empty, the node
- *     waits to be admitted. The list is ignored once the node belongs to a cluster.
- * @param inboxBytes the size limit for the entries of commands that are unanswered or not yet
- *     durable. Further commands are refused.
+ * @param bootstrap the nodes that form a new cluster, including this node. If the list is empty,
+ *     the node waits for an existing cluster to add it. The list is ignored once the node belongs
+ *     to a cluster.
+ * @param inboxBytes the limit on the total size of pending commands. A command is pending until it
+ *     is both answered and durable. At the limit, new commands are rejected.
  * @param snapshots when the node takes a snapshot automatically
  * @param capabilities the capabilities that the node reports in handshakes
  * @param state the size limit of the replicated state
@@ -33,8 +34,8 @@ public record NodeOptions(
     }
 
     public NodeOptions {
-        // Comparator.comparing creates a serializable lambda, which the JVM's start-up cache cannot
-        // store.
+        // Avoid Comparator.comparing here. It creates a serializable lambda, which the JVM's
+        // start-up cache cannot store.
         bootstrap = bootstrap.stream()
                 .sorted((a, b) -> a.node().compareTo(b.node()))
                 .toList();

@@ -73,10 +73,11 @@ public record NodeStatus(
             @Nullable Snapshot newest, @Nullable SnapshotProgress incoming) {}
 
     /**
-     * The digest, cluster time and size of the replicated state.
+     * A summary of the replicated state.
      *
      * @param digest the hash of the state after the entry at {@code digestIndex}
-     * @param digestIndex the highest applied multiple of {@value Node#DIGEST_EVERY}
+     * @param digestIndex the highest applied index that is a multiple of {@value Node#DIGEST_EVERY}
+     * @param clusterTimeMs the time on the clock with which leaders stamp log entries
      */
     public record MachineStatus(
             long digest, long digestIndex, long clusterTimeMs, StateSize size) {}
@@ -93,7 +94,10 @@ public record NodeStatus(
 
     /** The node's place in the life cycle from bootstrap to removal. */
     public enum State {
-        /** The node is waiting for the nodes of its bootstrap list to form a cluster. */
+        /**
+         * The node is configured to form a new cluster, and is waiting for the other initial
+         * members.
+         */
         FORMING,
         /** The node is waiting for an existing cluster to admit it. */
         WAITING,
@@ -104,8 +108,8 @@ public record NodeStatus(
          */
         REBUILDING,
         /**
-         * The cluster has removed the node. The data directory records this, and the node is
-         * inactive.
+         * The node has been removed from the cluster and is inactive. The removal is recorded in
+         * its data directory.
          */
         REMOVED
     }
@@ -152,15 +156,15 @@ public record NodeStatus(
      * The heap usage and limits of the replicated state.
      *
      * @param bytes the estimated current size
-     * @param maxBytes the smallest limit of all members
-     * @param twiceBytes the largest state that fits into this node's heap twice
+     * @param maxBytes the lowest size limit that any member has
+     * @param twiceBytes the largest size at which two copies of the state fit into this node's heap
      */
     public record StateSize(long bytes, long maxBytes, long twiceBytes) {}
 
     /**
      * Unfinished work that the node holds in memory.
      *
-     * @param commandBytes the size of the entries of unanswered commands
+     * @param commandBytes the total size of the unanswered commands, measured as log entries
      * @param reads the number of unanswered reads
      */
     public record PendingWork(long commandBytes, int reads, Backlog backlog) {

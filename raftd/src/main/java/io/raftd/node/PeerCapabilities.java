@@ -10,7 +10,10 @@ import io.raftd.raft.Configuration;
  * @param maxStateBytes the node's size limit for the replicated state, or 0 if not reported
  */
 public record PeerCapabilities(int featureLevel, long maxStateBytes) {
-    /** The feature level of this release. The size limit is omitted, because it is configurable. */
+    /**
+     * The capabilities of this software version. They include no size limit, because that limit is
+     * configured per node.
+     */
     public static final PeerCapabilities THIS_RELEASE =
             new PeerCapabilities(Configuration.NEWEST_LEVEL, 0);
 }

@@ -24,8 +24,9 @@ import org.jspecify.annotations.Nullable;
  * Tracks the client requests that a node has accepted, and answers each exactly once.
  *
  * <p>Requests are batched per turn (one iteration of the event loop). The commands of a turn are
- * proposed together, and each is answered when its entry is applied. The reads and membership
- * changes of a turn share one read index.
+ * proposed together, and each is answered when its entry is applied. Reads and membership changes
+ * first wait for a read index, which confirms that the leader is still current. One read index
+ * serves the whole batch.
  */
 final class PendingRequests {
     private final Raft raft;
@@ -48,8 +49,9 @@ final class PendingRequests {
     private record Proposed(long index, long term, Input.Propose request) {}
 
     /**
-     * A read or membership change that waits for a read index. {@code serve} runs once that index
-     * is applied. If no index is granted, {@code reply} gets a refusal.
+     * A request that waits for a read index: either a read or a membership change. {@code serve}
+     * runs once the log is applied up to that index. If the Raft core grants no read index,
+     * {@code reply} gets a refusal.
      */
     private record Waiting(Runnable serve, Reply<?> reply) {}
 
@@ -72,7 +74,7 @@ final class PendingRequests {
         this.changes = new MembershipChanges(raft, this::notLeader);
     }
 
-    /** Returns the size of the entries of all accepted but unanswered commands. */
+    /** Returns the total size of the accepted but unanswered commands, measured as log entries. */
     long bytes() {
         return bytes + levelRaiser.bytes();
     }
@@ -161,7 +163,10 @@ final class PendingRequests {
         }
     }
 
-    /** Returns the first member with these ids, or null. A null {@code disk} matches any disk. */
+    /**
+     * Returns the first member with the given node id and disk id, or null. If {@code disk} is
+     * null, only the node id must match.
+     */
     private @Nullable ReplicaId member(String node, @Nullable UUID disk) {
         return raft.configuration().members().stream()
                 .map(Member::replica)
@@ -284,8 +289,8 @@ final class PendingRequests {
     }
 
     /**
-     * Finishes a turn. Serves the reads whose index has been applied, and answers the requests
-     * affected by a loss of leadership.
+     * Finishes a turn. Serves each read once the log is applied up to its read index. If this node
+     * has lost leadership, also answers the requests that it was handling as leader.
      */
     void settle() {
         long applied = machine.applied();

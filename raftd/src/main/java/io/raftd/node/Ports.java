@@ -11,9 +11,11 @@ import java.util.function.Supplier;
  * The interfaces through which a node reaches the outside world.
  *
  * @param machine the state machine, already loaded from the newest snapshot
- * @param disk runs calls to {@code storage} one at a time and in order, off the event loop
- * @param background runs calls to {@code snapshots} in the same way; these may take long
- * @param completions delivers an input from any thread to the event loop, and never rejects it
+ * @param disk the executor for calls to {@code storage}. It runs them one at a time, in order and
+ *     outside the event loop.
+ * @param background a similar executor for calls to {@code snapshots}, which may be slow
+ * @param completions delivers an input from any thread to the event loop. No input is ever
+ *     rejected.
  * @param ids supplies the random id of a new cluster
  * @param events receives the Raft core's events, on the event loop
  */

@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param self the node id and the directory's random disk id
  * @param cluster the cluster id, or null if there is none. Without a cluster, the hard state and
  *     the log are empty.
- * @param snapshot the newest snapshot, or null. Its index is between the log's first index minus
- *     one and the log's last index.
- * @param rebuilding whether the log was lost, so that acknowledged entries may be missing
+ * @param snapshot the newest snapshot, or null. Its index is either in the log or immediately
+ *     before the log's first entry.
+ * @param rebuilding whether the node is rebuilding a lost log. Such a node may lack entries that it
+ *     has acknowledged.
  */
 public record RecoveredState(
         ReplicaId self,

@@ -17,7 +17,7 @@ public record Refusal(
     }
 
     /**
-     * The kind of refusal. Except for {@link #UNKNOWN}, the request is guaranteed to have no
+     * The kind of refusal. Every kind except {@link #UNKNOWN} guarantees that the request has no
      * effect.
      */
     public enum Reason {
@@ -29,13 +29,15 @@ public record Refusal(
         BUSY,
         /** The disk has no space for new entries. */
         NO_SPACE,
-        /** The state has reached its limit, and the command would make it larger. */
+        /**
+         * The replicated state has reached its size limit, and the command would add to the state.
+         */
         STATE_FULL,
         /** A safety check failed. */
         UNSAFE,
         /** The request names a node that is not a member, or a snapshot that is not stored. */
         NOT_FOUND,
-        /** The request is invalid on any node. */
+        /** The request is invalid. */
         INVALID,
         /** The operation failed and changed nothing. */
         FAILED,

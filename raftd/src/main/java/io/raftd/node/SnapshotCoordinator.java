@@ -18,17 +18,19 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Schedules a node's snapshot work on a background thread. It takes snapshots when the policy or an
- * operator asks, reads them for peers and clients, and installs those that a leader sends. An I/O
- * error only aborts the current attempt. The policy or the leader triggers the next attempt.
+ * Schedules a node's snapshot work on a background thread. The coordinator takes a snapshot when
+ * the {@link SnapshotPolicy} or an operator asks. It also reads snapshots for peers and clients,
+ * and installs snapshots from the leader. An I/O error aborts only the current attempt. The policy
+ * or the leader triggers the next attempt.
  *
- * <p>An entry can be applied before it is on this node's disk, because other nodes may form the
- * quorum. A snapshot is written only after its last entry is durable here. Otherwise a crash could
- * leave a snapshot whose term is newer than the stored term.
+ * <p>This node can apply an entry before storing it on disk, because the other nodes alone can
+ * commit the entry. However, a snapshot is written only after its last entry is durable on this
+ * node. Otherwise a crash could leave a snapshot whose term is newer than the node's stored term.
  */
 final class SnapshotCoordinator {
     /**
-     * The limit for queued client reads. It is low so that clients do not delay reads for peers.
+     * The maximum number of snapshot reads that clients may have queued. The limit is low because
+     * reads for peers wait in the same queue.
      */
     private static final int MAX_READS = 4;
 
@@ -75,7 +77,10 @@ final class SnapshotCoordinator {
         }
     }
 
-    /** An immutable view of the state, with the requests that wait for its snapshot. */
+    /**
+     * An immutable view of the state that will be written as a snapshot, and the requests that wait
+     * for that snapshot.
+     */
     private record View(SnapshotPoint point, StateMachine.View state, List<TakeSnapshot> waiting) {}
 
     SnapshotCoordinator(Ports ports, Raft raft, AppliedState machine, SnapshotPolicy policy) {
@@ -91,7 +96,8 @@ final class SnapshotCoordinator {
     }
 
     /**
-     * Returns why the last attempt to take or receive a snapshot failed, or null if it succeeded.
+     * Returns why the last attempt to take or receive a snapshot failed, or null if that attempt
+     * succeeded.
      */
     @Nullable
     String problem() {
@@ -223,7 +229,7 @@ final class SnapshotCoordinator {
         }
     }
 
-    /** Answers the requests that the newest snapshot satisfies. */
+    /** Answers the waiting requests for which the newest snapshot is recent enough. */
     private void settle() {
         Snapshot newest = raft.snapshot();
         if (newest != null && !waiting.isEmpty()) {
@@ -336,8 +342,9 @@ final class SnapshotCoordinator {
     }
 
     /**
-     * Runs work in the background, and a callback on the event loop. Any exception other than an
-     * IOException is rethrown on the event loop and stops the node.
+     * Runs {@code work} in the background, and then calls {@code done} on the event loop. After an
+     * IOException, calls {@code failed} instead. Any other exception is rethrown on the event loop
+     * and stops the node.
      */
     private <T> void run(Work<T> work, Consumer<T> done, Consumer<IOException> failed) {
         ports.background().execute(() -> {

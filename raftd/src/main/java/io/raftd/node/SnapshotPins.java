@@ -8,10 +8,10 @@ import java.util.List;
 /**
  * Protects snapshots from deletion while clients download them.
  *
- * <p>A snapshot stays pinned for a while after each read, even if a newer snapshot replaces it.
- * Otherwise a slow client could never finish a download from a busy node. At most {@value #MAX}
- * snapshots are pinned, because each can be as large as the whole state. Any other snapshot may be
- * deleted during its download.
+ * <p>Each read pins the snapshot for a while. A pinned snapshot is kept even if a newer snapshot
+ * exists. Without pins, a slow client could never finish a download from a busy node. At most
+ * {@value #MAX} snapshots are pinned, because each can be as large as the whole state. A snapshot
+ * that gets no pin may be deleted during its download.
  */
 final class SnapshotPins {
     /**

@@ -3,9 +3,9 @@ package io.raftd.node;
 import io.raftd.raft.Snapshot;
 
 /**
- * The leader's answer to a request to send its snapshot to a peer.
+ * The leader's answer when it is asked to send its snapshot to a peer.
  *
- * @param unchanged true if the peer has acknowledged all entries that the snapshot covers, false if
- *     the transfer is in progress
+ * @param unchanged true if nothing needs to be sent, because the peer has acknowledged all entries
+ *     in the snapshot. False if the transfer is in progress.
  */
 public record SnapshotSendResult(boolean unchanged, Snapshot snapshot) {}

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stores the snapshots of one node.
  *
- * <p>All methods run on a background thread, one call at a time and concurrently with log writes.
- * They may block for a long time. An IOException only fails the current call. It does not affect
- * existing snapshots or the log.
+ * <p>All methods run on a background thread, one call at a time, and may block for a long time.
+ * Another thread may write to the log meanwhile. An IOException means only that the current call
+ * failed. Existing snapshots and the log are unaffected.
  */
 public interface SnapshotStore {
     /**
@@ -20,7 +20,8 @@ public interface SnapshotStore {
     Snapshot write(SnapshotPoint point, StateMachine.View state) throws IOException;
 
     /**
-     * Reads {@code maxBytes} of a stored snapshot from {@code offset}, or fewer at its end.
+     * Reads {@code maxBytes} bytes of a stored snapshot, starting at {@code offset}. Returns fewer
+     * bytes if the snapshot ends first.
      *
      * @throws IOException if the snapshot was deleted or cannot be read
      */
@@ -35,8 +36,8 @@ public interface SnapshotStore {
     void verify(Snapshot snapshot) throws IOException;
 
     /**
-     * Returns how many bytes of an incoming snapshot are already stored. A transfer resumes from
-     * there after a broken connection or a restart.
+     * Returns how many bytes of an incoming snapshot are already stored. After a broken connection
+     * or a restart, the transfer resumes at this offset.
      */
     long staged(Snapshot snapshot) throws IOException;
 
@@ -56,6 +57,6 @@ public interface SnapshotStore {
     @Nullable
     StateMachine install(Snapshot snapshot, StateMachine reader) throws IOException;
 
-    /** Deletes all snapshots except the newest one and those listed. */
+    /** Deletes old snapshots. The newest snapshot and the snapshots in {@code keep} remain. */
     void retain(List<Snapshot> keep) throws IOException;
 }

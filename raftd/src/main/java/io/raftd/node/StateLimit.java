@@ -7,25 +7,26 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the replicated state within the smallest size limit of all members. The leader checks each
- * command here before proposing it. Commands that are proposed but not yet applied count with their
- * full size.
+ * Limits the size of the replicated state, which consists of data and client sessions. Each member
+ * has its own limit, and the lowest limit applies. The leader checks each command here before
+ * proposing it. Commands that are proposed but not yet applied count with their full size.
  *
  * <ul>
  *   <li>A write that adds data must fit within the limit.
- *   <li>A write that leaves the size of the data unchanged may still open a session. It may exceed
- *       the limit by a sixteenth.
- *   <li>A write that removes data is accepted at any size.
+ *   <li>A write that neither adds nor removes data can still enlarge the state by opening a
+ *       session. Such a write may take the state up to 1/16 over the limit.
+ *   <li>A write that removes data is accepted however large the state is.
  * </ul>
  *
- * <p>A state can be older than its limit, for example after a node with a smaller heap has joined.
- * The leader assumes this if the data exceeds the limit by more than a sixteenth, or if
- * {@link StateBudget#grace} says so. It then allows twice the limit, unless an operator set the
- * leader's limit explicitly.
+ * <p>The state may have grown before the current limit applied, for example before a node with a
+ * smaller heap joined. The leader assumes such a history if the data is more than 1/16 over the
+ * limit, or if {@link StateBudget#grace} is true. The state may then grow to twice the limit.
+ * However, a limit that an operator has set on the leader itself is never doubled.
  */
 final class StateLimit {
     /**
-     * The most that a write adds besides its payload: item overhead, a session and a cached result.
+     * The maximum number of bytes that a write adds besides its payload. This covers the overhead
+     * per key, a new session and a cached result.
      */
     private static final int WRITE_BYTES = 384;
 
@@ -34,7 +35,11 @@ final class StateLimit {
     private final StateBudget own;
     private final LongSupplier others;
 
-    /** {@code others} supplies the smallest limit that the members have reported. */
+    /**
+     * Creates the check for one node.
+     *
+     * @param others supplies the lowest limit that any member has reported
+     */
     StateLimit(Raft raft, AppliedState machine, StateBudget own, LongSupplier others) {
         this.raft = raft;
         this.machine = machine;
@@ -42,7 +47,7 @@ final class StateLimit {
         this.others = others;
     }
 
-    /** Returns the smallest limit of all members. */
+    /** Returns the limit that applies, which is the lowest limit of any member. */
     private long maxBytes() {
         return Math.min(own.maxBytes(), others.getAsLong());
     }
@@ -52,9 +57,9 @@ final class StateLimit {
     }
 
     /**
-     * Returns the reason why the command must not be proposed, or null if it fits.
+     * Returns the reason why the command must not be proposed, or null if the command fits.
      *
-     * @param bytes the size of the entries of all unanswered commands
+     * @param bytes the total size of the unanswered commands, measured as log entries
      * @param commands the number of unanswered commands
      */
     @Nullable
@@ -105,8 +110,8 @@ final class StateLimit {
     }
 
     /**
-     * Estimates the size of uncommitted entries from earlier leaders. They are part of the log's
-     * in-memory tail.
+     * Estimates the size of the uncommitted entries that earlier leaders left behind. These entries
+     * are in the log's in-memory tail, so the size of that tail serves as the estimate.
      */
     private long inherited() {
         return isNewLeader() ? raft.backlog().tailBytes() : 0;

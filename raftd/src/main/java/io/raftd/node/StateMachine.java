@@ -7,14 +7,15 @@ import java.io.InputStream;
 import java.io.OutputStream;
 
 /**
- * The replicated state machine, to which a node applies committed entries. It is deterministic,
- * single-threaded and held in memory. An exception from {@link #apply} stops the node.
+ * The replicated state machine, to which a node applies committed entries. The machine is
+ * deterministic, single-threaded and held in memory. An exception from {@link #apply} stops the
+ * node.
  */
 public interface StateMachine {
-    /** The result of a command. The node passes it to the proposer without inspecting it. */
+    /** The result of a command. It is opaque to the node, which only passes it to the proposer. */
     interface Result {}
 
-    /** A read of the current state. The node does not inspect it. */
+    /** A request to read the current state. It is opaque to the node. */
     interface Query {}
 
     /** The result of a {@link Query}. */
@@ -29,14 +30,15 @@ public interface StateMachine {
     Answer query(Query query);
 
     /**
-     * Returns a hash of the whole state, including sessions. All nodes return the same value after
-     * the same entry. The value is maintained incrementally, so the call is cheap.
+     * Returns a hash of the whole state, including client sessions. Nodes that have applied the
+     * same entries return the same hash. The hash is maintained incrementally, so the call is
+     * cheap.
      */
     long digest();
 
     /**
-     * Returns the estimated heap usage of the state, including sessions. All nodes return the same
-     * value after the same entry. The value is maintained incrementally, so the call is cheap.
+     * Estimates the heap usage of the state, including client sessions. Like {@link #digest}, the
+     * estimate is cheap to get and depends only on the applied entries.
      */
     long heapBytes();
 

@@ -9,15 +9,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stores the log and the hard state (term and vote) of one node.
  *
- * <p>Except for {@link #isFull}, {@link #room} and {@link #close}, methods run on the disk thread,
+ * <p>All methods except {@link #isFull}, {@link #room} and {@link #close} run on the disk thread,
  * one call at a time, and may block. A failed write or fsync throws {@link StorageFailure}. The
- * storage must not be used afterwards.
+ * storage must not be used after such a failure.
  */
 public interface Storage extends AutoCloseable {
     /**
-     * Makes the data directory part of a cluster. Writes the log, then the hard state, and finally
-     * renames the identity file into place. The directory counts as empty until that rename is
-     * durable.
+     * Makes the data directory part of a cluster. Writes the log first and the hard state second.
+     * The last step is to rename a new identity file, which holds the cluster id, into place. The
+     * directory counts as empty until that step is durable.
      *
      * @param genesis the first log entry, or null if the node joins an existing cluster and starts
      *     with an empty log
@@ -25,21 +25,22 @@ public interface Storage extends AutoCloseable {
     void form(UUID cluster, @Nullable Entry genesis);
 
     /**
-     * Stores the writes in the order of their ids, with one fsync of the log. A write may record
-     * that a lost log has been rebuilt. That fact is stored last. All writes are durable on return.
+     * Stores a batch of writes in the order of their ids, with one fsync of the log. If a write
+     * declares that the node has finished rebuilding a lost log, that declaration is stored after
+     * everything else. All writes are durable on return.
      */
     void persist(List<Write> writes);
 
     /**
      * Records that the log is committed up to this entry, so that a restarted node can apply the
-     * committed entries at once. This is only a hint and need not be durable.
+     * committed entries immediately. The record is only a hint and need not be durable.
      */
     void committed(Entry entry);
 
     /**
-     * Deletes the segments that hold only entries before {@code firstIndex}, oldest first. Some
-     * earlier entries may remain. {@code firstIndex} must not exceed the newest snapshot's index
-     * plus one.
+     * Deletes the log segments whose entries all precede {@code firstIndex}, oldest first. Only
+     * whole segments are deleted, so some entries before that index may remain. {@code firstIndex}
+     * must not exceed the newest snapshot's index plus one.
      */
     void compact(long firstIndex);
 
@@ -58,26 +59,26 @@ public interface Storage extends AutoCloseable {
     List<Entry> read(long from, int maxBytes);
 
     /**
-     * Marks the last batch as fsynced, and fills the space for future entries with zeros. The node
-     * calls this when the disk falls idle after a write. The call is cheap if there is nothing to
-     * do.
+     * Records in the log that the last batch of writes was fsynced, and zeroes the space where
+     * future entries will go. The node calls this method when the disk becomes idle after a write.
+     * The call is cheap if there is nothing to do.
      */
     void idle();
 
     /**
-     * Returns whether the disk has no space for new entries. Pending writes still fit.
-     * {@link #idle} clears the condition when it finds space. This method is thread-safe and never
-     * blocks.
+     * Returns whether the disk has no space for new entries. Even then, the writes that are already
+     * queued still fit. The result becomes false again when {@link #idle} finds free space. This
+     * method is thread-safe and never blocks.
      */
     boolean isFull();
 
     /**
-     * Returns how many bytes of new entries are certain to fit, or Long.MAX_VALUE if the disk is
-     * not full. This method is thread-safe and never blocks.
+     * Returns how many bytes of new entries are certain to fit although {@link #isFull} is true.
+     * Returns Long.MAX_VALUE if the disk is not full. This method is thread-safe and never blocks.
      */
     long room();
 
-    /** Marks the last batch as fsynced and releases the directory. */
+    /** Records in the log that the last batch of writes was fsynced, and releases the directory. */
     @Override
     void close();
 }

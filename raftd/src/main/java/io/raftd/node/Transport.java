@@ -16,7 +16,10 @@ public interface Transport {
     /** Queues a message for {@link Message#to}. The message is dropped if that peer is unknown. */
     void send(Message message);
 
-    /** Sends a bootstrap message by address, because the receiver may not be a peer yet. */
+    /**
+     * Sends a message that helps to form or join a cluster. The receiver may not be a peer yet, so
+     * it is identified by its network address.
+     */
     void send(String address, BootstrapMessage message);
 
     /** Sends all queued messages. The node calls this after each batch of inputs. */

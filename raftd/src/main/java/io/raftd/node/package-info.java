@@ -1,10 +1,10 @@
 /**
- * Connects the Raft core to the disk, the network and the state machine, and defines the interfaces
- * (ports) to them.
+ * Connects the Raft core to the disk, the network and the state machine. This package defines the
+ * interfaces to all three, which are called ports.
  *
  * <p>A node has no thread and no clock. Its caller queues inputs with {@code offer} and processes
- * them with {@code turn}. The daemon does this on its event loop, and the simulator does it in
- * virtual time.
+ * them with {@code turn}. The daemon makes these calls on its event loop, and the simulator makes
+ * them in virtual time.
  */
 @NullMarked
 package io.raftd.node;

@@ -89,8 +89,9 @@ final class ApplyQueue {
     }
 
     /**
-     * Returns the fetched entries that are committed and still in the log. While the fetch was
-     * pending, the log may have been truncated and other entries committed at the same indexes.
+     * Returns the fetched entries that are committed and still in the log. A fetched entry can be
+     * outdated: during the fetch, the log may have been truncated, and a different entry may have
+     * been committed at the same index.
      */
     private List<Entry> takeFetched() {
         List<Entry> next = new ArrayList<>();

@@ -118,7 +118,11 @@ final class Binary {
         private final String what;
         private int at;
 
-        /** Creates a reader whose error messages call the payload {@code what}. */
+        /**
+         * Creates a reader.
+         *
+         * @param what the payload's name, for error messages
+         */
         Reader(byte[] b, String what) {
             this.b = b;
             this.what = what;

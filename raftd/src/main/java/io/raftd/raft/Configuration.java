@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
  * The members of a cluster, and the settings that are replicated with them.
  *
  * <p>While the set of voters changes, the configuration is joint (Raft dissertation 4.3). It then
- * has an old and a new half, and every decision needs a majority in each.
+ * has an old and a new half, and every decision needs a majority in each half.
  *
  * @param current the members, or the new members if the configuration is joint
  * @param old the previous members if the configuration is joint, otherwise null
  * @param removed the replicas that were removed, oldest first. They can never rejoin.
  * @param lease the leader's read lease, or null if a quorum must confirm every read
- * @param featureLevel the cluster's feature level, which never decreases. No log entry needs a
- *     higher level. A node must support this level to read the log.
+ * @param featureLevel a version number that determines which kinds of entry the log may contain. A
+ *     node must support this level to read the log. The level never decreases.
  */
 public record Configuration(
         Half current,
@@ -26,14 +26,15 @@ public record Configuration(
         @Nullable ReadLease lease,
         int featureLevel) {
     /**
-     * The initial feature level of every cluster, and the only one that the first release supports.
+     * The feature level at which every cluster starts. The first version of raftd supports only
+     * this level.
      */
     public static final int FIRST_LEVEL = 1;
 
-    /** The highest feature level that this release supports. */
+    /** The highest feature level that this version of raftd supports. */
     public static final int NEWEST_LEVEL = 2;
 
-    /** The maximum length of {@link #removed}, whose count is encoded in one byte. */
+    /** The maximum length of {@link #removed}. The length must fit into one byte when encoded. */
     public static final int MAX_REMOVED = 255;
 
     public Configuration {
@@ -54,7 +55,9 @@ public record Configuration(
         this(current, old, List.of(), null);
     }
 
-    /** One set of voters and learners, each in the order in which they were listed. */
+    /**
+     * The voters and learners of one half of a configuration. Both lists keep their given order.
+     */
     public record Half(List<Member> voters, List<Member> learners) {
         public Half {
             voters = List.copyOf(voters);
@@ -69,8 +72,8 @@ public record Configuration(
 
     /**
      * Returns the configuration that starts a membership change, with {@code next} as the new
-     * members. The result is joint if the set of voters changes. Otherwise it completes the change,
-     * and departing members are recorded as removed.
+     * members. If the set of voters changes, the result is joint. Otherwise the change needs only
+     * this one step, and the result records the departing members as removed.
      */
     Configuration towards(Half next, @Nullable ReadLease nextLease) {
         return replicas(next.voters).equals(replicas(current.voters))
@@ -144,7 +147,10 @@ public record Configuration(
                 || (old != null && find(old.voters, replica) != null);
     }
 
-    /** Returns whether the replica is a voter and remains one after the joint phase, if any. */
+    /**
+     * Returns whether the replica is a voter in {@link #current}, and thus keeps its vote when a
+     * joint phase ends.
+     */
     public boolean isLastingVoter(ReplicaId replica) {
         return find(current.voters, replica) != null;
     }

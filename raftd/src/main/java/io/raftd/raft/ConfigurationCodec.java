@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Version 1 ends before the removed replicas. It is read but never written.
  *   <li>Version 2 ends before the lease. It is written if there is no read lease.
  *   <li>Version 3 includes the lease.
- *   <li>Version 4 is written above feature level 1. The first release cannot read it.
+ *   <li>Version 4 adds {@link Configuration#featureLevel} and is written if that level exceeds 1.
+ *       The first release of raftd cannot read this version.
  * </ul>
  */
 public final class ConfigurationCodec {
@@ -96,8 +97,8 @@ public final class ConfigurationCodec {
     }
 
     /**
-     * Reads the feature level field of version 4. Level 1 is invalid here, because configurations
-     * at that level are written in an older version.
+     * Reads the feature level, which only version 4 contains. Level 1 is invalid here, because a
+     * configuration at level 1 is written as version 2 or 3.
      */
     private static int level(Binary.Reader r) {
         int level = r.unsignedByte();

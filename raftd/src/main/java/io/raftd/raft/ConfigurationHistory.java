@@ -15,7 +15,9 @@ final class ConfigurationHistory {
 
     private final List<At> history = new ArrayList<>();
 
-    /** A configuration and the index of its log entry. Index 0 means that none is known. */
+    /**
+     * A configuration and the index of its log entry. Index 0 means that no configuration is known.
+     */
     record At(long index, Configuration configuration) {}
 
     ConfigurationHistory(@Nullable SnapshotPoint snapshot, List<Entry> entries) {
@@ -85,7 +87,8 @@ final class ConfigurationHistory {
     }
 
     /**
-     * Returns whether any of the configurations lists the replica. Only then may the replica vote.
+     * Returns whether the replica is a member of any configuration in this history. A replica may
+     * vote only if this is true.
      */
     boolean hasListed(ReplicaId replica) {
         for (At at : history) {

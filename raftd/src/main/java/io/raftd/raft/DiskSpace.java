@@ -9,13 +9,16 @@ import org.jspecify.annotations.Nullable;
  * Tracks which replicas have no disk space for new entries. Every follower reports the state of its
  * disk to the leader.
  *
- * <p>A leader with a full disk transfers leadership to a voter that has space. A follower with a
- * full disk gets no entries, as long as the other voters form a quorum. The follower can then wait
- * for space instead of failing on a write.
+ * <p>If the leader's disk is full, the leader transfers leadership to a voter that has space. If a
+ * follower's disk is full, the leader stops sending it entries, provided that the other voters form
+ * a quorum. The follower can then wait for space instead of failing on a write.
  */
 public final class DiskSpace {
     private final Raft raft;
-    /** The last report of each replica. Nodes of older versions do not report and are absent. */
+    /**
+     * Whether each replica's disk is full. Replicas that run an older raftd version send no
+     * reports, and are absent from the map.
+     */
     private final Map<ReplicaId, Boolean> full = new TreeMap<>();
 
     DiskSpace(Raft raft) {
@@ -34,7 +37,10 @@ public final class DiskSpace {
         }
     }
 
-    /** Discards the peers' reports, which are stale when this replica becomes leader again. */
+    /**
+     * Discards the peers' reports. A new leader calls this, because reports from earlier terms are
+     * stale.
+     */
     void forgetOthers() {
         full.keySet().retainAll(List.of(raft.self()));
     }
@@ -49,17 +55,17 @@ public final class DiskSpace {
     }
 
     /**
-     * Returns whether to withhold entries from the peer, because its disk is full and the other
-     * voters form a quorum.
+     * Returns whether the leader should send no entries to the peer. This is the case if the peer's
+     * disk is full and the other voters form a quorum.
      */
     boolean isSpared(ReplicaId peer) {
         return isFull(peer) && isQuorumWithRoom();
     }
 
     /**
-     * Returns the replicas with full disks if writes are blocked, otherwise an empty list. Writes
-     * are blocked if the leader's disk is full, or if the responsive voters with free space do not
-     * form a quorum.
+     * Returns the replicas whose full disks are blocking writes, or an empty list if writes are not
+     * blocked. Writes are blocked if the leader's disk is full. They are also blocked if too few
+     * voters respond and have space to form a quorum.
      */
     public List<ReplicaId> blocking() {
         boolean blocked = full.containsValue(true) && (isFull(raft.self()) || !isQuorumWithRoom());
@@ -67,8 +73,7 @@ public final class DiskSpace {
     }
 
     /**
-     * Returns whether this replica is the leader and the responsive voters with free space form a
-     * quorum.
+     * Returns whether a quorum of voters responds and has free space. False except on the leader.
      */
     boolean isQuorumWithRoom() {
         return raft.role() instanceof Leader l

@@ -7,21 +7,21 @@ import io.raftd.raft.Message.InstallSnapshot;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects that this replica and another one have incompatible histories. The symptoms are two
- * leaders in one term, two different entries with the same index and term, or a committed entry
- * that the leader lacks.
+ * Detects when this replica and a peer have diverged, meaning that their histories are
+ * incompatible. There are three symptoms: two leaders in one term, two different entries with the
+ * same index and term, and a committed entry missing from the leader's log.
  *
- * <p>Raft rules these out unless a replica loses durable state. That happens when a data directory
- * is restored from an older copy: the replica may then vote twice in one term.
+ * <p>Raft rules out divergence unless a replica loses durable state. For example, a replica whose
+ * data directory was restored from an older copy may vote twice in one term.
  *
- * <p>This replica cannot know which history is right. It keeps its own and ignores the other
- * replica for the rest of the term. No entry is overwritten, and a diverged leader cannot count
+ * <p>This replica cannot know which history is right. It keeps its own log and ignores the peer for
+ * the rest of the term. As a result, no entry is overwritten, and a diverged leader cannot count
  * this replica towards a quorum.
  */
 final class DivergenceDetector {
     /**
-     * How long a divergence is reported after the other replica's last message, in election
-     * timeouts.
+     * {@link #isPresent} stays true for this many election timeouts after the diverged peer's last
+     * message.
      */
     private static final int REPORT_TIMEOUTS = 10;
 
@@ -45,7 +45,10 @@ final class DivergenceDetector {
                 && raft.now() - heardAt < REPORT_TIMEOUTS * raft.settings().electionTimeout();
     }
 
-    /** Returns whether to ignore a message of the current term because its sender has diverged. */
+    /**
+     * Returns whether to ignore the message because its sender has diverged. The message must be
+     * from the current term.
+     */
     boolean excludes(AppendEntries m) {
         return isKnown(m) || isSecondLeader(m) || report(m, firstDifference(m));
     }
@@ -98,9 +101,10 @@ final class DivergenceDetector {
     }
 
     /**
-     * Returns whether the given entry is incompatible with the local entry at its index. Different
-     * terms are incompatible only if the local entry is committed. With equal terms, the checksums
-     * must match. Checksums are chained, so this also compares all earlier entries.
+     * Returns whether a peer's entry is incompatible with the local entry at the same index. If the
+     * terms differ, the entries are incompatible only if the local entry is committed. If the terms
+     * are equal, the checksums must match. Each checksum covers the previous checksum, so the
+     * comparison extends to all earlier entries.
      */
     private boolean differs(long index, long entryTerm, @Nullable Integer crc) {
         RaftLog log = raft.log();
@@ -114,7 +118,9 @@ final class DivergenceDetector {
         return own != null && crc != null && !own.equals(crc);
     }
 
-    /** Records a divergence at {@code index} and returns true. A null index just returns false. */
+    /**
+     * Records a divergence at {@code index}, unless it is null. Returns whether it was recorded.
+     */
     private boolean report(Message m, @Nullable Long index) {
         if (index == null) {
             return false;

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs this replica's election campaigns and answers the vote requests of other replicas.
  *
- * <p>A campaign starts with a pre-vote, which changes no term. The replica starts a real election
- * only if a quorum would vote for it. Section numbers refer to the Raft dissertation, mainly 3.4,
- * 3.6.1 and 9.6.
+ * <p>A campaign starts with a pre-vote, which leaves all terms unchanged. The replica starts a real
+ * election only if a quorum would vote for it. Section numbers refer to the Raft dissertation,
+ * mainly 3.4, 3.6.1 and 9.6.
  */
 final class Election {
     private final Raft raft;
@@ -55,9 +55,11 @@ final class Election {
 
     /**
      * Schedules an early campaign, because the leader's process is known to have exited. This
-     * follower then skips the election timeout, and stops refusing votes on that leader's behalf
-     * (4.2.3). A short random delay lets the other followers notice the exit too, and makes a split
-     * vote unlikely.
+     * follower does not wait for the election timeout. It may also grant votes at once, although it
+     * has recently heard from a leader (4.2.3).
+     *
+     * <p>The campaign starts after a short random delay. The delay gives the other followers time
+     * to notice the exit, and makes a split vote unlikely.
      */
     void leaderGone(ReplicaId leader) {
         raft.recorder().gone();
@@ -73,8 +75,8 @@ final class Election {
     }
 
     /**
-     * Postpones any campaign until {@code end}, in ns. This is needed when a new configuration
-     * lengthens the leader's read lease.
+     * Postpones any campaign until {@code end}, in ns. A follower must not campaign during the
+     * leader's read lease, and a new configuration can lengthen that lease.
      */
     void postponeUntil(long end) {
         if (raft.role() instanceof PreCandidate && raft.now() - end < 0) {
@@ -113,11 +115,11 @@ final class Election {
 
     /**
      * Returns whether this replica is a voter in the current or the last committed configuration. A
-     * voter may be the only replica that has the uncommitted entry removing it. That voter must
-     * then become leader to commit the entry (4.2.2).
+     * removed voter may thus campaign until its removal is committed. It may hold the only copy of
+     * the new configuration, and may then be the only replica that can win (4.2.2).
      *
-     * <p>The configuration before the current one is always committed, because a leader appends a
-     * configuration only after the previous one is committed.
+     * <p>The second-newest configuration counts as committed, whatever the local commit index is.
+     * The reason is that a leader appends a configuration only after committing its predecessor.
      */
     private boolean mayLead() {
         long committed = Math.max(raft.commit(), raft.configurationIndex() - 1);
@@ -184,7 +186,7 @@ final class Election {
                         tally.hearing));
     }
 
-    /** Counts the candidate's own vote. Like any vote, it counts only once it is durable. */
+    /** Counts the candidate's vote for itself. Call this only after that vote is durable. */
     void countOwnVote(Candidate candidate) {
         candidate.tally().granted.add(raft.self());
         countVotes(candidate.tally());
@@ -238,9 +240,10 @@ final class Election {
     }
 
     /**
-     * Breaks the tie between two simultaneous pre-candidates, which would otherwise split the vote.
-     * Returns whether the sender has priority: it has the newer log, or an equal log and the higher
-     * id. This replica yields only briefly, because the sender may be unable to win.
+     * Breaks the tie when two replicas request pre-votes at the same time and could split the vote.
+     * Returns whether the sender has priority. The newer log has priority. If the logs are equal,
+     * the higher replica id has priority. This replica yields only briefly, because the sender may
+     * be unable to win.
      *
      * @param m a pre-vote request that this replica has granted
      */
@@ -286,10 +289,10 @@ final class Election {
      * Decides on a vote request by these rules:
      *
      * <ul>
-     *   <li>The term's one vote goes to the first candidate with an up-to-date log (3.6.1).
+     *   <li>A replica votes once per term, for the first candidate with an up-to-date log (3.6.1).
      *   <li>A replica that has recently heard from a leader refuses (4.2.3), except in a leadership
      *       transfer.
-     *   <li>A replica that has lost its log refuses, even to repeat an earlier vote.
+     *   <li>A replica that has lost its log refuses, even if it voted for this candidate before.
      *   <li>A higher term is adopted only if the candidate is a member or has an up-to-date log.
      * </ul>
      */

@@ -6,10 +6,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes how a leader won its election. It is used only for diagnostics.
+ * Describes how a leader won its election. This record is used only for diagnostics.
  *
- * <p>The leader stores it in the {@link EntryType#NOOP} entry that opens its term. Every node can
- * therefore explain the election from its log, even if it was down or partitioned at the time.
+ * <p>The leader stores the record in the {@link EntryType#NOOP} entry that opens its term. Even a
+ * node that was down or partitioned can therefore learn about the election from the log.
  *
  * <pre>
  *   result  = version(1 byte) transfer(1 byte, 0 or 1) election ms(8 bytes) replica replicas(votes)
@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Replicas are encoded as in {@link ConfigurationCodec}.
  *
  * @param votes the votes that the winner had counted, including its own
- * @param refusals the refusals received by then. A refused pre-vote is included if that voter had
- *     not answered the real vote request.
+ * @param refusals the refusals received before the win. They include refused pre-votes, unless the
+ *     voter went on to answer the real vote request.
  * @param hearing the winner's last contact with a leader before it campaigned
  * @param transfer whether the election was part of a leadership transfer
  * @param electionMs the time from the campaign's first request to the win
@@ -36,7 +36,7 @@ public record ElectionResult(
         long electionMs) {
     private static final int VERSION = 1;
 
-    /** A voter that refused its vote, and the reason. */
+    /** A voter that refused to vote for the winner, and the reason. */
     public record Refusal(ReplicaId voter, VoteReason reason) {}
 
     byte[] encode() {
@@ -55,8 +55,9 @@ public record ElectionResult(
     }
 
     /**
-     * Returns the result stored in a {@link EntryType#NOOP} entry, or null if the payload is empty
-     * or has an unknown format. Unreadable diagnostics must not stop a node.
+     * Returns the result stored in a {@link EntryType#NOOP} entry. If the payload is empty or has
+     * an unknown format, returns null instead of throwing, because diagnostics must not stop a
+     * node.
      */
     public static @Nullable ElectionResult of(Entry noop) {
         try {

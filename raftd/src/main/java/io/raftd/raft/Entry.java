@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   offset  bytes  field (big-endian)
  *        0      4  length of the record, {@value #HEADER} to {@value #MAX_BYTES}
- *        4      4  CRC32C of all bytes of the record but these four
+ *        4      4  CRC32C of the whole record except this field
  *        8      4  the previous record's CRC; for index 1, a seed derived from the cluster id
  *       12      1  version, {@value #VERSION}
  *       13      1  type, see {@link EntryType}
@@ -82,7 +82,7 @@ public final class Entry {
         return encode(EntryType.CONFIGURATION, place, ConfigurationCodec.encode(configuration));
     }
 
-    /** Returns the value that a cluster's first record uses as the previous record's CRC. */
+    /** Returns the value of the "previous CRC" field in a cluster's first record. */
     public static int chainSeed(UUID clusterId) {
         byte[] id = new byte[16];
         Binary.putLong(id, 0, clusterId.getMostSignificantBits());
@@ -93,9 +93,9 @@ public final class Entry {
     }
 
     /**
-     * Validates the record at {@code offset}. It must fit in {@code available} bytes, match its
-     * checksum, and have a known version, type, codec and flags. No allocation depends on the
-     * untrusted length.
+     * Validates the record at {@code offset}. The record must fit in {@code available} bytes and
+     * match its checksum. Its version, type, codec and flags must be known. The length field is
+     * untrusted, so it is never used to allocate memory.
      *
      * @return a description of the defect, or null if the record is valid
      */

@@ -24,8 +24,10 @@ public sealed interface Event {
     /**
      * This node's last contact with a leader.
      *
-     * @param leader that leader, or null if there was none since this node started or stepped down
-     * @param silentMs the time since the contact, or else since the start or step-down
+     * @param leader the leader that was last heard from, or null if there has been no contact since
+     *     this node started or stepped down
+     * @param silentMs the time since the contact. If {@code leader} is null, it is the time since
+     *     this node started or stepped down.
      * @param gone whether the connection to the leader was reset and a reconnect was refused
      */
     record LeaderContact(@Nullable ReplicaId leader, long silentMs, boolean gone) {}
@@ -33,7 +35,7 @@ public sealed interface Event {
     /**
      * The election timer expired.
      *
-     * @param hindrance the reason why this node does not campaign, or null if it does
+     * @param hindrance the reason why this node must not campaign, or null if it starts a campaign
      */
     record ElectionTimeout(
             long term, LeaderContact hearing, @Nullable String hindrance) implements Event {}
@@ -110,7 +112,7 @@ public sealed interface Event {
     /** This leader lost its quorum. {@code silent} lists the voters that did not respond. */
     record QuorumLost(long term, List<ReplicaId> silent) implements Event {}
 
-    /** This node knows a leader again, {@code lostMs} ms after its {@link QuorumLost} event. */
+    /** This node has a leader again, {@code lostMs} ms after its {@link QuorumLost} event. */
     record QuorumRegained(long term, long lostMs) implements Event {}
 
     /**
@@ -136,15 +138,16 @@ public sealed interface Event {
     /** This node took a snapshot of its state at {@code index}. */
     record SnapshotTaken(long term, long index, long snapshotTerm) implements Event {}
 
-    /** A peer acknowledged all entries covered by a snapshot that this leader sent it. */
+    /** This leader sent a snapshot, and the peer has acknowledged the snapshot's last index. */
     record SnapshotSent(long term, ReplicaId peer, long index, long snapshotTerm)
             implements Event {}
 
     /**
-     * This node lacks entries that it once acknowledged. It does not vote until it has them again.
+     * This node has lost entries that it acknowledged earlier. It does not vote until a leader has
+     * resent them.
      *
-     * @param acknowledged the highest index that it acknowledged, according to the leader
-     * @param lastIndex the index at which its log now ends
+     * @param acknowledged the highest index that this node acknowledged, according to the leader
+     * @param lastIndex the index at which this node's log now ends
      */
     record EntriesLost(long term, long acknowledged, long lastIndex) implements Event {}
 
@@ -160,8 +163,8 @@ public sealed interface Event {
     record Rebuilt(long term, long index) implements Event {}
 
     /**
-     * The configuration at {@code index} took effect, either because it is new or because a later
-     * one was truncated.
+     * The configuration at {@code index} took effect. Either it is new, or a later configuration
+     * was truncated from the log.
      */
     record ConfigurationChanged(long term, long index, Configuration configuration)
             implements Event {}

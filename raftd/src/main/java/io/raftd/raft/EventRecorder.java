@@ -6,9 +6,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Emits the {@link Event}s that explain leader changes. For that purpose it remembers the last
- * contact with a leader and the time at which the quorum was lost. This state never affects the
- * algorithm.
+ * Emits the diagnostic {@link Event}s that explain why the leader changed. To fill in these events,
+ * the recorder remembers the last contact with a leader and the time when the quorum was lost. This
+ * state never affects the Raft algorithm.
  */
 final class EventRecorder {
     private final Raft raft;
@@ -56,7 +56,10 @@ final class EventRecorder {
         raft.outbox().event(new Event.SteppedDown(raft.term(), reason, to));
     }
 
-    /** Reports the election described by a leader's first entry, which was just appended. */
+    /**
+     * Reports an election result found in a newly appended no-op entry. Each leader stores its
+     * election result in the no-op that opens its term.
+     */
     void learned(Entry noop) {
         ElectionResult result = ElectionResult.of(noop);
         if (result != null) {

@@ -3,8 +3,10 @@ package io.raftd.raft;
 /**
  * A request from the consensus core to read log entries from disk.
  *
- * @param peer the replica to send the entries to, or this replica if they are to be applied
+ * @param peer the replica that needs the entries. It is the local replica if the entries are for
+ *     the local state machine.
  * @param from the index of the first entry
- * @param maxBytes the size limit. The first entry is returned even if it is larger.
+ * @param maxBytes the limit on the total size. The first entry is returned even if it exceeds the
+ *     limit.
  */
 public record Fetch(ReplicaId peer, long from, int maxBytes) {}

@@ -3,11 +3,11 @@ package io.raftd.raft;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state besides the log that must survive a crash (Raft paper, Figure 2). It must be durable
- * before any message that depends on it is sent.
+ * The term and vote, which must survive a crash (Raft paper, Figure 2). A node must make them
+ * durable before sending any message that depends on them.
  *
  * @param term the highest term that the node has seen
- * @param vote the replica that the node voted for in that term, or null if it has not voted
+ * @param vote the replica that the node voted for in that term, or null if the node has not voted
  */
 public record HardState(long term, @Nullable ReplicaId vote) {
     public static final HardState NONE = new HardState(0, null);

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * The leader role. It replicates entries, advances the commit index, changes the membership and
  * transfers leadership. An instance lives from the election until the leader steps down.
  *
- * <p>A round is a numbered heartbeat to all peers that confirms leadership for reads. Section
- * numbers refer to the Raft dissertation.
+ * <p>A round is a numbered heartbeat sent to all peers. The replies confirm leadership for
+ * linearizable reads. Section numbers refer to the Raft dissertation.
  */
 final class Leader implements Role {
     private final Raft raft;
@@ -37,8 +37,8 @@ final class Leader implements Role {
     private long heartbeatAt;
 
     /**
-     * When to announce a new commit index, in ns, or null if none is pending. The short delay lets
-     * the next entries carry the index, which saves a message.
+     * When to announce a new commit index, in ns, or null if there is nothing to announce. The
+     * leader waits briefly, because the next AppendEntries may carry the commit index anyway.
      */
     private @Nullable Long noticeAt;
 
@@ -81,8 +81,8 @@ final class Leader implements Role {
     }
 
     /**
-     * Updates the peers after a configuration change. A new member is probed first, because its log
-     * is probably short.
+     * Updates the peers after a configuration change. A new member's log is probably short, so the
+     * leader probes for a matching index before sending it entries.
      */
     void membersChanged() {
         Set<ReplicaId> others = others();
@@ -117,7 +117,7 @@ final class Leader implements Role {
         return peers.get(peer);
     }
 
-    /** Returns the cluster time: its value at the election plus the monotonic time since. */
+    /** Returns the clock for entry timestamps: its value at the election plus the elapsed time. */
     long clusterTimeMs() {
         return clusterTimeAtStart + (raft.now() - electedAt) / 1_000_000;
     }
@@ -181,7 +181,7 @@ final class Leader implements Role {
         }
     }
 
-    /** Returns a successor if the local disk is stalled or full. Null means keep leading. */
+    /** Returns a successor if the local disk is stalled or full, or null to stay leader. */
     private @Nullable ReplicaId betterLeader() {
         if (isDiskStalled()) {
             return bestSuccessor();
@@ -249,7 +249,10 @@ final class Leader implements Role {
         raft.follow(null, "no voter any more");
     }
 
-    /** Sends entries until the peer's window is full, or starts a fetch or a snapshot. */
+    /**
+     * Sends entries until the peer's send window is full. If the next entry is not in memory,
+     * starts a disk read or a snapshot transfer instead.
+     */
     private void stream(ReplicaId peer, Progress p) {
         RaftLog log = raft.log();
         if (p.next() < log.firstIndex()) {
@@ -283,7 +286,7 @@ final class Leader implements Role {
         p.sent(entries.get(entries.size() - 1).index(), bytes, raft.commit());
     }
 
-    /** Sends an empty AppendEntries, which serves as heartbeat, probe and round alike. */
+    /** Sends an AppendEntries without entries. Heartbeats, probes and rounds all use this. */
     private void sendEmpty(ReplicaId peer, Progress p) {
         send(peer, p, List.of());
         p.sent(p.next() - 1, 0, raft.commit());
@@ -313,8 +316,8 @@ final class Leader implements Role {
     }
 
     /**
-     * Sends entries that were read from disk for a peer. They are dropped if the peer's position
-     * has changed, or if they have left the log in the meantime.
+     * Sends entries that were read from disk for a peer. Drops them if, during the read, the peer's
+     * next index changed or the entries were removed from the log.
      */
     void fetched(ReplicaId peer, List<Entry> entries) {
         Progress p = peers.get(peer);
@@ -373,8 +376,8 @@ final class Leader implements Role {
     }
 
     /**
-     * Sends this leader's last index to a peer that has lost its log. That index covers every entry
-     * that the peer can have acknowledged in this term.
+     * Sends this leader's last index to a peer that has lost its log. The peer cannot have
+     * acknowledged a higher index in this term, so it needs to rebuild only that far.
      */
     boolean logLost(Message.LogLost m) {
         Progress p = peers.get(m.from());
@@ -403,7 +406,9 @@ final class Leader implements Role {
         }
     }
 
-    /** Returns a replica's durable index. The leader counts like any replica (10.2.1). */
+    /**
+     * Returns a replica's durable index. Even the leader's copy counts only once durable (10.2.1).
+     */
     private long durable(ReplicaId replica) {
         if (replica.equals(raft.self())) {
             return raft.log().durable();
@@ -416,7 +421,9 @@ final class Leader implements Role {
         reads.add(reader);
     }
 
-    /** Returns whether this term has a committed entry, so the commit index is current (6.4). */
+    /**
+     * Returns whether an entry of this term is committed. If so, the commit index is current (6.4).
+     */
     boolean hasCommittedOwn() {
         return raft.commit() >= firstOwnIndex;
     }
@@ -428,8 +435,9 @@ final class Leader implements Role {
     }
 
     /**
-     * Returns whether the peer is known to use the current configuration. The peer must also have
-     * an entry of this term, which rules out a later configuration left by an earlier leader.
+     * Returns whether the peer is known to use the current configuration. The peer must have stored
+     * both that configuration and an entry of this term. Without such an entry, the peer's log
+     * could still end with an uncommitted configuration from a previous leader.
      */
     boolean followsMembers(ReplicaId peer) {
         Progress p = peers.get(peer);
@@ -441,7 +449,8 @@ final class Leader implements Role {
      *
      * @param next the new members, with at least one voter
      * @param lease the new read lease, or null to confirm every read with a quorum
-     * @param featureLevel at least the current level, and supported by all old and new members
+     * @param featureLevel determines which features the cluster may use. It must not decrease, and
+     *     all old and new members must support it.
      */
     ChangeOutcome reconfigure(Half next, @Nullable ReadLease lease, int featureLevel) {
         Configuration present = raft.configuration();
@@ -537,8 +546,8 @@ final class Leader implements Role {
     }
 
     /**
-     * Returns the active voter with the highest match index, or null if there is none. Voters that
-     * are leaving or rebuilding their log do not qualify.
+     * Returns the responsive voter with the highest match index, or null if there is none. A voter
+     * does not qualify if it is being removed, or if it is rebuilding a lost log.
      */
     @Nullable
     ReplicaId bestSuccessor() {

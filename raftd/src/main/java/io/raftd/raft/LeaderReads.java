@@ -7,13 +7,13 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Confirms linearizable reads on the leader. Before it grants a read, the leader must know that it
- * has not been replaced. It checks this with rounds: numbered heartbeats whose number the followers
- * echo.
+ * Confirms linearizable reads on the leader. Before granting a read, the leader must know that it
+ * has not been replaced. To find out, it starts a round: it sends a numbered heartbeat, and the
+ * followers echo the number.
  *
- * <p>Normally a read waits until a quorum has answered a round that began after the read arrived
- * (Raft dissertation 6.4). With a {@link ReadLease}, a recent round is enough. The voters that
- * answered it elect no other leader until the lease expires (6.4.1).
+ * <p>Normally a read waits for a new round to start and for a quorum to answer (Raft dissertation
+ * 6.4). With a {@link ReadLease}, a recently answered round is enough. A voter that answers a round
+ * promises not to elect another leader until the lease expires (6.4.1).
  */
 final class LeaderReads {
     private final Raft raft;
@@ -29,7 +29,7 @@ final class LeaderReads {
      * The origin of a read.
      *
      * @param peer the follower that forwarded the read, or null for a local read
-     * @param token the follower's request context, or the id of the local read
+     * @param token the id of the follower's request, or of the local read
      */
     record Reader(@Nullable ReplicaId peer, long token) {}
 
@@ -68,8 +68,8 @@ final class LeaderReads {
     }
 
     /**
-     * Returns whether waiting reads need a new round. No round starts until the leader has
-     * committed an entry of its term, because its commit index may be stale before that.
+     * Returns whether to start a round for the waiting reads. A new leader's commit index may be
+     * stale, so no round starts until the leader has committed an entry of its own term.
      */
     boolean wantRound() {
         return queue.hasWaiting() && leader.hasCommittedOwn();
@@ -104,10 +104,11 @@ final class LeaderReads {
     }
 
     /**
-     * Returns whether the round renews the lease. The configuration that enables the lease must be
-     * committed. It must also be durable on a quorum that answered the round. Otherwise a follower
-     * could restart, forget the lease and vote too early. The leader's own copy need not be
-     * durable, because a restarted leader no longer uses the lease.
+     * Returns whether the round renews the lease. The lease is a setting in the cluster
+     * configuration, and that configuration must be committed. In addition, a quorum of voters must
+     * have both answered the round and stored the configuration durably. Otherwise a follower could
+     * restart, forget the lease and vote too early. The leader's own copy of the configuration need
+     * not be durable, because a restarted leader no longer uses the lease.
      */
     private boolean isRenewal(long number) {
         return raft.configuration().lease() != null
@@ -129,8 +130,8 @@ final class LeaderReads {
     }
 
     /**
-     * Gives up the lease for the rest of the term. This is required after a TimeoutNow, which can
-     * arrive at any later time and start an election (3.10).
+     * Gives up the lease for the rest of the term. The leader must do so when it sends a TimeoutNow
+     * (3.10). That message starts an election despite the lease, and may arrive arbitrarily late.
      */
     void forgoLease() {
         leaseForgone = true;
@@ -142,16 +143,16 @@ final class LeaderReads {
     }
 
     /**
-     * The pending reads. Each waits first for a round to start, and then for a quorum to answer
-     * that round.
+     * The queue of pending reads. A read first waits for a round to start, and then for a quorum to
+     * answer that round.
      */
     static final class Queue {
         private final List<Reader> waiting = new ArrayList<>();
         private final ArrayDeque<Round> rounds = new ArrayDeque<>();
 
         /**
-         * Adds a read. It replaces any waiting request from the same follower, because one reply
-         * covers both.
+         * Adds a read. If an older request from the same follower is still waiting for a round,
+         * that request is dropped. The reply to the new request covers both.
          */
         void add(Reader reader) {
             ReplicaId peer = reader.peer();

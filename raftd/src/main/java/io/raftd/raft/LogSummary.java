@@ -3,18 +3,18 @@ package io.raftd.raft;
 import java.util.List;
 
 /**
- * The metadata of a stored log, from which the consensus core starts without loading every entry.
- * An empty log has {@code lastIndex == firstIndex - 1} and no terms.
+ * The metadata of a stored log. It lets the consensus core start without loading every entry. An
+ * empty log has {@code lastIndex == firstIndex - 1} and no terms.
  *
  * @param firstIndex the index of the oldest entry, which is 1 until the log is compacted
  * @param previousTerm the term of the entry before {@code firstIndex}, or 0 if there was none
  * @param lastIndex the index of the newest entry
- * @param lastCrc the CRC to which the next appended record must chain
- * @param lastClusterTimeMs the cluster time of the newest entry
+ * @param lastCrc the CRC that the next entry must store as its predecessor's CRC
+ * @param lastClusterTimeMs the newest entry's timestamp on the cluster's monotonic clock
  * @param terms the first index of each term, in ascending order
  * @param configurations the configuration entries, in ascending order
- * @param committed a lower bound of the commit index. It is at least 1 once there is an entry,
- *     because the bootstrap entry is always committed.
+ * @param committed a lower bound of the commit index. Entry 1 is written at bootstrap and is always
+ *     committed, so the bound is 0 only if {@code lastIndex} is 0.
  */
 public record LogSummary(
         long firstIndex,

@@ -20,8 +20,8 @@ public sealed interface Message {
     <R> R accept(Handler<R> handler);
 
     /**
-     * Asks whether the receiver would vote for the sender in {@code term}. It changes no node's
-     * term (9.6).
+     * Asks whether the receiver would vote for the sender in {@code term}. The request does not
+     * change any node's term (9.6).
      */
     record PreVote(ReplicaId from, ReplicaId to, long term, long lastIndex, long lastTerm)
             implements Message {
@@ -78,16 +78,17 @@ public sealed interface Message {
     }
 
     /**
-     * Replicates log entries, or serves as a heartbeat if it has none (3.5).
+     * Replicates log entries (3.5). Without entries, the message serves as a heartbeat.
      *
-     * @param round the leader's heartbeat round, counted per term. Replies echo it to confirm that
-     *     the sender was still leader when the round began (6.4).
-     * @param clusterTimeMs the leader's current cluster time
-     * @param acknowledged the highest index that the receiver is known to have acknowledged. A
-     *     receiver that lacks entries up to this index has lost data.
-     * @param previousCrc the CRC of the entry at prevIndex, or null if it is not in memory
-     * @param entries consecutive entries after prevIndex, whose terms never decrease and never
-     *     exceed {@code term}. The decoder must check this.
+     * @param round the number of the leader's latest heartbeat round in this term. Followers echo
+     *     the number to confirm that the sender was still leader when the round began (6.4).
+     * @param clusterTimeMs the leader's reading of the cluster's monotonic clock
+     * @param acknowledged the highest index that the receiver is known to have acknowledged. If the
+     *     receiver's log does not reach this index, the receiver has lost data.
+     * @param previousCrc the CRC of the entry at prevIndex, or null if the leader does not have
+     *     that CRC in memory
+     * @param entries consecutive entries after prevIndex. Their terms never decrease and never
+     *     exceed {@code term}. The decoder must check these conditions.
      */
     record AppendEntries(
             ReplicaId from,
@@ -159,7 +160,8 @@ public sealed interface Message {
      *
      * @param match the index up to which the sender's log is durable and matches the leader's
      * @param round the highest round that the sender has received
-     * @param full whether the sender's disk is full, or null if its version does not report that
+     * @param full whether the sender's disk is full. Null if the sender runs an older raftd
+     *     version.
      */
     record AppendReply(
             ReplicaId from,
@@ -181,13 +183,15 @@ public sealed interface Message {
 
     /**
      * Rejects an {@link AppendEntries} whose prevIndex and prevTerm do not match the follower's
-     * log. It also rejects a leader with a stale term, in which case only {@code term} matters.
+     * log. This message is also the reply to a leader with a stale term. In that case only
+     * {@code term} matters.
      *
-     * @param hintIndex the highest index at which the logs can still match: the follower's last
-     *     entry at or before prevIndex whose term is at most prevTerm (3.5, fast backtracking)
+     * @param hintIndex the highest index at which the logs can still match (3.5, fast
+     *     backtracking). The follower searches back from prevIndex for an entry with a term of at
+     *     most prevTerm.
      * @param hintTerm the term of the entry at {@code hintIndex}
-     * @param rebuilding whether the follower has lost its log, and so may reject entries that it
-     *     acknowledged earlier
+     * @param rebuilding whether the follower has lost its log. If so, it may reject entries that it
+     *     acknowledged earlier.
      */
     record AppendRejected(
             ReplicaId from,
@@ -218,9 +222,9 @@ public sealed interface Message {
     }
 
     /**
-     * Carries the chunk of a snapshot that starts at {@code offset} (5.3). The snapshot replaces
-     * entries that the leader has compacted away. An empty chunk asks how many bytes the receiver
-     * already has.
+     * Carries one chunk of a snapshot (5.3). The chunk starts at {@code offset}. The snapshot
+     * replaces entries that the leader has compacted away. The leader sends an empty chunk to ask
+     * how many bytes the receiver already has.
      */
     record InstallSnapshot(
             ReplicaId from, ReplicaId to, long term, Snapshot snapshot, long offset, byte[] bytes)
@@ -259,8 +263,8 @@ public sealed interface Message {
     }
 
     /**
-     * Asks the leader for a read index, so that a follower can serve reads itself (6.4). The reply
-     * echoes {@code context}.
+     * Asks the leader for a read index, so that a follower can serve reads itself (6.4).
+     * {@code context} is a request number, which the reply echoes.
      */
     record ReadIndexRequest(ReplicaId from, ReplicaId to, long term, long context)
             implements Message {

@@ -11,11 +11,11 @@ import io.raftd.raft.Role.Follower;
 import io.raftd.raft.Role.PreCandidate;
 
 /**
- * Routes each incoming Raft message to the code that handles it in the replica's current role. Each
- * method returns false if the message was ignored or rejected.
+ * Routes each incoming Raft message to the handler for the replica's current role. Each method
+ * returns false if the message was ignored or rejected.
  *
- * <p>{@link Raft#step} adopts a higher term before it dispatches. Only vote and pre-vote requests
- * can therefore still have a higher term than the replica.
+ * <p>If a message has a higher term, {@link Raft#step} adopts that term before calling this class.
+ * The only exceptions are requests for votes and pre-votes, whose term may still be higher here.
  */
 final class MessageDispatcher implements Message.Handler<Boolean> {
     private final Raft raft;

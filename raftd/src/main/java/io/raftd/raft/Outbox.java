@@ -11,13 +11,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the consensus core's output during one turn of the event loop, and returns it as a
- * {@link Ready}.
+ * Collects the consensus core's output during one iteration of the event loop, and returns that
+ * output as a {@link Ready}.
  *
- * <p>No message may be sent before the term and vote that it depends on are durable (Raft
- * dissertation 3.8). The outbox holds messages back until that write completes, and drops them if
- * the term has advanced by then. It holds only the newest message per type and peer, so a stalled
- * disk cannot make the queue grow. Dropping is safe because Raft tolerates message loss.
+ * <p>The hard state (term and vote) must be durable before a node sends messages that depend on it
+ * (Raft dissertation 3.8). The outbox therefore holds messages back while the hard state is being
+ * written. If the term advances in the meantime, the held messages are dropped. Only the newest
+ * message per type and peer is held, so a stalled disk cannot make the queue grow. Dropping is safe
+ * because Raft tolerates message loss.
  */
 final class Outbox {
     private final ArrayDeque<Held> held = new ArrayDeque<>();
@@ -29,7 +30,7 @@ final class Outbox {
     private @Nullable Chunk chunk;
     private @Nullable Snapshot reset;
 
-    /** The replicas for which a fetch is pending. */
+    /** The replicas for which entries are being read from disk. */
     private final Set<ReplicaId> fetching = new HashSet<>();
 
     /** The hard state for the next write, or null if it is unchanged. */
@@ -106,7 +107,7 @@ final class Outbox {
         chunk = next;
     }
 
-    /** Makes the next write discard the stored log and restart it after the snapshot. */
+    /** Makes the next write replace the stored log with an empty log that follows the snapshot. */
     void reset(Snapshot snapshot) {
         reset = snapshot;
     }
@@ -126,8 +127,8 @@ final class Outbox {
     }
 
     /**
-     * Records that all writes up to {@code write} are durable, and releases the messages that
-     * waited for them. Messages from before {@code term} are dropped.
+     * Records that all writes up to {@code write} are durable, and releases the messages held for
+     * those writes. A message is dropped if its term is lower than {@code term}.
      */
     void persisted(long write, long term, long now) {
         if (write <= persisted || write >= nextWrite) {
@@ -144,7 +145,9 @@ final class Outbox {
         }
     }
 
-    /** Returns how long writes have been pending without progress, in ns, or 0 if none are. */
+    /**
+     * Returns the time that the disk has been busy without completing a write, in ns. 0 if idle.
+     */
     long diskLag(long now) {
         return persisted == nextWrite - 1 ? 0 : now - oldestUndoneSince;
     }

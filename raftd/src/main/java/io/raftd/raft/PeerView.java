@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param rebuilding whether the peer has lost its log and cannot vote yet
  * @param windowBytes the size of the entries sent to the peer and not yet acknowledged
  * @param installing the snapshot being sent to the peer, or null
- * @param installedBytes the number of bytes of that snapshot that the peer has received
+ * @param installedBytes how many bytes of the snapshot the peer has received
  */
 public record PeerView(
         ReplicaId replica,

@@ -9,10 +9,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li><b>Probing.</b> The leader does not know where the logs match. It sends only empty
- *       AppendEntries with prevIndex {@code next - 1}, and moves back after each rejection.
+ *       AppendEntries with prevIndex {@code next - 1}, and lowers {@code next} after each
+ *       rejection.
  *   <li><b>Replicating.</b> The leader streams entries from {@code next} without waiting for
  *       replies, until the window of unacknowledged bytes is full. Entries that are no longer in
- *       memory are fetched from disk, with a rest between fetches.
+ *       memory are fetched from disk, with a pause (the <i>rest period</i>) between fetches.
  *   <li><b>Installing.</b> The entry at {@code next} has been compacted away. The leader sends a
  *       snapshot instead, one chunk at a time.
  * </ul>
@@ -20,12 +21,15 @@ import org.jspecify.annotations.Nullable;
  * <p>Invariant: {@code match < next}. All times are monotonic and in ns.
  */
 final class Progress {
-    /** The ratio of rest time to fetch time. Under load, fetches get a tenth of the time. */
+    /**
+     * The length of a rest period, as a multiple of the preceding fetch's duration. Under load, the
+     * leader therefore spends a tenth of the time fetching for this peer.
+     */
     private static final int REST_FACTOR = 9;
 
     /**
-     * A lagging peer may get this many entries per newly appended entry, even if that cuts a rest
-     * short.
+     * For each entry appended to the log, a lagging peer may receive this many entries. Rest
+     * periods are shortened to allow this rate.
      */
     private static final int CATCH_UP_FACTOR = 4;
 
@@ -57,10 +61,10 @@ final class Progress {
     /** The leader's last index when the last fetch started. */
     private long lastIndexAtFetch;
 
-    /** When the rest after the last fetch ends. */
+    /** The time at which the current rest period ends. */
     private long restUntil;
 
-    /** The rest ends early when the leader's log reaches this index. */
+    /** The rest period ends early when the leader's log reaches this index. */
     private long restTo;
 
     private boolean answered;
@@ -74,7 +78,7 @@ final class Progress {
 
     /**
      * Starts in the replicating state, assuming that the peer has all entries before {@code next}.
-     * If it does not, its first rejection starts a probe.
+     * If the assumption is wrong, the peer rejects an AppendEntries and probing begins.
      *
      * @param acknowledged the initial value of {@link #acknowledged()}
      */
@@ -90,10 +94,10 @@ final class Progress {
     }
 
     /**
-     * Returns the highest index that the peer has acknowledged. This includes committed entries
-     * that the peer acknowledged during this replica's previous term as leader. Unlike
-     * {@link #match}, the value never decreases. The leader sends it to the peer, which can then
-     * detect lost entries.
+     * Returns the highest index that the peer has acknowledged. Acknowledgements of committed
+     * entries carry over from the last time this replica was leader. Unlike {@link #match}, the
+     * index never decreases. The leader sends this index to the peer, so that the peer can detect
+     * entries missing from its own log.
      */
     long acknowledged() {
         return acknowledged;
@@ -107,12 +111,18 @@ final class Progress {
         return probing;
     }
 
-    /** Returns when the peer last responded. Before any response, returns when tracking began. */
+    /**
+     * Returns the time of the peer's last response, or this object's creation time if the peer has
+     * not responded yet.
+     */
     long contact() {
         return contact;
     }
 
-    /** Returns the highest heartbeat round that the peer has echoed. Rounds confirm reads. */
+    /**
+     * Returns the highest heartbeat number (round) that the peer has echoed. The leader uses these
+     * echoes to confirm its leadership before it serves reads.
+     */
     long round() {
         return round;
     }
@@ -167,8 +177,8 @@ final class Progress {
     }
 
     /**
-     * Records an acknowledgement up to {@code index} and frees that part of the window. This ends
-     * probing, because the leader now knows where the logs match.
+     * Records an acknowledgement up to {@code index} and removes the acknowledged batches from the
+     * window. Probing ends, because the leader now knows where the logs match.
      */
     void matched(long index) {
         match = Math.max(match, index);
@@ -185,8 +195,8 @@ final class Progress {
 
     /**
      * Returns whether the leader must act on a rejection of {@code prevIndex}. A rejection is stale
-     * if the peer has acknowledged that index, or if it answers a message from before the latest
-     * probe. For a peer that has lost its log, call {@link #lost} first.
+     * if the peer has acknowledged that index, or if the rejected message was sent before the
+     * latest probe. For a peer that has lost its log, call {@link #lost} first.
      */
     boolean isFreshRejection(long prevIndex) {
         return prevIndex > match && (probing ? prevIndex == next - 1 : prevIndex < next);
@@ -222,12 +232,14 @@ final class Progress {
     }
 
     /**
-     * Records a completed fetch and schedules the rest before the next one.
+     * Records a completed fetch and schedules a rest period before the next fetch.
      *
-     * <p>The rest keeps a lagging peer from slowing down client writes, so it applies only if the
-     * log grew during the fetch. It lasts {@value #REST_FACTOR} times as long as the fetch took. It
-     * ends early once the log has grown by 1/{@value #CATCH_UP_FACTOR} of the fetched entries, so
-     * that the peer still catches up.
+     * <p>Resting keeps a lagging peer from slowing down client writes. If the log did not grow
+     * during the fetch, there is no need to rest. Otherwise the rest period lasts
+     * {@value #REST_FACTOR} times as long as the fetch took.
+     *
+     * <p>The peer must still catch up. The period therefore ends early once the log has gained one
+     * new entry for every {@value #CATCH_UP_FACTOR} entries fetched.
      */
     void fetched(int entries, long now, long lastIndex) {
         fetching = false;
@@ -240,12 +252,13 @@ final class Progress {
     }
 
     /**
-     * A snapshot transfer to one peer (Raft dissertation 5.3). The peer reports how many bytes it
-     * has, and the leader sends the next chunk. If either message is lost, the leader asks for the
-     * offset again with a heartbeat.
+     * A snapshot transfer to one peer (Raft dissertation 5.3). The peer reports its offset, which
+     * is the number of bytes it has received. The leader then sends the next chunk. If either
+     * message is lost, the leader asks for the offset again at a later heartbeat.
      *
-     * <p>An operator can also request a transfer. It then runs alongside normal replication until
-     * the peer has acknowledged the snapshot's index by either route.
+     * <p>An operator can also request a transfer. Such a transfer runs alongside normal
+     * replication. It ends when the peer acknowledges the snapshot's index, even if the peer got
+     * there through log entries.
      */
     static final class Installation {
         private final Snapshot snapshot;
@@ -293,13 +306,14 @@ final class Progress {
             return wanted;
         }
 
-        /** Records that the pending chunk read has completed or failed. */
+        /** Records that the attempt to read a chunk from disk has completed or failed. */
         void read() {
             reading = false;
         }
 
         /**
-         * Returns whether the peer has reported nothing since the last call, with no read pending.
+         * Returns true if no chunk is being read and the peer has not reported its offset since the
+         * last call.
          */
         boolean isStuck() {
             boolean stuck = !moved && !reading;

@@ -46,7 +46,7 @@ public final class Raft {
     private @Nullable ReplicaId vote;
     private Role role;
     private @Nullable Snapshot snapshot;
-    /** Each peer's highest acknowledged, committed index, saved when this replica last led. */
+    /** The highest committed index acknowledged by each peer. Saved on stepping down. */
     private Map<ReplicaId, Long> acknowledged = Map.of();
 
     /** The time of the last contact with a leader. A restart counts as contact (4.2.3). */
@@ -54,8 +54,8 @@ public final class Raft {
 
     private ClusterTime clusterTime;
     /**
-     * The first id for forwarded reads. It is random, so that a reply to a read from before a
-     * restart matches no new read.
+     * The id of the first read forwarded to a leader. The id is random, so that after a restart a
+     * late reply to an old read cannot match a new read.
      */
     private final long firstContext;
 
@@ -178,7 +178,7 @@ public final class Raft {
     }
 
     /**
-     * Starts a leadership transfer to {@code target}, or to the best follower if it is null (3.10).
+     * Starts a leadership transfer (3.10). A null {@code target} selects the best follower.
      * Proposals are refused during the transfer.
      */
     public TransferOutcome transferLeadership(@Nullable ReplicaId target) {
@@ -254,7 +254,7 @@ public final class Raft {
         }
     }
 
-    /** Sends the newest snapshot to a peer, unless the peer has acknowledged its index. */
+    /** Sends the newest snapshot, unless the peer has acknowledged the snapshot's index. */
     public SnapshotSendOutcome sendSnapshot(ReplicaId peer) {
         return role instanceof Leader l
                 ? l.transfers().sendSnapshot(peer)
@@ -269,7 +269,7 @@ public final class Raft {
     /**
      * Installs a received snapshot that is complete, durable and loaded.
      *
-     * @return true if the caller must switch to its state, false if the snapshot is obsolete
+     * @return true if the caller must adopt the loaded state, false if the snapshot is obsolete
      */
     public boolean install(Snapshot incoming) {
         return replication.install(incoming);
@@ -277,8 +277,8 @@ public final class Raft {
 
     /**
      * Reports that the connection to {@code peer} was reset and a reconnect was refused. If the
-     * peer is the leader, an election starts early, unless read leases are enabled. The refusal may
-     * come from the network, so the leader may still be serving reads under its lease.
+     * peer is the leader, an election starts early. Read leases disable this shortcut: the fault
+     * may lie in the network, and the leader may still be serving reads under its lease.
      */
     public void gone(ReplicaId peer) {
         boolean isLeader = role instanceof Follower f && peer.equals(f.leader());
@@ -319,7 +319,7 @@ public final class Raft {
         return outbox.take(log, committed, now);
     }
 
-    /** Returns whether committed entries are waiting, so another turn should run at once. */
+    /** Returns whether more entries wait to be applied. If so, run another turn at once. */
     public boolean hasMoreToApply() {
         return applyQueue.hasMore();
     }
@@ -400,7 +400,7 @@ public final class Raft {
         return log.durable();
     }
 
-    /** Returns the bytes not yet durable in the log. Callers of propose must limit this size. */
+    /** Returns the size of non-durable entries. Callers of {@link #propose} must bound it. */
     public long undurableBytes() {
         return log.undurableBytes();
     }
@@ -410,7 +410,7 @@ public final class Raft {
         return log.term(index);
     }
 
-    /** Returns the newest configuration in the log. It applies even before it is committed. */
+    /** Returns the log's newest configuration, which is in effect even while uncommitted. */
     public Configuration configuration() {
         return configurations.current();
     }
@@ -424,12 +424,12 @@ public final class Raft {
         return configurations.pointAt(applied);
     }
 
-    /** Returns the time with which the leader stamps entries. Other roles estimate it. */
+    /** Returns the time with which the leader stamps entries, or a non-leader's estimate. */
     public long clusterTimeMs() {
         return role instanceof Leader l ? l.clusterTimeMs() : clusterTime.at(now);
     }
 
-    /** Returns the replication state of each peer in id order. Only a leader has any. */
+    /** Returns each peer's replication state in id order. The list is empty on a non-leader. */
     public List<PeerView> peers() {
         return role instanceof Leader l ? l.views() : List.of();
     }
@@ -438,7 +438,7 @@ public final class Raft {
         return new Backlog(log.undurableBytes(), log.tailBytes(), outbox.held(), outbox.fetching());
     }
 
-    /** Returns whether this replica is recovering a lost log and may not vote or campaign. */
+    /** Returns whether this replica is recovering a lost log, and so cannot vote or campaign. */
     public boolean isRebuilding() {
         return rebuilding.isInProgress();
     }

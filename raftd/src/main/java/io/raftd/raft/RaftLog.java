@@ -59,8 +59,8 @@ final class RaftLog {
     private long inFlightBytes;
 
     /**
-     * A pending write that makes the log durable up to {@code last}. Truncation lowers
-     * {@code last}, so that the write does not count for the replacement entries.
+     * A pending write that makes the log durable up to {@code last}. Truncating the log lowers
+     * {@code last}. Otherwise this write would mark the replacement entries as durable.
      */
     private record InFlight(long write, long last, long bytes) {}
 
@@ -95,7 +95,7 @@ final class RaftLog {
         return lastCrc;
     }
 
-    /** Returns the checksum of the entry at {@code index}, or null if it is not in memory. */
+    /** Returns the checksum of the entry at {@code index}, or null if that requires a disk read. */
     @Nullable
     Integer crc(long index) {
         if (index == lastIndex) {
@@ -148,9 +148,9 @@ final class RaftLog {
     }
 
     /**
-     * Returns the highest index that is at most {@code index} and has a term of at most
-     * {@code term}. If another log has {@code term} at {@code index}, the two logs cannot match
-     * beyond the returned index.
+     * Searches backwards from {@code index} for an entry whose term is at most {@code term}, and
+     * returns that entry's index. If another log has {@code term} at {@code index}, the two logs
+     * cannot match beyond the returned index.
      */
     long newestOfTermAtMost(long index, long term) {
         long i = Math.min(index, lastIndex);
@@ -298,8 +298,9 @@ final class RaftLog {
     }
 
     /**
-     * Estimates the size of the entries from {@code index} onwards. Only entries appended since the
-     * process started count. The estimate may be too high by a quarter of the tail cap.
+     * Estimates the size of the entries from {@code index} onwards. Ignores entries that were
+     * appended before this process started. The estimate may be too high by a quarter of
+     * {@link #tailCap}.
      */
     long bytesFrom(long index) {
         long before = samples.isEmpty() ? appendedBytes : samples.get(0).appendedBytes;
@@ -324,8 +325,8 @@ final class RaftLog {
     }
 
     /**
-     * Returns the entries in [from, to] that fit in {@code maxBytes}, but at least one. Returns an
-     * empty list if the first entry must be fetched from disk.
+     * Returns as many entries in [from, to] as fit in {@code maxBytes}. The first entry is included
+     * whatever its size. Returns an empty list if that entry is no longer in memory.
      */
     List<Entry> inMemory(long from, long to, int maxBytes) {
         if (from < tailFirst) {
@@ -343,8 +344,8 @@ final class RaftLog {
     }
 
     /**
-     * Shrinks a tail that exceeds its cap to half the cap. Only durable, applied entries are
-     * evicted.
+     * If the tail exceeds {@link #tailCap}, shrinks the tail to half that limit. Only durable,
+     * applied entries are evicted.
      *
      * @param released the index of the last entry handed out to be applied
      */

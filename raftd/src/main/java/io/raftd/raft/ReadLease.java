@@ -4,12 +4,13 @@ package io.raftd.raft;
  * The parameters of a read lease, which lets a leader serve reads without contacting a quorum each
  * time (Raft dissertation 6.4.1).
  *
- * <p>After a voter hears from the leader, it elects no other leader for {@code durationMs}, even if
- * the connection breaks. A heartbeat that a quorum answers therefore rules out another leader for
- * that duration, less an allowance for clock drift.
+ * <p>A voter that hears from the leader refuses to elect another leader for {@code durationMs},
+ * even if the connection breaks. Once a quorum has answered a heartbeat, no other leader can
+ * therefore arise within {@code durationMs} of that heartbeat. The leader relies on a shorter
+ * period, to allow for clock drift.
  *
- * <p>This is the only feature whose safety depends on clocks. Reads can be stale if the leader's
- * machine is suspended and its monotonic clock stops.
+ * <p>Read leases are the only feature whose safety depends on clocks. Reads can be stale if the
+ * leader's machine is suspended and its monotonic clock stops.
  *
  * @param durationMs the length of the lease, from {@link #MIN_MS} to {@link #MAX_MS}
  * @param maxDriftPpm how much faster one node's monotonic clock may run than another's, in parts
@@ -38,7 +39,10 @@ public record ReadLease(long durationMs, long maxDriftPpm) {
         return durationMs * 1_000_000;
     }
 
-    /** Returns how long the leader may rely on the lease, in ns. This allows for a slow clock. */
+    /**
+     * Returns how long the leader may rely on the lease, in ns. This is shorter than
+     * {@link #promised}, because the leader's clock may run slow.
+     */
     long trusted() {
         return durationMs * 1_000_000 / (MILLION + maxDriftPpm) * MILLION;
     }

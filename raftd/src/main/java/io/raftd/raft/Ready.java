@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * The work that the consensus core hands to its caller at the end of a turn of the event loop.
  *
  * <p>The caller may carry out all parts concurrently. The core itself holds back anything that
- * depends on a write until {@link Raft#persisted} reports that write.
+ * depends on a write until {@link Raft#persisted} reports the write as durable.
  *
  * @param messages the messages to send now, in order
  * @param write the data to make durable after all earlier writes, or null
@@ -33,14 +33,17 @@ public record Ready(
      * The result of a read request.
      *
      * @param read the id passed to {@link Raft#readIndex}
-     * @param index the index to apply before serving the read. If it is null, no leader could
-     *     confirm the read and the caller must retry.
+     * @param index the index up to which the log must be applied before the read is served. Null
+     *     means that no leader could confirm the read, and the caller must retry.
      */
     public record ReadGrant(long read, @Nullable Long index) {}
 
     /** A request to read up to {@code maxBytes} of a snapshot, for sending to {@code peer}. */
     public record ChunkRead(ReplicaId peer, Snapshot snapshot, long offset, int maxBytes) {}
 
-    /** A snapshot chunk from the leader. An empty chunk asks how many bytes are stored. */
+    /**
+     * A snapshot chunk from the leader. The leader sends an empty chunk to ask how many bytes of
+     * the snapshot this replica has stored.
+     */
     public record Chunk(Snapshot snapshot, long offset, byte[] bytes) {}
 }

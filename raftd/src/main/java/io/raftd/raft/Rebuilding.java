@@ -8,30 +8,33 @@ import java.util.function.LongUnaryOperator;
 
 /**
  * Recovers a replica that has lost all or part of its log but kept its term and vote. The replica
- * stores and acknowledges entries as usual. It neither votes nor campaigns until it again has every
- * entry that it may have acknowledged before the loss.
+ * stores and acknowledges entries as usual. But it neither votes nor campaigns until it has
+ * recovered every entry that it may have acknowledged before the loss.
  *
- * <p>Rebuilding starts in two cases. An operator may have discarded a damaged log, which leaves a
- * flag on disk. Or the leader reports an acknowledged index that the local log lacks, because the
- * disk lost fsynced data or the directory was restored from an older copy.
+ * <p>Rebuilding starts in two cases. In the first, an operator has discarded a damaged log and
+ * thereby set the rebuilding flag on disk. In the second, the leader reports that this replica
+ * acknowledged an entry, but the local log lacks the entry. This happens if the disk lost fsynced
+ * data or the data directory was restored from an older copy.
  *
  * <p>The replica reports the loss to each leader that it follows, and the leader replies with its
- * last index. Rebuilding is complete when the local log is durable and matches the leader's up to
- * that index. This is safe for three reasons:
+ * own last index, the <i>target</i>. Rebuilding is complete when the local log is durable and
+ * matches the leader's log up to the target. This is safe for three reasons:
  *
  * <ul>
- *   <li>The replica kept its term, so the leader's term is at least that of every entry that the
- *       replica ever acknowledged.
- *   <li>The leader has all entries committed in earlier terms, because at least one of its voters
- *       had each of them. If that voter was this replica, it voted before the loss.
- *   <li>Entries acknowledged in the leader's own term were in the leader's log before it learned of
- *       the loss.
+ *   <li>The replica kept its term, so it never acknowledged an entry from a term later than the
+ *       leader's.
+ *   <li>The leader has all entries committed in earlier terms, because each such entry was held by
+ *       at least one replica that voted for the leader. If that voter was this replica, the vote
+ *       was cast before the loss.
+ *   <li>Entries acknowledged in the leader's own term were in the leader's log before the leader
+ *       learned of the loss.
  * </ul>
  *
- * <p>The leader's commit index would not be a safe target, because an acknowledgement from before
- * the loss may still be in flight. A reply about an earlier loss is not safe either, because the
- * replica may have acknowledged more since. A nonce identifies the right reply (Liskov and Cowling,
- * Viewstamped Replication Revisited, 4.3).
+ * <p>The leader's commit index would not be a safe target. An acknowledgement from before the loss
+ * may still be in flight, and could commit further entries when it arrives. A reply about an
+ * earlier loss is not safe either, because the replica may have acknowledged more entries since
+ * then. A nonce therefore ties each reply to one loss (Liskov and Cowling, Viewstamped Replication
+ * Revisited, 4.3).
  */
 final class Rebuilding {
     private final Raft raft;
@@ -71,9 +74,10 @@ final class Rebuilding {
     }
 
     /**
-     * Reports the loss once per heartbeat interval until the leader replies, then checks whether
-     * the log has caught up. The target index is valid for only one leader. It is therefore kept in
-     * the {@link Follower}, which is replaced when the leader changes.
+     * Reports the loss once per heartbeat interval until the leader replies with a target index.
+     * After the reply, checks whether the log has reached the target. A target is valid only under
+     * the leader that sent it. The target is therefore kept in the {@link Follower}, which is
+     * replaced when the leader changes.
      */
     void flush(Follower f, ReplicaId leader) {
         if (!inProgress || complete) {
@@ -91,7 +95,8 @@ final class Rebuilding {
     }
 
     /**
-     * Records the leader's last index. Returns false if the reply is stale or from another node.
+     * Records the leader's last index as the target. Returns false if the reply is stale or does
+     * not come from the current leader.
      */
     boolean receive(Follower f, LogEnd m) {
         if (!inProgress

@@ -5,11 +5,14 @@ import java.util.UUID;
 /**
  * Identifies a replica by its node id and the random id of the disk that holds its log.
  *
- * <p>A node that loses its disk becomes a different replica. Votes and acknowledgements given with
- * the old disk therefore never count for the new one.
+ * <p>A node that loses its disk becomes a different replica. The old replica's votes and
+ * acknowledgements are therefore never credited to the new replica.
  */
 public record ReplicaId(String node, UUID disk) implements Comparable<ReplicaId> {
-    /** Compares the disk ids first, because that is cheaper and nearly always decides. */
+    /**
+     * Compares the disk ids first. They are cheap to compare, and different replicas nearly always
+     * have different disk ids.
+     */
     @Override
     public boolean equals(Object other) {
         return this == other

@@ -33,9 +33,10 @@ final class Replication {
     /**
      * Handles an AppendEntries and returns whether it was accepted.
      *
-     * <p>A reply normally echoes the number of the leader's heartbeat round. The rejection of a
-     * message from an old term carries the current term, but no round. Rounds are counted per term.
-     * If the sender has since won the current term, it would mistake the old round for a new one.
+     * <p>The leader gives its heartbeats round numbers, which start again in each term. A reply
+     * normally echoes the round. But a message from an old term is rejected without a round. The
+     * rejection carries the current term, and the message's sender may have become the leader of
+     * that term. That leader would mistake the old round for a current round.
      */
     boolean receive(AppendEntries m) {
         if (m.term() < raft.term()) {
@@ -81,9 +82,10 @@ final class Replication {
     }
 
     /**
-     * Returns whether the entries waiting for the disk take less than the replication window, which
-     * is a leader's limit on unacknowledged bytes. Successive leaders together can exceed this
-     * limit. New entries are then dropped, and the leader resends them later.
+     * Returns whether the entries waiting for the disk are smaller in total than
+     * {@link Settings#windowBytes}. Each leader limits its unacknowledged entries to that size, but
+     * entries from successive leaders can add up to more. Without room, the follower drops new
+     * entries, and the leader resends them later.
      */
     private boolean hasRoom() {
         return raft.log().undurableBytes() < raft.settings().windowBytes();
@@ -97,9 +99,9 @@ final class Replication {
     }
 
     /**
-     * Counts a partly received message from the leader as a heartbeat. The follower also replies
-     * once per heartbeat interval, so that the leader keeps its quorum on a slow link. These
-     * replies confirm no new round.
+     * Treats a partly received message from the leader as a heartbeat. While the message is
+     * arriving, the follower replies once per heartbeat interval, so that the leader keeps its
+     * quorum on a slow link. These replies only repeat the last heartbeat round received.
      */
     void receiving(ReplicaId peer) {
         if (raft.role() instanceof Follower f && peer.equals(f.leader())) {
@@ -109,7 +111,7 @@ final class Replication {
         }
     }
 
-    /** Returns the follower role for {@code leader}, switching to it if necessary. */
+    /** Makes this replica follow {@code leader} if it does not already, and returns the role. */
     private Follower followerOf(ReplicaId leader) {
         if (raft.role() instanceof Follower f && leader.equals(f.leader())) {
             return f;
@@ -151,8 +153,9 @@ final class Replication {
      * Handles a snapshot chunk and returns whether its sender was accepted as leader (5.3). A
      * snapshot whose index is already committed here is simply acknowledged.
      *
-     * <p>A chunk is dropped while another is being stored. It is also dropped until the term is
-     * durable, because a stored snapshot must never have a higher term than the stored hard state.
+     * <p>Chunks are dropped while an earlier chunk is being stored. They are also dropped while the
+     * current term is not yet durable, because a stored snapshot's term must never exceed the
+     * stored current term.
      */
     boolean receive(InstallSnapshot m) {
         if (m.term() < raft.term()) {
@@ -219,7 +222,10 @@ final class Replication {
         return true;
     }
 
-    /** Sends the follower's pending reply and requests to the leader at the end of a turn. */
+    /**
+     * Sends any pending reply and requests to the leader. Runs at the end of each turn of the event
+     * loop.
+     */
     void flush(Follower f) {
         ReplicaId leader = f.leader();
         if (leader == null) {
@@ -243,8 +249,9 @@ final class Replication {
     }
 
     /**
-     * Returns the round to put into a reply. A rebuilding replica confirms no reads, because it may
-     * have forgotten a newer leader.
+     * Returns the heartbeat round to echo in a reply. The leader uses the echo to confirm its
+     * leadership for reads. A replica that is rebuilding a lost log returns 0, because it may have
+     * forgotten a newer leader.
      */
     private long confirmedRound(Follower f) {
         return raft.isRebuilding() ? 0 : f.round;

@@ -36,7 +36,7 @@ sealed interface Role permits Role.Follower, Role.PreCandidate, Role.Candidate, 
         long deadline;
         /** The index up to which the local log is known to match the leader's. */
         long verified;
-        /** The highest heartbeat round received from the leader. */
+        /** The highest heartbeat number (round) received from the leader. */
         long round;
         /** Whether a reply to the leader is due. It is sent once the term is durable. */
         boolean owesReply;
@@ -49,14 +49,15 @@ sealed interface Role permits Role.Follower, Role.PreCandidate, Role.Candidate, 
         @Nullable
         Long reportAgainAt;
 
-        /** The id, or context, of the last read index request sent to the leader. */
+        /** The context (request id) of the last ReadIndex request sent to the leader. */
         private long asked = -1;
-        /** When to retry the read index request, in ns. */
+        /** When to retry the ReadIndex request, in ns. */
         private long askAgainAt;
 
         /**
-         * A read that waits for a read index from the leader. Contexts are increasing request ids,
-         * and a reply covers all reads up to its context.
+         * A client read that is waiting for the leader's ReadIndex reply. Each read gets a higher
+         * context than the read before it. A reply with context N covers all reads with contexts up
+         * to N.
          */
         private record Forwarded(long context, long read) {}
 
@@ -89,21 +90,21 @@ sealed interface Role permits Role.Follower, Role.PreCandidate, Role.Candidate, 
         }
 
         /**
-         * Returns whether waiting reads need a read index request, because none is in flight or the
-         * last one has timed out.
+         * Returns whether to send a ReadIndex request for the waiting reads. A request is due if
+         * none is in flight, or if the last request has timed out.
          */
         boolean mustAsk(long now) {
             return hasForwarded() && (forwarded.element().context > asked || now - askAgainAt >= 0);
         }
 
-        /** Records a read index request for all waiting reads and returns its context. */
+        /** Records one ReadIndex request for all waiting reads. Returns the request's context. */
         long ask(long againAt) {
             askAgainAt = againAt;
             asked = forwarded.getLast().context;
             return asked;
         }
 
-        /** Removes and returns the reads that a reply with this context covers. */
+        /** Removes and returns the waiting reads whose context is at most {@code context}. */
         List<Long> settled(long context) {
             List<Long> reads = new ArrayList<>();
             while (!forwarded.isEmpty() && forwarded.element().context <= context) {
@@ -130,7 +131,10 @@ sealed interface Role permits Role.Follower, Role.PreCandidate, Role.Candidate, 
         final boolean transfer;
 
         final Set<ReplicaId> granted = new TreeSet<>();
-        /** The latest refusal of each voter. A voter may also appear in {@link #granted}. */
+        /**
+         * Each voter's latest reason for refusing its vote. A voter that answered more than once
+         * may appear both here and in {@link #granted}.
+         */
         final Map<ReplicaId, VoteReason> refused = new TreeMap<>();
 
         Tally(long since, long deadline, LeaderContact hearing, boolean transfer) {
@@ -174,7 +178,10 @@ sealed interface Role permits Role.Follower, Role.PreCandidate, Role.Candidate, 
         }
     }
 
-    /** A replica that requests votes in its term. Its own vote counts once it is durable. */
+    /**
+     * A replica that requests votes in its term. Its vote for itself counts only after that vote is
+     * durable.
+     */
     record Candidate(Tally tally) implements Role {
         @Override
         public RoleName name() {

@@ -3,17 +3,18 @@ package io.raftd.raft;
 /**
  * The timeouts and size limits of the consensus core. Times are in ns.
  *
- * @param electionTimeout the minimum election timeout. Each actual timeout is random, from this
- *     value up to but excluding twice this value.
+ * @param electionTimeout the minimum election timeout T. Each actual timeout is chosen at random
+ *     from [T, 2T).
  * @param heartbeat the heartbeat interval, at most a third of the election timeout
- * @param maxAppendBytes the limit on the entries in one AppendEntries. A larger entry is sent
- *     alone.
- * @param windowBytes the limit on unacknowledged entries in flight to one follower
- * @param tailBytes the limit on entries that stay in memory after they are durable and applied
- * @param applyBytes the limit on committed entries in one {@link Ready}
+ * @param maxAppendBytes the maximum total size of the entries in one AppendEntries. An entry that
+ *     exceeds this size is sent alone.
+ * @param windowBytes the size limit for unacknowledged entries in flight to one follower
+ * @param tailBytes the size limit for entries that stay in memory after they are durable and
+ *     applied
+ * @param applyBytes the size limit for the committed entries in one {@link Ready}
  * @param chunkBytes the size of a snapshot chunk in one InstallSnapshot
- * @param keptEntries how many entries covered by a snapshot stay in the log, so that slightly
- *     lagging followers do not need the snapshot
+ * @param keptEntries how many entries stay in the log even though a snapshot covers them. With
+ *     these entries, a slightly lagging follower can catch up without the snapshot.
  */
 public record Settings(
         long electionTimeout,

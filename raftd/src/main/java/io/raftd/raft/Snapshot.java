@@ -1,9 +1,9 @@
 package io.raftd.raft;
 
 /**
- * Describes a snapshot file. The file's content depends only on the log up to its index, so all
- * nodes write identical snapshots at the same index. A new leader can therefore resume a transfer
- * that another leader began.
+ * Describes a snapshot file. The file's content depends only on the log up to the snapshot's index,
+ * so all nodes write identical snapshots at the same index. A new leader can therefore resume a
+ * snapshot transfer that another leader began.
  *
  * @param bytes the size of the file
  * @param digest the SHA-256 of the file, in hexadecimal

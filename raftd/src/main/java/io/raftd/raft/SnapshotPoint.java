@@ -2,11 +2,12 @@ package io.raftd.raft;
 
 /**
  * The position of a snapshot in the log, with the metadata needed to continue the log from there.
- * The snapshot holds the state after the entry with this index and term.
+ * {@code index} and {@code term} identify the last entry that the snapshot covers.
  *
- * @param chain that entry's CRC, which the next entry must carry as its previous CRC
- * @param clusterTimeMs that entry's cluster time
- * @param wallTimeMs that entry's creation time in ms since the epoch, for display only
+ * @param chain the last entry's CRC, which the next entry must carry as its previous CRC
+ * @param clusterTimeMs the last entry's timestamp on the cluster's clock, which never goes
+ *     backwards
+ * @param wallTimeMs the last entry's creation time in ms since the epoch, for display only
  * @param configurationIndex the log index of {@code configuration}
  * @param configuration the newest configuration at or before {@code index} (Raft dissertation 5.2)
  */

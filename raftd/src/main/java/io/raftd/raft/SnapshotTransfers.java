@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class SnapshotTransfers {
     /**
-     * Compaction keeps entries for a peer that lags by up to this multiple of
-     * {@link Settings#windowBytes}.
+     * A limit on a peer's lag, as a multiple of {@link Settings#windowBytes}. Compaction keeps the
+     * entries that a peer needs if its lag is within the limit.
      */
     private static final int MAX_LAG_WINDOWS = 8;
 
-    /** A second limit on the lag, as a multiple of the snapshot size. The larger one applies. */
+    /** A second limit on the lag, as a multiple of the snapshot size. The larger limit applies. */
     private static final int MAX_LAG_SNAPSHOTS = 2;
 
     private final Raft raft;
@@ -31,8 +31,8 @@ final class SnapshotTransfers {
     }
 
     /**
-     * Starts sending the newest snapshot to an active peer whose next entry has been compacted
-     * away. A transfer in progress continues unless it is outdated.
+     * Starts sending the newest snapshot to a responsive peer whose next entry has been compacted
+     * away. A transfer in progress is replaced only if {@link #isOutdated} is true.
      */
     void install(ReplicaId peer, Progress p) {
         Snapshot newest = raft.snapshot();
@@ -83,8 +83,8 @@ final class SnapshotTransfers {
     }
 
     /**
-     * Retries a stuck transfer, once per heartbeat. The transfer to an unresponsive peer is kept so
-     * that it can resume, unless compaction has made it outdated.
+     * Retries a stuck transfer, once per heartbeat. If the peer is unresponsive, the transfer is
+     * normally kept, to be resumed later. It is dropped if {@link #isOutdated} is true.
      */
     void tick(ReplicaId peer, Progress p) {
         Installation i = p.installation();

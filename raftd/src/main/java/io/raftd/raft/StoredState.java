@@ -5,8 +5,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The durable state from which a replica starts.
  *
- * @param snapshot the newest snapshot, already loaded into the state machine, or null. The log must
- *     continue it without a gap: {@code log.firstIndex <= snapshot.index + 1 <= log.lastIndex + 1}.
+ * @param snapshot the newest snapshot, already loaded into the state machine, or null. There must
+ *     be no gap between the snapshot and the log: {@code log.firstIndex <= snapshot.index + 1 <=
+ *     log.lastIndex + 1}.
  * @param rebuilding whether the replica has lost log entries but kept its term and vote
  */
 public record StoredState(

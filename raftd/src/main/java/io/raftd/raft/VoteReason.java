@@ -10,13 +10,16 @@ public enum VoteReason {
     LOG_BEHIND(2),
     /** The voter has voted for another candidate in this term. */
     ALREADY_VOTED(3),
-    /** The voter has heard from a leader within the election timeout or read lease (4.2.3). */
+    /**
+     * The voter has heard from a leader recently: within the election timeout, or within the
+     * duration of the read lease (4.2.3).
+     */
     LEADER_ALIVE(4),
     /** The candidate's term is out of date. */
     STALE_TERM(5),
-    /** The replica that was asked is not a member of any configuration that it knows. */
+    /** The replica that was asked to vote does not find itself in any known configuration. */
     NOT_A_MEMBER(6),
-    /** The voter's disk has not completed a pending write for an election timeout. */
+    /** A write to the voter's disk has been pending for a whole election timeout. */
     DISK_STALLED(7),
     /** The voter has lost its log and may lack entries that it acknowledged. */
     REBUILDING(8);

@@ -5,17 +5,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A batch of changes that the consensus core asks its storage to make durable. Storage must perform
- * writes in id order, and store the hard state first within each write.
+ * writes in id order. Within each write, it must store the term and vote first.
  *
- * <p>Completion is reported by id. An index and term would be ambiguous, because an index can be
- * rewritten while an earlier write of it is still in flight.
+ * <p>Storage reports a completed write by its id. A log index and term would be ambiguous, because
+ * several writes to the same index can be in flight at once.
  *
  * @param id the sequence number, which starts at 1 after every restart
  * @param hardState the new term and vote, or null if they are unchanged
- * @param reset a snapshot that is already durable, or null. If it is present, the whole log is
- *     discarded before the entries are appended.
- * @param entries consecutive entries to append. If the first index already exists, the log is first
- *     truncated from that index.
+ * @param reset a snapshot that is already durable, or null. If a snapshot is given, the whole log
+ *     is discarded before the entries are appended.
+ * @param entries consecutive entries to append. If the log already has an entry at the first
+ *     entry's index, the log is truncated from that index beforehand.
  * @param rebuilding true to record that the replica has lost acknowledged entries, false to record
  *     that it has them again, or null for no change
  */

@@ -2,9 +2,9 @@
  * The consensus core: a deterministic, single-threaded implementation of Raft. It performs no I/O,
  * reads no clock and logs nothing. Start reading at {@link io.raftd.raft.Raft}.
  *
- * <p>The caller drives the core in turns. In each turn it sets the time, passes in any number of
- * inputs, and takes one {@link io.raftd.raft.Ready} that says what to send, store and apply. Time
- * stands still during a turn.
+ * <p>The caller drives the core in turns. In each turn the caller sets the time, passes in any
+ * number of inputs, and takes one {@link io.raftd.raft.Ready} that says what to send, store and
+ * apply. Time stands still during a turn.
  *
  * <pre>
  *   advance, then step, propose, readIndex, persisted, fetched, ...
@@ -28,7 +28,7 @@
  * <ul>
  *   <li>The <i>hard state</i> is the current term and vote.
  *   <li>Data is <i>durable</i> once the caller has reported that it is fsynced.
- *   <li>A <i>fetch</i> reads entries from disk that are no longer in memory.
+ *   <li>A <i>fetch</i> is a disk read of entries that are no longer in memory.
  *   <li>A <i>round</i> is a numbered heartbeat to all peers. Replies from a quorum prove that the
  *       sender was still the leader when the round began.
  *   <li><i>Cluster time</i> is the clock with which leaders stamp entries. It never goes backwards,

@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
     /**
-     * Reading pauses when the pending requests reach this count or {@link #MAX_WAITING_BYTES}. It
-     * resumes below half of both limits.
+     * Reading from the socket pauses when this many requests are pending, or when their total size
+     * reaches {@link #MAX_WAITING_BYTES}. Reading resumes when the count and the size are each
+     * below half of their limit.
      */
     static final int MAX_WAITING = 1024;
 
@@ -109,8 +110,8 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
     }
 
     /**
-     * Stops counting a request that the node has finished. The request may already have timed out,
-     * or the client may have disconnected.
+     * Removes a finished request from the node-wide count of pending requests. Called when the node
+     * is done with the request, even if the request has timed out or the client has disconnected.
      */
     void ended(ClientRequest<?> pending) {
         service.end(pending.bytes());
@@ -130,12 +131,15 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
         updateAutoRead();
     }
 
-    /** Sends the response to a request that was never registered. */
+    /** Sends the response to a request that was not registered with {@link #await}. */
     void answer(long id, ClientResponse answer) {
         write(answer.frame(id));
     }
 
-    /** Sends a new WELCOME frame, which updates the client's list of members. */
+    /**
+     * Sends the handshake response (WELCOME) again, to give the client the current list of cluster
+     * members.
+     */
     void welcome(byte[] welcome) {
         write(Frame.of(FrameKind.WELCOME, 0, welcome, Frame.EMPTY));
     }
@@ -171,8 +175,8 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
     }
 
     /**
-     * Counts all responses as sent if the channel is writable. Otherwise notes when it became
-     * stuck.
+     * Counts all responses as sent if the channel is writable. Otherwise records the time at which
+     * the channel became unwritable.
      */
     private void updateUnsent(ChannelHandlerContext ctx) {
         if (ctx.channel().isWritable()) {
@@ -199,8 +203,8 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
     }
 
     /**
-     * Times out overdue requests. Closes the connection if the client has stopped reading for too
-     * long.
+     * Fails the requests whose deadline has passed. Closes the connection if the client has not
+     * read its responses for too long.
      */
     void expire(long now, NodeStatus status) {
         if (!waiting.isEmpty() && earliestDeadline - now <= 0) {

@@ -8,19 +8,23 @@ import io.raftd.protocol.ErrorCode;
 import java.util.function.Function;
 
 /**
- * A pending client request. It sends one response, when the node answers or the deadline passes.
+ * A pending client request. The client gets one response: the node's answer, or an error if the
+ * deadline passes first.
  */
 final class ClientRequest<T> implements Reply<T> {
-    /** The kind of request, which determines the error that is reported on a timeout. */
+    /** The kind of request. The kind determines which error the client gets on a timeout. */
     enum Kind {
-        /** A write. After a timeout it may still take effect. */
+        /** A write. It may still take effect after a timeout. */
         WRITE,
-        /** A read. A timeout means that no quorum confirmed it. */
+        /**
+         * A read. A timeout means that no leader was known, or that no quorum confirmed the read.
+         */
         READ,
         /** A request that involves only this node. A timeout means that the disk is slow. */
         LOCAL,
         /**
-         * Snapshot work. After a timeout it continues in the background, and the client may retry.
+         * An operation on a snapshot. After a timeout, the operation continues in the background,
+         * and the client may retry.
          */
         SNAPSHOT
     }

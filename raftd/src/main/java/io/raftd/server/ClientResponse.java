@@ -32,7 +32,8 @@ record ClientResponse(Response.Builder header, byte[] body) {
     private static final int MAX_PAGE_BYTES = 1 << 20;
 
     /**
-     * Returns the size limit for a page of log entries, events or snapshot bytes.
+     * Returns the size limit in bytes for one page of results. A page holds log entries, journal
+     * events or a part of a snapshot.
      *
      * @param asked the limit in the request, unsigned; 0 selects the default
      */
@@ -46,8 +47,8 @@ record ClientResponse(Response.Builder header, byte[] body) {
     }
 
     /**
-     * Returns an error response. A code above {@link #KNOWN_TO_ALL} is sent in a separate field,
-     * and clients that do not know that field see FAILED.
+     * Returns an error response. For a code above {@link #KNOWN_TO_ALL}, the response says FAILED
+     * and carries the real code in a separate field. Older clients ignore that field.
      */
     static ClientResponse failed(ErrorCode code, String message) {
         Response.Builder header = Response.newBuilder().setMessage(message);

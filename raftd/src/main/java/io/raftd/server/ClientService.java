@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Manages all client connections of a node. It enforces request timeouts and the memory limits that
- * the connections share. It is used only on the event loop.
+ * Manages all client connections of a node. It enforces the timeouts of requests, and limits the
+ * memory that all connections use together. Use it only on the event loop.
  */
 public final class ClientService implements AutoCloseable {
     static final long DEFAULT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
@@ -29,7 +29,8 @@ public final class ClientService implements AutoCloseable {
     private static final int SMALL_RESPONSE_BYTES = 4 << 10;
 
     /**
-     * The size of two separate byte budgets: one for pending requests, one for unsent responses.
+     * The memory budget in bytes for pending requests. Unsent responses have a separate budget of
+     * the same size.
      */
     private static final long SHARE = Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 7);
 
@@ -100,7 +101,8 @@ public final class ClientService implements AutoCloseable {
     }
 
     /**
-     * Times out overdue requests and stuck connections, and notifies clients of membership changes.
+     * Fails overdue requests, and closes connections whose clients have stopped reading. If the
+     * cluster's configuration has changed, sends the new list of members to all clients.
      */
     void sweep(long now) {
         List<ClientConnection> all = new ArrayList<>(connections);
@@ -142,8 +144,10 @@ public final class ClientService implements AutoCloseable {
     }
 
     /**
-     * Returns whether a response may be queued on a connection that has {@code unsent} bytes
-     * queued.
+     * Returns whether there is room to queue another response on a connection.
+     *
+     * @param unsent the number of bytes that the connection has queued already
+     * @param bytes the size of the response
      */
     boolean hasRoom(long unsent, int bytes) {
         return bytes <= SMALL_RESPONSE_BYTES

@@ -15,8 +15,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts events to the format of the event journal. Scripts rely on the names of types and
- * fields, so the names must not change. Replicas are written as their node ids.
+ * Converts events to the format of the event journal, which is the node's stored history of
+ * elections and similar events. A {@link ReplicaId} is written as just its node id. Do not rename
+ * event types or fields, because users' scripts rely on the names.
  */
 final class EventFields {
     private final JournalEvent.Builder event = JournalEvent.newBuilder();
@@ -36,9 +37,11 @@ final class EventFields {
     }
 
     /**
-     * Converts an event from the Raft core of {@code self}.
+     * Converts an event from the Raft core.
      *
-     * @param times how often the event has occurred in a row; used for timeouts and pre-votes
+     * @param self the replica on which the event occurred
+     * @param times how often the event has occurred in a row. It is recorded only for timeouts and
+     *     pre-votes.
      */
     static JournalEvent.Builder of(Event source, ReplicaId self, long times) {
         EventFields fields;
@@ -149,8 +152,8 @@ final class EventFields {
     }
 
     /**
-     * Adds an election's result. The field {@code heard} is the last leader that the winner heard
-     * from before it campaigned.
+     * Adds an election's result. The field {@code heard} holds the last leader that the winner
+     * heard from before starting its campaign.
      */
     private EventFields result(ElectionResult result) {
         List<String> refusals = result.refusals().stream()
@@ -178,7 +181,10 @@ final class EventFields {
                 .put("leaseMs", c.lease() == null ? null : c.lease().durationMs());
     }
 
-    /** Returns the voters of a joint configuration that will no longer vote after the change. */
+    /**
+     * Returns the nodes that vote in a joint configuration, but will not vote once the membership
+     * change is complete.
+     */
     private static List<String> leaving(Configuration c) {
         return names(c.members().stream()
                 .map(Member::replica)

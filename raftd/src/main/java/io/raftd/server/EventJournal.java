@@ -47,7 +47,7 @@ public final class EventJournal implements Consumer<Event> {
     /**
      * Creates an event journal.
      *
-     * @param writer the thread that makes all calls to {@code journal}; it may block
+     * @param writer a single thread that makes all calls to {@code journal}. These calls may block.
      * @param loop the event loop, on which reads are answered
      */
     public EventJournal(ReplicaId self, Journal journal, Executor writer, Executor loop) {
@@ -57,7 +57,7 @@ public final class EventJournal implements Consumer<Event> {
         this.loop = loop;
     }
 
-    /** Records an event from the Raft core. This must be called on the event loop. */
+    /** Records an event from the Raft core. Call this method only on the event loop. */
     @Override
     public void accept(Event event) {
         long times = repeats.count(event);
@@ -67,11 +67,12 @@ public final class EventJournal implements Consumer<Event> {
     }
 
     /**
-     * Records an event from outside the Raft core. Any thread may call this. Scripts rely on the
-     * type and on the names of the values, so they must not change.
+     * Records an event from outside the Raft core. Any thread may call this method. Do not rename
+     * an existing event type or its keys, because users' scripts rely on the names.
      *
      * @param type the event type, in snake_case
-     * @param values strings, integers, booleans, lists of strings, or null
+     * @param values the event's fields by key. A value is a string, an integer, a boolean, a list
+     *     of strings, or null.
      */
     public void record(String type, long term, Map<String, ?> values) {
         add(EventFields.of(type, term, values));
@@ -122,8 +123,8 @@ public final class EventJournal implements Consumer<Event> {
     }
 
     /**
-     * Reads the events after a sequence number. The read runs after all queued writes. This must be
-     * called on the event loop.
+     * Reads the events whose sequence numbers are greater than {@code after}. The read waits for
+     * all queued writes. Call this method only on the event loop.
      */
     void read(long after, int maxBytes, Reply<JournalPage> reply) {
         if (reads.incrementAndGet() > MAX_READS) {

@@ -8,13 +8,17 @@ import io.raftd.protocol.wire.EventsRead;
 import io.raftd.protocol.wire.JournalEvent;
 import io.raftd.protocol.wire.Response;
 
-/** Decodes client requests to read this node's event journal, and encodes the responses. */
+/**
+ * Decodes the requests with which clients read this node's event journal, and encodes the
+ * responses.
+ */
 final class EventRequests {
 
     private EventRequests() {}
 
     /**
-     * Returns the sequence number of the last event that the client has from {@code node}, or 0.
+     * Returns the sequence number of the last event that the client has already received from
+     * {@code node}, or 0 if there is none.
      */
     static long after(EventsRead wire, String node) {
         return wire.getAfterList().stream()

@@ -17,7 +17,7 @@ final class FaultRequests {
     private FaultRequests() {}
 
     /**
-     * Activates the faults, or returns a refusal if fault injection is off.
+     * Activates the faults. Returns an error response instead if fault injection is off.
      *
      * @throws IllegalArgumentException if the faults are invalid
      */

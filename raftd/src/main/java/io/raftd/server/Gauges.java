@@ -4,7 +4,9 @@ import io.raftd.raft.Member;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Supplies the disk, load and network figures for a node's status report. */
+/**
+ * Supplies measurements of the disk, the request load and the network for a node's status report.
+ */
 public interface Gauges {
     /** Returns the size of the log on disk. */
     long logBytes();
@@ -15,8 +17,8 @@ public interface Gauges {
     long diskFreeBytes();
 
     /**
-     * Returns the 99th percentile of recent fsync times in microseconds, or null if there were
-     * none.
+     * Returns the 99th percentile of recent fsync durations, in microseconds. Returns null if there
+     * was no recent fsync.
      */
     @Nullable
     Long fsyncP99Us();
@@ -28,8 +30,8 @@ public interface Gauges {
     List<String> problems();
 
     /**
-     * Returns the peers that announce an address other than their configured address. Each result
-     * carries the announced address.
+     * Returns the peers whose announced address differs from their address in the cluster's
+     * configuration. Each returned {@link Member} holds the announced address.
      */
     List<Member> elsewhere();
 

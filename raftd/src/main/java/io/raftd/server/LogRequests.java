@@ -15,7 +15,10 @@ import io.raftd.server.ClientRequest.Kind;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** Handles client requests to read this node's Raft log, verify it, or get its statistics. */
+/**
+ * Handles the requests with which clients read this node's Raft log, verify the log, or get its
+ * statistics.
+ */
 final class LogRequests {
     private static final int VERIFY_BYTES = 4 << 20;
 

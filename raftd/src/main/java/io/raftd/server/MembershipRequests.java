@@ -50,9 +50,9 @@ final class MembershipRequests {
     }
 
     /**
-     * Makes this node connect to a member at a new address, without changing the configuration. The
-     * request is refused while there is a leader, because the operator can then update the address
-     * with a normal membership change.
+     * Makes this node connect to a peer at a new address, without changing the cluster's
+     * configuration. The request is refused if this node knows of a leader. With a leader, the
+     * operator can update the address through a normal membership change.
      */
     static ClientResponse moved(MemberInfo wire, NodeStatus now, PeerAddresses addresses) {
         ReplicaId replica = new ReplicaId(NodeId.parse(wire.getNode()), Uuids.uuid(wire.getDisk()));

@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 /** Overrides the addresses at which a node connects to its peers. */
 public interface PeerAddresses {
     /**
-     * Connects to a member at the given address, until the member's address in the configuration
-     * changes.
+     * Makes this node connect to {@code replica} at the given address. The override lasts until the
+     * replica's address changes in the cluster's configuration.
      *
-     * @return null on success, otherwise the reason for refusing
+     * @return null on success, otherwise the reason why the override was rejected
      */
     @Nullable
     String moved(ReplicaId replica, String address);

@@ -8,11 +8,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thins out repeated election timeouts and pre-votes before they reach the event journal.
+ * Drops most repetitions of election timeouts and pre-votes before they reach the event journal.
  *
- * <p>A partitioned node produces these events endlessly. The journal is bounded, so they would push
- * out the events that explain the problem. The first {@value #ALWAYS_RECORDED} occurrences are
- * recorded, then the 8th, the 16th and so on.
+ * <p>A partitioned node produces these events endlessly. The journal has a size limit, so the
+ * repetitions would displace the older events that explain the problem. The first
+ * {@value #ALWAYS_RECORDED} occurrences of an event are recorded. After that, only the 8th, the
+ * 16th, the 32nd and so on are recorded.
  */
 final class RepeatedEvents {
     private static final int ALWAYS_RECORDED = 4;
@@ -33,7 +34,10 @@ final class RepeatedEvents {
         return times <= ALWAYS_RECORDED || Long.bitCount(times) == 1 ? times : 0;
     }
 
-    /** Handles an event that is always recorded. Progress in an election resets all counts. */
+    /**
+     * Handles an event that is always recorded. Resets all counts if the event shows progress in an
+     * election.
+     */
     private long countOther(Event event) {
         boolean progress = event instanceof Event.LeaderChanged
                 || event instanceof Event.VotesRequested
@@ -46,9 +50,11 @@ final class RepeatedEvents {
     }
 
     /**
-     * Returns a key that is equal for events that differ only in time, or null if the event is
-     * always recorded. The key is a list, because hashing or comparing a record makes the JVM
-     * generate classes that stay in memory.
+     * Returns the key under which repetitions of the event are counted, or null if the event is
+     * never dropped. Events that differ only in their timing have equal keys.
+     *
+     * <p>The key is a list rather than a Java {@code record}. To hash or compare a {@code record},
+     * the JVM generates classes that then stay in memory.
      */
     private static @Nullable List<?> kind(Event event) {
         if (event instanceof Event.ElectionTimeout e) {

@@ -35,7 +35,9 @@ import org.jspecify.annotations.Nullable;
  * and never reaches the node.
  */
 public final class RequestDispatcher {
-    /** The query that a barrier runs. Its result is ignored. */
+    /**
+     * The query for a barrier request. A barrier is a linearizable read whose result is ignored.
+     */
     private static final Query BARRIER_QUERY = new Query.Get(new byte[1]);
 
     private static final Refusal BUSY =
@@ -57,7 +59,7 @@ public final class RequestDispatcher {
         void written(int bytes);
     }
 
-    /** Creates a dispatcher. {@code maxBytes} limits the size of a key plus its value. */
+    /** Creates a dispatcher. {@code maxBytes} limits the combined size of a key and its value. */
     public RequestDispatcher(
             Inbox inbox,
             StatusReport report,

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Decodes and validates the requests with which a client restores a snapshot, step by step. */
+/**
+ * Decodes and validates the requests with which a client restores a snapshot. Each request is one
+ * step of the restore: begin, a batch of keys, commit or abort.
+ */
 final class RestoreRequests {
     private RestoreRequests() {}
 
@@ -38,8 +41,8 @@ final class RestoreRequests {
 
     /**
      * Returns an error message if the restore would not fit into the heap, otherwise null. During a
-     * restore, every node holds both the old and the new items. The check must run before the
-     * restore is proposed, because a node cannot refuse a committed entry.
+     * restore, every node holds both the current data and the data being restored. This check must
+     * run before the restore enters the Raft log, because every node must apply a committed entry.
      */
     static @Nullable String excess(io.raftd.protocol.wire.Restore wire, StateSize now) {
         long bytes = wire.getBegin().getBytes();

@@ -17,7 +17,10 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Handles client requests to take, list and download snapshots, or to send one to a peer. */
+/**
+ * Handles the requests with which clients take, list and download snapshots, or make this node send
+ * a snapshot to a peer.
+ */
 final class SnapshotRequests {
 
     private SnapshotRequests() {}

@@ -20,7 +20,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the response to a status request from the node's status and metrics. */
+/**
+ * Builds the response to a client's status request. The response combines the node's status with
+ * its metrics.
+ */
 public final class StatusReport {
     private final Supplier<NodeStatus> node;
     private final Gauges gauges;
@@ -169,8 +172,9 @@ public final class StatusReport {
     }
 
     /**
-     * Adds the cluster's current feature level and the highest level that its members support. A
-     * node without a cluster reports only the highest level that it supports itself.
+     * Adds the cluster's current feature level, and the highest level that all members support. A
+     * feature level is a version number for replicated data. A node that is not in a cluster
+     * reports only the highest level that it supports itself.
      */
     private static void addLevel(Status.Builder status, NodeStatus now) {
         Configuration c = now.membership().configuration();

@@ -1,7 +1,8 @@
 /**
- * Serves the requests of clients and operators. Each REQUEST frame becomes an input of the node.
- * Its result is sent as a RESPONSE frame with the same id, possibly out of order. Every request
- * gets exactly one response, unless its connection closes.
+ * Serves the requests of clients and operators. Each REQUEST frame becomes an input to the node.
+ * The node's answer is sent as a RESPONSE frame with the same id. Responses may be sent in a
+ * different order than the requests. Every request gets exactly one response, unless its connection
+ * closes.
  *
  * <p>Three limits bound the memory in use:
  *
@@ -9,7 +10,7 @@
  *   <li>The server stops reading from a client that has too many pending requests or does not read
  *       its responses.
  *   <li>Reads fail with BUSY while the unsent responses of all connections are too large.
- *   <li>The node refuses commands while its inbox is full.
+ *   <li>The node refuses commands while its input queue is full.
  * </ul>
  */
 @NullMarked

@@ -6,21 +6,22 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * The file {@code commit}, which names the last entry that this node knew to be committed. It lets
- * a restarted node apply its stored entries without waiting for a leader's commit index.
+ * The file {@code commit}, which points to the last entry that this node knew to be committed. It
+ * lets a restarted node apply its stored entries without waiting for a leader's commit index.
  *
- * <p>The file is only a hint. It lags and is never fsynced, so after a crash it may be stale, torn
- * or missing. The node trusts it only if the log contains exactly the entry that it names. This is
- * safe because:
+ * <p>The file is only a hint. It lags behind the commit index and is never fsynced, so after a
+ * crash it may be stale, torn or missing. The node trusts the hint only if the log has an entry
+ * with the same index, term and checksum. Such a match is enough because:
  *
  * <ul>
  *   <li>Within a cluster, an index and a term identify one entry and all entries before it (Raft
  *       dissertation, 3.5).
- *   <li>The checksum identifies the cluster, because the checksum chain starts from the cluster id.
+ *   <li>An entry's checksum identifies the cluster. Each checksum depends on the previous entry's
+ *       checksum, and this chain starts from the cluster id.
  *   <li>A committed entry stays committed.
  * </ul>
  *
- * <p>The named entry was durable on this node before the hint was written. If neither the log nor a
+ * <p>A hint is written only after its entry is durable on this node. So if neither the log nor a
  * snapshot covers that entry, the node has lost data that it had acknowledged.
  *
  * <pre>
@@ -36,7 +37,10 @@ final class CommitHint {
     static final String FILE = "commit";
     static final int BYTES = 28;
 
-    /** The hint is rewritten after this many committed entries, or earlier if the node is idle. */
+    /**
+     * The hint is rewritten each time this many more entries are committed. An idle node rewrites
+     * it sooner.
+     */
     static final long EVERY = 4096;
 
     private static final int MAGIC = 0x7264636D;
@@ -44,7 +48,7 @@ final class CommitHint {
     private final FailStopFiles disk;
     private boolean exists;
 
-    /** The entry that the file named at startup. */
+    /** The entry that the hint pointed to at startup. */
     private EntryId found = EntryId.NONE;
 
     private EntryId written = EntryId.NONE;
@@ -77,22 +81,22 @@ final class CommitHint {
         return hint;
     }
 
-    /** Returns whether the file named this entry at startup, which proves it committed. */
+    /** Returns whether the hint pointed to this entry at startup. If so, the entry is committed. */
     boolean isOf(Entry entry) {
         return entry.index() == found.index && EntryId.of(entry).equals(found);
     }
 
-    /** Returns the index that the file named at startup, or 0 if the hint was empty. */
+    /** Returns the index that was read from the file at startup, or 0 if the hint was empty. */
     long index() {
         return found.index;
     }
 
-    /** Returns the term that the file named at startup, or 0 if the hint was empty. */
+    /** Returns the term that was read from the file at startup, or 0 if the hint was empty. */
     long term() {
         return found.term;
     }
 
-    /** Deletes a hint left from an earlier cluster. Does not fsync the directory. */
+    /** Deletes a hint that is left over from an earlier cluster. Does not fsync the directory. */
     void forget() {
         if (exists) {
             disk.delete(FILE);
@@ -101,7 +105,7 @@ final class CommitHint {
         found = EntryId.NONE;
     }
 
-    /** Records that an entry is committed. Ignores it if a later entry is already recorded. */
+    /** Notes that an entry is committed. Does nothing if a later entry was already noted. */
     void note(Entry entry) {
         if (entry.index() > noted.index) {
             noted = EntryId.of(entry);
@@ -112,9 +116,9 @@ final class CommitHint {
     }
 
     /**
-     * Writes the id of the newest entry passed to {@link #note} to the file. Does nothing if the
-     * file is up to date or the disk is full. The noted index only grows, so an equal index means
-     * the same entry.
+     * Updates the file to point to the newest entry that {@link #note} has received. Does nothing
+     * if the disk is full or the file is up to date. Comparing indexes is enough to recognize an
+     * up-to-date file, because {@link #note} accepts only higher indexes.
      */
     void write() {
         if (noted.index == written.index) {

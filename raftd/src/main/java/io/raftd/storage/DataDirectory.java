@@ -24,9 +24,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements a node's {@link Storage} on its data directory, which holds the identity, the term and
- * vote, the log and the snapshots. Opening the directory recovers from a crash and rejects damage.
- * The package documentation describes the disk format.
+ * Implements a node's {@link Storage} on its data directory, which holds the identity file, the
+ * term and vote, the log and the snapshots. {@link #open} cleans up after a crash, and fails if the
+ * data is damaged. The package documentation describes the disk format.
  */
 public final class DataDirectory implements Storage {
     private static final String ROOT = "";
@@ -298,9 +298,9 @@ public final class DataDirectory implements Storage {
     }
 
     /**
-     * Completes a log reset that a crash interrupted after the snapshot became durable. The crash
-     * may also have come before the snapshot's term was stored. In that case the node has not voted
-     * in that term.
+     * Finishes resetting the log to a snapshot, after a crash that left the snapshot durable but
+     * the old log in place. The stored term may still be lower than the snapshot's term. The node
+     * then cannot have voted in the snapshot's term, so that term is stored with no vote.
      */
     private static LogSummary finishReset(
             HardStateFile hardState, SegmentedLog log, SnapshotPoint point) {
@@ -319,9 +319,9 @@ public final class DataDirectory implements Storage {
     }
 
     /**
-     * Deletes the files of a bootstrap that was interrupted before the identity named the cluster.
-     * No fsync is needed. Files that reappear after a power loss are deleted again, and the next
-     * bootstrap fsyncs the directories.
+     * Deletes the files of an interrupted bootstrap, which never wrote the cluster id to the
+     * identity file. The deletions need no fsync: if the files reappear after a power loss, the
+     * next start deletes them again. The next bootstrap makes the deletions durable.
      */
     private void clear(@Nullable Snapshot snapshot, List<String> notes) {
         if (snapshot != null) {
@@ -342,8 +342,9 @@ public final class DataDirectory implements Storage {
 
     /**
      * Reports the whole log and every defect to the visitor, without changing the directory.
+     * Damaged data causes no exception.
      *
-     * @throws StorageFailure if the disk cannot be read; damage is only reported
+     * @throws StorageFailure if the disk cannot be read
      */
     public static Inspected inspect(Files files, LogVisitor visitor) {
         FailStopFiles disk = new FailStopFiles(files);
@@ -486,7 +487,10 @@ public final class DataDirectory implements Storage {
         }
     }
 
-    /** Adds {@code later} to the batch. The entries that it replaces are never written. */
+    /**
+     * Appends {@code later} to {@code entries}. First removes all entries at or after the first
+     * index of {@code later}, so that they are never written.
+     */
     private static void overwrite(List<Entry> entries, List<Entry> later) {
         if (!later.isEmpty()) {
             long from = later.get(0).index();
@@ -538,7 +542,10 @@ public final class DataDirectory implements Storage {
         identity.change(disk, Identity::retired);
     }
 
-    /** Returns the cluster that this cluster was restored from, or null if it was bootstrapped. */
+    /**
+     * If this cluster was restored from another cluster's data, returns that other cluster.
+     * Otherwise returns null.
+     */
     public Identity.@Nullable Parent parent() {
         return identity.get().parent();
     }
@@ -566,14 +573,14 @@ public final class DataDirectory implements Storage {
     }
 
     /**
-     * Returns the log's disk usage as of the last write or idle call, or null while the node
-     * belongs to no cluster. May be called from any thread.
+     * Returns the log's disk usage, or null while the node belongs to no cluster. The value is
+     * refreshed after each write and by {@link #idle}. May be called from any thread.
      */
     public @Nullable LogUsage stats() {
         return stats;
     }
 
-    /** Writes the commit hint, aborts any snapshot operation in progress and closes the files. */
+    /** Saves the {@link CommitHint}, aborts any running snapshot operation and closes the files. */
     @Override
     public void close() {
         try (disk;

@@ -3,14 +3,14 @@ package io.raftd.storage;
 import io.raftd.node.StorageFailure;
 
 /**
- * A problem found in a file of a data directory, such as a torn write or a checksum mismatch. It
- * also builds the error message that says how to recover.
+ * A problem found in a file of a data directory, such as a torn write or a checksum mismatch. This
+ * record also builds the error message that tells the operator how to recover.
  *
  * @param file the file's name within the directory
  * @param offset the byte offset in the file
  * @param sealed whether the file is complete and never changes again. Only a sealed file may be
- *     restored from a backup. A backup of any other file may lack data that this node has
- *     acknowledged since.
+ *     restored from a backup. Any other file may have gained acknowledged data after the backup was
+ *     taken.
  */
 public record Defect(Kind kind, String file, long offset, String reason, boolean sealed) {
     /**
@@ -25,7 +25,9 @@ public record Defect(Kind kind, String file, long offset, String reason, boolean
     private static final String NO_COPY =
             "; never put an older copy back, it lacks what this node has acknowledged";
 
-    /** Advises moving the directory instead of deleting it, because it may be the only copy. */
+    /**
+     * Advises moving the directory, not deleting it, because it may hold the last copy of the data.
+     */
     static final String REPLACE = "move the data directory away, start the node again and run"
             + " `raftctl member replace`";
 
@@ -46,7 +48,7 @@ public record Defect(Kind kind, String file, long offset, String reason, boolean
         FOREIGN
     }
 
-    /** Creates a defect whose file counts as sealed only if it is a snapshot. */
+    /** Creates a defect. {@code sealed} is true only if the file is a snapshot. */
     Defect(Kind kind, String file, long offset, String reason) {
         this(kind, file, offset, reason, file.startsWith(SnapshotDirectory.DIRECTORY + "/"));
     }
@@ -85,7 +87,9 @@ public record Defect(Kind kind, String file, long offset, String reason, boolean
         return file.startsWith(log) && SegmentHeader.firstIndex(file.substring(log.length())) == 0;
     }
 
-    /** Returns whether other nodes can supply the lost data, as they can for logs and snapshots. */
+    /**
+     * Returns whether other nodes can supply the lost data. This holds for the log and snapshots.
+     */
     boolean canBeRebuilt() {
         return file.startsWith(SegmentedLog.DIRECTORY)
                 || file.startsWith(SnapshotDirectory.DIRECTORY);

@@ -46,9 +46,9 @@ public final class DiskFiles implements Files {
             Set.of("btrfs", "zfs", "bcachefs", "cifs", "smb3", "ceph", "9p");
 
     /**
-     * The directories open in this process. A file lock belongs to the whole process, so it cannot
-     * keep out a second user in the same process. Closing that user's channel would even release
-     * the lock.
+     * The directories that this process has opened. A file lock belongs to the whole process, so
+     * the lock cannot stop this process from opening a directory twice. Worse, closing a second
+     * channel to the lock file would release the lock.
      */
     private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
@@ -206,9 +206,9 @@ public final class DiskFiles implements Files {
     }
 
     /**
-     * Runs an action that may allocate {@code bytes} on disk, and reports a full disk as a
-     * NoSpaceException. Besides a write, a new directory entry can need space. So can an fsync,
-     * because some file systems delay allocation until then.
+     * Runs an action that may allocate {@code bytes} on disk. Throws NoSpaceException if the disk
+     * is full. Writes are not the only actions that need space: a new directory entry may need
+     * some, and some file systems delay allocation until the fsync.
      */
     private void taking(int bytes, String file, Action action) throws IOException {
         try {
@@ -279,7 +279,10 @@ public final class DiskFiles implements Files {
         return store.getUsableSpace();
     }
 
-    /** {@inheritDoc} Copy-on-write and network file systems allocate space on every write. */
+    /**
+     * {@inheritDoc} This is false on copy-on-write and network file systems, because they allocate
+     * space on every write.
+     */
     @Override
     public boolean reservesRoom() {
         String type = store.type();
@@ -334,7 +337,8 @@ public final class DiskFiles implements Files {
 
     /**
      * Runs an operation that needs a file descriptor. A failure may mean that the process has no
-     * descriptors left, so this method closes its open files one by one and retries.
+     * descriptors left. After each failure, this method therefore closes one file in {@code open}
+     * and retries.
      */
     private <T> T opening(Opening<T> opening) throws IOException {
         while (true) {

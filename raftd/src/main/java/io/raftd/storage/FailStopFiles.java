@@ -11,12 +11,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps {@link Files} so that the first I/O failure is permanent: every later call throws it again.
- * After a failed write or fsync the contents of the disk are unknown, and the next fsync can
- * succeed even though the pages were dropped.
+ * Wraps {@link Files} so that the first I/O failure is permanent: every later call throws the same
+ * exception. Continuing would be unsafe, because the contents of the disk are unknown after a
+ * failed write or fsync. The next fsync can succeed even though the kernel has discarded the
+ * unwritten data.
  *
- * <p>The {@code try} methods are for optional writes. They return false on a full disk instead of
- * failing.
+ * <p>Methods whose names start with {@code try} are for optional writes. They return false on a
+ * full disk instead of failing.
  */
 final class FailStopFiles implements AutoCloseable {
     private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(1 << 18).asReadOnlyBuffer();

@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 
-/** An input stream that reads a file from start to end through positional reads. */
+/** An input stream that reads a file from start to end, passing an explicit offset to each read. */
 final class FileInput extends InputStream {
     private final Source source;
     private long position;

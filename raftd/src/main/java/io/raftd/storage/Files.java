@@ -40,7 +40,10 @@ public interface Files extends Closeable {
         }
     }
 
-    /** Returns the sorted simple names in a directory, or an empty list if it does not exist. */
+    /**
+     * Returns the names of a directory's entries, sorted and without paths. The list is empty if
+     * the directory does not exist.
+     */
     List<String> list(String directory) throws IOException;
 
     /** Returns the size of a file in bytes. */
@@ -88,8 +91,8 @@ public interface Files extends Closeable {
 
     /**
      * Returns an instance that gives another thread access to the same directory. The two threads
-     * must use different files. Close the returned instance first. A single-threaded implementation
-     * may return itself.
+     * must use different files. Close the returned instance before this instance. A single-threaded
+     * implementation may return itself.
      */
     default Files forAnotherThread() {
         return this;

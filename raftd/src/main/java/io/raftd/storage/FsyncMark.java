@@ -6,16 +6,16 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A marker between the records of a log segment. It proves that all earlier bytes had been fsynced
- * when the mark was written. An invalid record before a mark is therefore damage, not a torn write.
+ * A mark between the records of a log segment. A mark is written only after all earlier bytes have
+ * been fsynced. An invalid record before a mark is therefore corrupted data, not a torn write.
  * Marks are local to a node and are not part of the records' checksum chain.
  *
  * <pre>
  *   offset  bytes  field (big-endian)
  *        0      4  magic, "MARK"; exceeds {@link Entry#MAX_BYTES}, so it is never a record length
  *        4      4  CRC32C of the mark's file offset (8 bytes) and the remaining fields
- *        8      8  the segment's nonce; clients do not know it, so they cannot forge a mark
- *       16      8  highest index fsynced before this write
+ *        8      8  the segment's secret nonce, so that client data cannot imitate a mark
+ *       16      8  highest index fsynced before the mark was written
  *       24      4  CRC of that index's record
  * </pre>
  *

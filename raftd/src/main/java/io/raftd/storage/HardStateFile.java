@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  *        8      8  sequence number, incremented on every write
  *       16      8  term
  *       24     16  disk id of the replica voted for
- *       40      1  length of its node id, or 0 if there is no vote
- *       41         its node id, ASCII
+ *       40      1  length of that replica's node id, or 0 if there is no vote
+ *       41         that replica's node id, ASCII
  * </pre>
  */
 final class HardStateFile {
@@ -58,9 +58,10 @@ final class HardStateFile {
     }
 
     /**
-     * Reads the newer valid copy. Then rewrites both copies, because a crash may have left them
-     * only in the page cache. The copy that was read is rewritten last. Adds a message to
-     * {@code notes} if one copy was invalid, and throws StorageFailure if both were.
+     * Opens the file and takes the state from the newest valid copy. Then rewrites both copies,
+     * because after a process crash they may exist only in the page cache. The chosen copy is
+     * rewritten last, so that it stays intact until the other copy is durable. Adds a message to
+     * {@code notes} if one copy was invalid. Throws StorageFailure if both were invalid.
      */
     static HardStateFile open(FailStopFiles disk, Identity identity, List<String> notes) {
         byte[] bytes = disk.readAll(NAME, 2 * COPY);
@@ -98,7 +99,10 @@ final class HardStateFile {
         return current.state;
     }
 
-    /** Stores the state durably. The term must not decrease, nor the vote change within a term. */
+    /**
+     * Stores the state durably. The term must not decrease, and a vote must not change within its
+     * term.
+     */
     void write(HardState next) {
         HardState last = current.state;
         if (next.term() < last.term()) {

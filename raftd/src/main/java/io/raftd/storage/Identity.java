@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The text file {@code identity}, which says which node, disk and cluster a data directory belongs
- * to. It is written to a temporary file and then renamed, so it is never incomplete.
+ * to. The file is written under a temporary name and then renamed, so it is never incomplete.
  *
- * <p>The format number is the feature level that raftd must support to read the directory. An older
- * release checks it and refuses to start.
+ * <p>The format number is the feature level (version of the data format) that raftd must support to
+ * read the directory. A release that does not support this level refuses to start.
  *
  * <pre>
  *   raftd data directory, format 1      or a higher feature level
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *   crc32c 0a1b2c3d                     covers all bytes before this line
  * </pre>
  *
- * @param format at least the feature level of everything stored in the directory
+ * @param format the format number. No data in the directory needs a higher feature level.
  * @param cluster the cluster id, or null while the node belongs to no cluster
  * @param removed whether the cluster has removed this replica, which makes the directory unusable
  * @param rebuilding whether the log may lack entries that this replica acknowledged. Such a replica
@@ -55,7 +55,10 @@ public record Identity(
                     + "(?:parent ([0-9a-f-]{36}) index ([0-9]{1,18}) term ([0-9]{1,18})\n)?"
                     + "crc32c [0-9a-f]{8}\n");
 
-    /** The cluster that a state was restored from, and the last entry included in that state. */
+    /**
+     * The origin of a restored cluster's data: the original cluster's id, and the index and term of
+     * the last entry that the data includes.
+     */
     public record Parent(UUID cluster, long index, long term) {
         @Override
         public String toString() {

@@ -3,8 +3,9 @@ package io.raftd.storage;
 import java.util.function.UnaryOperator;
 
 /**
- * Holds the {@link Identity} of an open data directory and serializes updates to its file. Both the
- * log thread and the snapshot thread update it, each through its own {@link FailStopFiles}.
+ * Holds the {@link Identity} of an open data directory, and lets only one thread at a time update
+ * the identity file. Both the log thread and the snapshot thread make updates. Each thread passes
+ * its own {@link FailStopFiles}.
  */
 final class IdentityFile {
     private Identity identity;
@@ -28,8 +29,9 @@ final class IdentityFile {
 
     /**
      * Raises the directory's format number to at least {@code level}. Call this before writing data
-     * that needs this feature level. An older release then refuses the directory instead of
-     * misreading the data. A crash before the data is written only leaves the number too high.
+     * that requires this feature level (version of the data format). An older release then refuses
+     * to open the directory instead of misreading the data. If the node crashes before writing the
+     * data, the number is merely higher than necessary.
      */
     synchronized void admit(FailStopFiles disk, int level) {
         change(disk, old -> old.format() < level ? old.ofFormat(level) : old);

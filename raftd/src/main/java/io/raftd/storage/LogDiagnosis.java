@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the facts that an offline repair or rebuild needs from a log scan: the defects, the
- * newest configuration and the highest term.
+ * Collects the defects, the newest configuration and the highest term during a scan of the log.
+ * These facts are needed to repair or rebuild the log of a stopped node.
  */
 final class LogDiagnosis implements LogVisitor {
     private final List<Defect> defects = new ArrayList<>();

@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
  * A plan to delete the damaged log of a stopped node, so that the node fetches the log again from
  * its cluster. The node keeps its identity, its term and vote, and its intact snapshots.
  *
- * @param reason explains every verdict other than READY
+ * @param reason the explanation of the verdict; empty for READY
  * @param node the node id, or null if the identity is missing or invalid
  * @param damage the defects that prevent the node from starting
  * @param dropped the files to delete, in order
- * @param basis the newest intact snapshot, after which the log restarts. If it is null, the log
- *     restarts at index 1.
+ * @param basis the newest intact snapshot, or null. The new log starts right after this snapshot,
+ *     or at index 1 if there is no snapshot.
  */
 public record LogRebuild(
         Verdict verdict,
@@ -46,7 +46,7 @@ public record LogRebuild(
         UNCHANGED,
         /** The rebuild is unnecessary, or no other node could supply the log. */
         REFUSED,
-        /** The identity or the hard state is damaged, and no other node can supply those. */
+        /** The identity or the hard state is damaged. Neither can be fetched from another node. */
         TOO_MUCH_LOST
     }
 
@@ -130,8 +130,9 @@ public record LogRebuild(
     }
 
     /**
-     * Returns an explanation if the other voters do not form a quorum, and null if they do. A
-     * rebuilding replica does not vote, so without that quorum no leader could ever be elected.
+     * Returns null if the voters other than {@code self} form a quorum, and an error message
+     * otherwise. A replica does not vote while it rebuilds its log, so the other voters must be
+     * able to elect a leader on their own.
      */
     static @Nullable String alone(@Nullable Configuration c, ReplicaId self) {
         if (c == null) {
@@ -168,8 +169,8 @@ public record LogRebuild(
     }
 
     /**
-     * Marks the replica durably as rebuilding and then deletes the log. If a crash interrupts the
-     * deletion, the next start of the node finishes it.
+     * Durably marks the replica as rebuilding, and then deletes the log. If a crash interrupts the
+     * deletion, the node deletes the rest when it next starts.
      *
      * @param files the directory that was passed to {@link #find}
      */
@@ -213,8 +214,9 @@ public record LogRebuild(
     }
 
     /**
-     * Reads the log of a rebuilding replica. If the log is damaged or its start is missing, deletes
-     * it and returns null. This is safe because such a replica is allowed to lack any entry.
+     * Reads the log of a replica that is marked as rebuilding. If the log is damaged or its start
+     * is missing, deletes the log and returns null. Deleting is safe, because the mark already says
+     * that entries may be missing.
      */
     static @Nullable LogRecovery usable(
             FailStopFiles disk,

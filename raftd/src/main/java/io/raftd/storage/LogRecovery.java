@@ -15,8 +15,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recovers the log when a node starts. It reads every segment, rejects a damaged log, and removes
- * the torn writes and leftover files of a crash.
+ * Recovers the log when a node starts. Recovery reads every segment file and fails if the log is
+ * damaged. It then removes any torn writes and unfinished files that a crash left behind.
  */
 final class LogRecovery implements LogVisitor {
     private static final int COPY_BYTES = 256 << 10;
@@ -34,12 +34,15 @@ final class LogRecovery implements LogVisitor {
     private long termAtSnapshot = -1;
 
     /**
-     * The offset of the last fsync mark in the newest segment. All earlier bytes are durable. The
-     * mark itself may not be, because its own fsync may have failed.
+     * The offset of the last {@link FsyncMark} in the newest segment. All bytes before the mark are
+     * durable. The mark itself may not be durable, because the fsync after it may have failed.
      */
     private long lastMarkOffset;
 
-    /** The index of the entry that the commit hint names, or 0 if the log lacks that entry. */
+    /**
+     * The index in the {@link CommitHint}, a file that records the last entry known to be
+     * committed. This field is 0 if the log lacks that entry.
+     */
     private long committed;
 
     private LogRecovery(FailStopFiles disk, @Nullable SnapshotPoint snapshot, CommitHint hint) {
@@ -79,9 +82,10 @@ final class LogRecovery implements LogVisitor {
     /**
      * Returns why the snapshot has made the log obsolete, or null if the log is still usable.
      *
-     * <p>A snapshot can be ahead of the log if it came from another node, or if it includes entries
-     * that were not yet durable here. A crash can then leave a log that ends before the snapshot or
-     * conflicts with it. The snapshot covers the missing or conflicting entries.
+     * <p>A snapshot can be ahead of the log in two cases: the snapshot came from another node, or
+     * it includes entries that were not yet durable on this node. After a crash, the log may then
+     * end before the snapshot's index or have a different term at that index. The snapshot replaces
+     * the missing or conflicting entries.
      */
     @Nullable
     String obsolete() {
@@ -105,9 +109,9 @@ final class LogRecovery implements LogVisitor {
     }
 
     /**
-     * Describes a loss of acknowledged entries, or returns null if there is no sign of one. The
-     * sign is a commit hint that names an entry found in neither the log nor the snapshot. Either
-     * someone restored an older copy of the log, or the disk lost fsynced data.
+     * Returns a message if acknowledged entries are known to be lost, otherwise null. Entries are
+     * lost if neither the log nor the snapshot contains the entry that the commit hint records. In
+     * that case, either someone restored an older copy of the log, or the disk lost fsynced data.
      */
     @Nullable
     String loss() {
@@ -133,11 +137,12 @@ final class LogRecovery implements LogVisitor {
     /**
      * Removes torn writes and leftover files, and makes the recovered log durable.
      *
-     * <p>The directory is fsynced first, so that a new segment is durable before the segments it
-     * replaces are deleted.
+     * <p>The leftovers may include old segments that a new segment replaces. The directory is
+     * fsynced first, so that the new segment is durable before the old segments are deleted.
      *
-     * <p>The last fsync mark and the records after it are rewritten unchanged. After a failed fsync
-     * they may exist only in the page cache, where a second fsync alone would skip them.
+     * <p>The last fsync mark and the records after it are rewritten unchanged. After a failed
+     * fsync, these bytes may exist only in the page cache, in pages that the kernel considers
+     * clean. Another fsync would skip those pages unless they are written again.
      */
     List<Segment> repair(List<String> notes) {
         disk.fsyncDirectory(SegmentedLog.DIRECTORY);

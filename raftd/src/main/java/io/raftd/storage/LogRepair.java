@@ -4,13 +4,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A plan to truncate the torn write at the end of a stopped node's log. A torn write was
- * interrupted by a crash and never acknowledged. The repair removes it as the node's next start
- * would, and changes nothing else.
+ * A plan to truncate the torn write at the end of a stopped node's log. A torn write is a write
+ * that a crash interrupted, so it was never acknowledged. The node would do the same truncation
+ * when it next starts. The repair changes nothing else.
  *
  * @param node the node id, or null if the identity is missing or invalid
  * @param damage the defects that prevent the node from starting; these are not repaired
- * @param torn the start of the torn write, or null if there is none or if there is damage
+ * @param torn where the torn write starts. Null if no write is torn or {@code damage} is not empty.
  * @param firstLost the index of the first entry in the torn write
  */
 public record LogRepair(

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and verifies a whole log without changing it, and reports the contents to a
- * {@link LogVisitor}. It classifies each problem, for example as a torn write or as damage.
+ * {@link LogVisitor}. The scan classifies each problem, for example as a torn write (interrupted by
+ * a crash) or as damage (durable data has changed or is missing).
  */
 final class LogScan {
     private final FailStopFiles disk;
@@ -25,8 +26,8 @@ final class LogScan {
     private final LogVisitor visitor;
 
     /**
-     * Where the next segment must start, or null if this is unknown, as it is after damage. If
-     * null, the scan trusts that segment's header.
+     * Where the next segment must start. Null if unknown, for example after a damaged segment. The
+     * scan then trusts the next segment's header.
      */
     private @Nullable Slot expected;
 
@@ -69,8 +70,9 @@ final class LogScan {
     }
 
     /**
-     * Detects an interrupted log reset: the newest segment has the reset flag, but older segments
-     * still exist. Reports the older segments as leftovers and removes them from the list.
+     * Detects an interrupted log reset. A reset creates a segment with the reset flag and then
+     * deletes all older segments. If older segments remain, this method reports them as leftovers
+     * and removes them from the list.
      */
     private void skipObsolete(List<String> segments) {
         if (segments.size() < 2) {
@@ -214,11 +216,13 @@ final class LogScan {
     }
 
     /**
-     * Classifies the bytes after the last valid record or mark. Returns null if they are all zero.
+     * Classifies the bytes after the last valid record or {@link FsyncMark}. Returns null if these
+     * bytes are all zero.
      *
-     * <p>A segment is fsynced before the next one is created, so invalid bytes in an older segment
-     * are damage. In the newest segment they are damage if an fsync mark follows them, and a torn
-     * write otherwise. Gaps between segments are detected when the next segment is scanned.
+     * <p>Each segment is fsynced before the next segment is created, so invalid bytes in an older
+     * segment are damage. In the newest segment, invalid bytes are damage if a mark follows them,
+     * because the mark proves that they were durable. Otherwise they are a torn write. Gaps between
+     * segments are detected when the next segment is scanned.
      */
     private static @Nullable Defect classifyTail(
             String file, SegmentScanner scanner, boolean newest) {

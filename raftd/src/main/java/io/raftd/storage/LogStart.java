@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The rule for where a stored log may start. Without a snapshot, the log starts at index 1. With a
- * snapshot, it may start at any index up to the snapshot's index plus one. The header of the oldest
- * segment gives the actual start.
+ * snapshot, the log may start at any index up to the snapshot's index plus one. The actual start is
+ * stored in the header of the oldest segment file.
  *
  * @param cluster the cluster that the log belongs to, or null if unknown
  * @param snapshot the newest snapshot, or null if there is none
@@ -44,7 +44,10 @@ record LogStart(@Nullable UUID cluster, @Nullable SnapshotPoint snapshot, long l
         return snapshot != null && first == snapshot.index() + 1 ? after(snapshot) : null;
     }
 
-    /** Returns the index of the first entry after a snapshot, with the CRC and term it follows. */
+    /**
+     * Returns the position just after a snapshot: the next index, and the CRC and term of the
+     * snapshot's last entry.
+     */
     static Slot after(SnapshotPoint snapshot) {
         return new Slot(snapshot.index() + 1, 0, snapshot.chain(), snapshot.term());
     }

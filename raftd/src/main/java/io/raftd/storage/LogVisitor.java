@@ -13,10 +13,12 @@ public interface LogVisitor {
     /** Receives a valid record. The entry's buffer is reused after this call returns. */
     void record(Entry entry, long position);
 
-    /** Receives a valid fsync mark. */
+    /** Receives a valid fsync mark. Such a mark proves that the preceding records were durable. */
     void mark(FsyncMark mark, long position);
 
-    /** Ends the segment. Its readable records and marks end at {@code position}. */
+    /**
+     * Ends the segment. {@code position} is the offset just after the last readable record or mark.
+     */
     void end(long position);
 
     /** Receives a problem. After unreadable bytes, the scan continues with the next segment. */

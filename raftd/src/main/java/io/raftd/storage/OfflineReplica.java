@@ -18,9 +18,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state that can be recovered from a stopped node's data directory. It reaches up to the last
- * log entry, or up to the first damage that the snapshot does not cover. The directory alone cannot
- * show whether the last entries are committed.
+ * The state that can be recovered from a stopped node's data directory. This state consists of the
+ * snapshot and the log entries after the snapshot, up to the first damaged entry. The directory
+ * alone cannot show whether the last entries are committed.
  *
  * @param identity the node's identity, which always names a cluster
  * @param hardState the term and vote, or null if neither stored copy is valid
@@ -97,8 +97,9 @@ public record OfflineReplica(
     }
 
     /**
-     * Applies the entries that continue the snapshot's checksum chain, up to an end index. Defects
-     * are ignored, because the first scan found none in that range.
+     * Applies the entries after the snapshot, up to an end index. An entry is applied only if it
+     * continues the chain of checksums. Defects are ignored, because {@link OfflineReplica#read}
+     * has already found these entries intact.
      */
     private static final class Replay implements LogVisitor {
         private final StateMachine machine;
@@ -188,8 +189,9 @@ public record OfflineReplica(
         }
 
         /**
-         * Returns the end of the range that continues from the snapshot, or from index 1 if there
-         * is no snapshot. Without such a range the log is unusable, and the result is the snapshot.
+         * Returns the position of the last entry that can be replayed. That entry ends the range
+         * that continues from the snapshot. Without a snapshot, the range must start at index 1. If
+         * there is no such range, the log is unusable and {@code snapshot} is returned.
          */
         @Nullable
         SnapshotPoint end(@Nullable UUID cluster, @Nullable SnapshotPoint snapshot) {
@@ -233,7 +235,8 @@ public record OfflineReplica(
 
         /**
          * Returns whether this range continues from the snapshot. If the range contains the
-         * snapshot's last entry, the scan has already compared their checksums.
+         * snapshot's last entry, comparing terms is enough. The log scan has already checked that
+         * entry's checksum against the snapshot.
          */
         boolean continuesFrom(@Nullable SnapshotPoint snapshot) {
             if (last == null) {

@@ -16,11 +16,11 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
- * Creates the data directory of a new one-voter cluster that starts from an existing state.
+ * Creates the data directory of a new one-voter cluster that starts from another cluster's state.
  *
- * <p>The index, term, revision, sessions and cluster time continue from that state. The membership
- * is new. The checksum chain restarts from the new cluster id, so nothing links the new log to the
- * old log.
+ * <p>The new cluster keeps the log index, the term, the store's revision, the client sessions and
+ * the cluster's clock. The membership is new. The chain of log checksums gets a new seed from the
+ * new cluster id, so the new log cannot pass for a continuation of the old log.
  *
  * @param self the only voter, with a disk id that has never been in a cluster
  * @param address the address at which other nodes reach the voter
@@ -44,15 +44,15 @@ public record RestoredCluster(
     }
 
     /**
-     * Fills an empty directory with a snapshot of the state, an empty log, the hard state and
-     * finally the identity. Each is durable before the next is written.
+     * Fills an empty directory with a snapshot of the state, an empty log, the hard state (term and
+     * vote) and finally the identity file. Each part is durable before the next is written.
      *
-     * <p>A crash or an I/O failure leaves the directory empty, complete, or without an identity. A
-     * node refuses to start in the last case.
+     * <p>After a crash or an I/O failure, the directory may be only partly filled. The identity
+     * file is then missing, so a node refuses to start there.
      *
      * @param files the directory, which the caller must close
      * @param state the state at {@code from}
-     * @param uuids supplies random values for segment nonces
+     * @param uuids supplies the random nonce of each log segment
      * @throws IOException if the state cannot be read or written
      * @throws IllegalArgumentException if the directory is not empty
      */

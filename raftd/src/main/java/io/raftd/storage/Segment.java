@@ -51,7 +51,10 @@ final class Segment {
         tail = position + entry.length();
     }
 
-    /** Moves the tail, the offset at which the records and fsync marks end, to {@code position}. */
+    /**
+     * Sets the tail to {@code position}. The tail is the file offset just after the last record or
+     * {@link FsyncMark}.
+     */
     void extendTail(long position) {
         tail = position;
     }
@@ -110,12 +113,15 @@ final class Segment {
         return nextIndex;
     }
 
-    /** Returns the CRC of the last record, which the next record must chain to. */
+    /** Returns the CRC of the last record. The next record must include this CRC. */
     int chain() {
         return chain;
     }
 
-    /** Returns the term of the last record, or the previous term if the segment is empty. */
+    /**
+     * Returns the term of the last record. For an empty segment, uses the record before the
+     * segment.
+     */
     long term() {
         return term;
     }

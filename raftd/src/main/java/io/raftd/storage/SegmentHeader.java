@@ -44,14 +44,14 @@ public record SegmentHeader(
                 + ".log";
     }
 
-    /** Parses the first index from a file name, or returns 0 if it is not a segment's name. */
+    /** Returns the first index encoded in a segment's file name, or 0 for any other name. */
     static long firstIndex(String name) {
         return NAME.matcher(name).matches() && name.compareTo("09223372036854775808") < 0
                 ? Long.parseLong(name, 0, 20, 10)
                 : 0;
     }
 
-    /** Returns the place at which reading of the segment's records starts. */
+    /** Returns the position of the segment's first record. */
     Slot start() {
         return new Slot(firstIndex, BYTES, chain, previousTerm);
     }

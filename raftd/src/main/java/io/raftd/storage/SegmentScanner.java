@@ -9,8 +9,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the records and fsync marks of one log segment in order. It verifies the checksum of each,
- * and checks that each continues from the previous record.
+ * Reads one log segment in order. A segment holds records and {@link FsyncMark}s. For each record
+ * or mark, the scanner verifies the checksum and the link to the previous record.
  */
 final class SegmentScanner {
     private static final int BUFFER = 256 << 10;
@@ -43,11 +43,11 @@ final class SegmentScanner {
     }
 
     /**
-     * Describes the bytes after the last valid record or mark.
+     * Describes the bytes that remain after the point where the scan stopped.
      *
-     * @param zeros whether they are all zero
-     * @param markOffset the offset of a valid mark among them, or 0 if there is none. Such a mark
-     *     proves that the bytes before it were durable.
+     * @param zeros whether all remaining bytes are zero
+     * @param markOffset the offset of a valid mark in the remaining bytes, or 0 if there is none.
+     *     Such a mark proves that all preceding bytes were durable.
      */
     record Rest(boolean zeros, long markOffset) {}
 
@@ -172,7 +172,10 @@ final class SegmentScanner {
         return Entry.view(Arrays.copyOfRange(e.buffer(), e.offset(), e.offset() + e.length()), 0);
     }
 
-    /** Returns the last record found. The next call to {@link #next} reuses its buffer. */
+    /**
+     * Returns the last record found. The next call to {@link #next} may overwrite the record's
+     * bytes.
+     */
     Entry entry() {
         return Objects.requireNonNull(entry);
     }

@@ -14,13 +14,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Raft log on disk, stored as a sequence of segment files. Appends go to the last file, the
+ * The Raft log on disk, stored as a sequence of segment files. New records go to the last file, the
  * active segment.
  *
- * <p>A batch consists of an {@link FsyncMark}, if one is due, and the records. It takes one write
- * and one fsync. The log preallocates space by writing zeros in steps, so that this fsync has no
- * metadata to write. When the disk has no space for another step, the log reports that it is full.
- * Pending writes can still use the space already preallocated.
+ * <p>Appending a batch of records takes one write and one fsync. A batch starts with an
+ * {@link FsyncMark}, which proves that the earlier records are durable. The mark is omitted if the
+ * log already ends with such a proof.
+ *
+ * <p>The log preallocates space by writing zeros, a fixed number of bytes (one step) at a time. The
+ * fsync of a batch then has no file metadata to write. When another step does not fit on the disk,
+ * the log reports itself as full. Pending writes can still use the space already preallocated.
  */
 final class SegmentedLog {
     static final String DIRECTORY = "log";
@@ -38,8 +41,8 @@ final class SegmentedLog {
     private final List<Segment> segments;
 
     /**
-     * The number of bytes to keep preallocated after the tail, where the active segment's data
-     * ends. They are added {@link #step} bytes at a time.
+     * How many bytes to keep preallocated after the tail (the end of the active segment's data).
+     * The preallocated space grows by {@link #step} bytes at a time.
      */
     private final long ahead;
 
@@ -48,7 +51,10 @@ final class SegmentedLog {
     /** Buffers bytes that are not yet written. The active segment's tail already includes them. */
     private final ByteBuffer batch = ByteBuffer.allocateDirect(BATCH);
 
-    /** Whether a mark or a segment header follows the last record, proving it durable. */
+    /**
+     * Whether a mark or a segment header follows the last record. Either proves that the record is
+     * durable.
+     */
     private boolean endsWithMark;
 
     private boolean full;
@@ -119,8 +125,8 @@ final class SegmentedLog {
     }
 
     /**
-     * Stores the entries durably, replacing all stored entries from their first index on. The
-     * entries must be consecutive and must not leave a gap in the log.
+     * Stores the entries durably. Any stored entries at or after the first new index are removed.
+     * The new entries must be consecutive and must not leave a gap in the log.
      */
     void append(List<Entry> entries) {
         long first = entries.get(0).index();
@@ -271,8 +277,8 @@ final class SegmentedLog {
     }
 
     /**
-     * Durably deletes the sealed segments that end before {@code firstIndex}. The oldest file is
-     * deleted first, so a crash never leaves a gap.
+     * Durably deletes the segments that end before {@code firstIndex}, except the active segment.
+     * The oldest file is deleted first, so a crash never leaves a gap.
      */
     void compact(long firstIndex) {
         while (segments.size() > 1 && segments.get(1).firstIndex() <= firstIndex) {
@@ -287,13 +293,15 @@ final class SegmentedLog {
      * Durably replaces the log with an empty log that starts after a durable snapshot.
      *
      * <ol>
-     *   <li>Delete the segments that start after the new segment, so that it will be the newest.
+     *   <li>Delete the segments that start after the new log's first index. The new segment will
+     *       then sort last.
      *   <li>Create the new segment, with the reset flag in its header.
      *   <li>Delete the older segments, in any order.
      * </ol>
      *
-     * <p>A crash before step 2 leaves a prefix of the old log that keeps its entries up to the
-     * snapshot. A crash after step 2 leaves the new log, because recovery ignores older segments.
+     * <p>A crash before step 2 leaves a prefix of the old log. No entry up to the snapshot's index
+     * is lost. A crash after step 2 leaves the new log, because the reset flag makes recovery
+     * ignore older segments.
      */
     void reset(SnapshotPoint snapshot) {
         Slot start = LogStart.after(snapshot);
@@ -370,8 +378,8 @@ final class SegmentedLog {
     }
 
     /**
-     * Writes a mark after the last batch and preallocates one step, each only if needed. Both are
-     * durable on return.
+     * Writes a mark if none follows the last batch, and preallocates one step if needed. Both
+     * changes are durable on return.
      */
     void idle() {
         boolean marked = leaveMark();
@@ -399,9 +407,11 @@ final class SegmentedLog {
     }
 
     /**
-     * Preallocates one step if fewer than {@code enough} preallocated bytes are left, and returns
-     * whether it did. On file systems where writing zeros reserves no space, the log counts as full
-     * while the disk has fewer than {@link #ahead} bytes free.
+     * Preallocates one step if fewer than {@code enough} preallocated bytes are left. Returns
+     * whether space was added.
+     *
+     * <p>Some file systems do not reserve space when zeros are written. On those, the log counts as
+     * full while the disk has fewer than {@link #ahead} bytes free.
      */
     private boolean keepAhead(long enough) {
         Segment segment = active();
@@ -418,8 +428,8 @@ final class SegmentedLog {
     }
 
     /**
-     * Checks the free space instead of preallocating. For large batches, writing every byte twice
-     * would cost more than the faster fsync saves.
+     * Checks the free space instead of preallocating. Preallocation writes every byte twice, first
+     * as a zero. For large batches, this extra work outweighs the faster fsync.
      */
     private void checkFreeSpace() {
         freeBytes = disk.freeBytes();

@@ -20,13 +20,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes, reads, receives and deletes the snapshot files of a data directory, concurrently with the
- * log. A file gets its {@code .snap} name only after it is complete and its fsync has succeeded.
+ * Writes, reads, receives and deletes the snapshot files of a data directory. This work runs
+ * concurrently with log writes. A file gets its {@code .snap} name only after it is complete and
+ * its fsync has succeeded.
  *
  * <pre>
  *   00000000000000070030-4.snap                    a complete snapshot
  *   00000000000000070030-4.snap.tmp                a snapshot being written
- *   00000000000000081250-5-9f86d081884c7d65.part   a snapshot being received; resumes at its size
+ *   00000000000000081250-5-9f86d081884c7d65.part   a partly received snapshot, kept for resuming
  * </pre>
  */
 final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
@@ -39,8 +40,8 @@ final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     private static final Pattern PART_NAME = Pattern.compile("\\d{20}-\\d+-[0-9a-f]{16}\\" + PART);
 
     /**
-     * The number of bytes written between two fsyncs. It limits how long a snapshot can delay the
-     * log's fsyncs on the same disk.
+     * The number of bytes to write between two fsyncs. Frequent fsyncs limit how long a snapshot
+     * can delay log writes on the same disk.
      */
     private static final int STEP = 8 << 20;
 
@@ -244,9 +245,9 @@ final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     /**
      * {@inheritDoc}
      *
-     * <p>The received {@code .part} file is renamed to {@code .tmp} before its fsync. If that fsync
-     * fails, a retry no longer finds the file. This matters because a second fsync could succeed
-     * even though the data is lost.
+     * <p>A failed fsync must not be retried, because the retry could succeed even though the data
+     * is lost. The received {@code .part} file is therefore renamed to {@code .tmp} before the
+     * fsync. After a failure, another call finds no {@code .part} file to install.
      */
     @Override
     public synchronized @Nullable StateMachine install(Snapshot snapshot, StateMachine reader)
@@ -273,7 +274,7 @@ final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         return machine;
     }
 
-    /** Returns whether the file is the announced snapshot and belongs to this cluster. */
+    /** Returns whether the received file matches {@code snapshot} and belongs to this cluster. */
     private boolean isWhole(String part, Snapshot snapshot) throws IOException {
         try {
             SnapshotReader in = new SnapshotReader(input(part));

@@ -59,7 +59,7 @@ public record SnapshotHeader(UUID cluster, SnapshotPoint point) {
                 + String.format(Locale.ROOT, "%020d-%d.snap", index, term);
     }
 
-    /** Parses a file name, or returns null if it is not a snapshot's name. */
+    /** Returns the index and term in a snapshot's file name, or null for any other name. */
     static @Nullable Name name(String file) {
         Matcher m = NAME.matcher(file);
         if (!m.matches() || file.compareTo("09223372036854775808") >= 0) {

@@ -13,11 +13,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Streams a snapshot file and verifies every byte, one block of state at a time.
- * {@link SnapshotHeader} and {@link SnapshotWriter} describe the format.
+ * Reads a snapshot file and verifies every byte. The serialized state machine (the "state") is read
+ * one block at a time. {@link SnapshotHeader} and {@link SnapshotWriter} describe the format.
  *
- * <p>Methods throw {@link DamagedSnapshotException} at the first damage. Any other IOException
- * means that the input cannot be read.
+ * <p>Methods throw {@link DamagedSnapshotException} as soon as they find damage. Any other
+ * IOException means that the input cannot be read.
  */
 public final class SnapshotReader {
     private final InputStream in;
@@ -27,14 +27,17 @@ public final class SnapshotReader {
     private final State state = new State();
     private int chain;
 
-    /** The unread state in the current block runs from {@code at} to {@code limit}. */
+    /** The unread bytes of the current block lie between {@code at} and {@code limit}. */
     private int at;
 
     private int limit;
     private long stateBytes;
     private boolean ended;
 
-    /** The failure of the state stream. It is kept because a parser may wrap or replace it. */
+    /**
+     * The original exception from the state stream. A parser may catch it and throw a different
+     * exception.
+     */
     private @Nullable IOException failure;
 
     /** The number of bytes read. {@link #offset} is the start of the current block or trailer. */
@@ -120,7 +123,10 @@ public final class SnapshotReader {
         return damage;
     }
 
-    /** Returns the number of state bytes verified so far, which is the total after {@link #end}. */
+    /**
+     * Returns the number of state bytes verified so far. After {@link #end}, this is the size of
+     * the whole state.
+     */
     public long stateBytes() {
         return stateBytes;
     }

@@ -12,8 +12,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and verifies the snapshots of a data directory while it is opened or inspected. It changes
- * no files.
+ * Reads and verifies the snapshots in a data directory, without changing any file. The scan is part
+ * of opening or inspecting the directory.
  */
 final class SnapshotScan {
     private final FailStopFiles disk;
@@ -33,7 +33,10 @@ final class SnapshotScan {
                 .toList();
     }
 
-    /** Returns the temporary files in a directory listing. The next start deletes them. */
+    /**
+     * Returns the temporary files in a directory listing. The node deletes them when it next
+     * starts.
+     */
     static List<String> leftovers(List<String> names) {
         return names.stream()
                 .filter(name -> name.endsWith(SnapshotDirectory.TEMP_SUFFIX))
@@ -56,8 +59,8 @@ final class SnapshotScan {
     }
 
     /**
-     * Verifies and returns all snapshots, oldest first. Reports to the visitor only the problems
-     * that affect the next start: leftover files and a defect in the newest snapshot.
+     * Verifies and returns all snapshots, oldest first. The visitor receives only the problems that
+     * affect the node's next start: leftover files and a defect in the newest snapshot.
      */
     List<StoredSnapshot> inspect(LogVisitor visitor) {
         List<String> names = disk.list(SnapshotDirectory.DIRECTORY);

@@ -11,9 +11,9 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 
 /**
- * An output stream that wraps the bytes of a state in the snapshot file format. The output depends
- * only on the cluster, the log position and the state. It does not record which node wrote it, or
- * when.
+ * An output stream that writes a serialized state machine (the "state") as a snapshot file. The
+ * output depends only on the cluster, the log position and the state. The file records neither the
+ * writing node nor the time of writing.
  *
  * <pre>
  *   header | block block ... | trailer

@@ -50,17 +50,18 @@
  * <p>The identity decides how the other files are treated:
  *
  * <ul>
- *   <li>While it names no cluster, any log or hard state is left over from an interrupted bootstrap
- *       and is deleted.
- *   <li>Once it names a cluster, the log and the hard state must exist. A node that forgot its vote
- *       or its log could help elect a leader that lacks committed entries. A directory with missing
- *       or damaged files is therefore never treated as new.
- *   <li>If it says "rebuilding", a damaged or missing log may be restarted after the newest intact
- *       snapshot. {@link io.raftd.storage.LogRebuild} sets this flag durably before it deletes
- *       anything. The last write of the catch-up clears the flag. The replica does not vote in
- *       between, so it cannot help elect a leader that lacks the lost entries.
- *   <li>If it says "removed", the whole directory is unusable. This is deliberate, because a
- *       replica that the cluster has removed must never come back.
+ *   <li>While the identity names no cluster, any log or hard state is left over from an interrupted
+ *       bootstrap and is deleted.
+ *   <li>Once the identity names a cluster, the log and the hard state must exist. A node that
+ *       forgot its vote or its log could help elect a leader that lacks committed entries. A
+ *       directory with missing or damaged files is therefore never treated as new.
+ *   <li>If the identity says "rebuilding", a damaged or missing log may be replaced by an empty log
+ *       that starts after the newest intact snapshot. {@link io.raftd.storage.LogRebuild} sets this
+ *       flag durably before it deletes anything. The flag is cleared when the replica has caught
+ *       up. Until then the replica does not vote, so it cannot help elect a leader that lacks the
+ *       lost entries.
+ *   <li>If the identity says "removed", the whole directory is unusable. This is deliberate,
+ *       because a replica that the cluster has removed must never come back.
  * </ul>
  *
  * <h2>Segments</h2>
@@ -84,7 +85,8 @@
  *
  * <p>Preallocation also keeps a few megabytes available for pending writes when the disk fills up.
  * This does not work on copy-on-write and network file systems, which allocate new space for every
- * write. There the log already counts as full when only those few megabytes are free.
+ * write. On those file systems, the log counts as full as soon as free space drops to a few
+ * megabytes.
  *
  * <p>A segment that reaches its size limit is fsynced before the next segment is created. Every
  * segment except the newest is therefore complete, or <em>sealed</em>.
@@ -101,17 +103,17 @@
  * the node has acknowledged and that the cluster may have committed.
  *
  * <p>The bytes of a record cannot distinguish the two cases, so each batch starts with an
- * {@link FsyncMark}. A mark proves that all earlier bytes had been fsynced when it was written. A
- * node also writes a mark when it is idle or stops. Recovery looks at the first place that holds no
- * valid record or mark:
+ * {@link FsyncMark}. A mark proves that all earlier bytes had been fsynced before the mark was
+ * written. A node also writes a mark when it is idle or stops. Recovery looks at the first place
+ * that holds no valid record or mark:
  *
  * <ul>
  *   <li>If only zeros follow, the segment ends there. The next segment, if any, must continue from
  *       that point.
- *   <li>Otherwise, in a sealed segment, it is damage.
- *   <li>If a valid mark of the same segment follows, it is damage, either to a record or to another
- *       mark.
- *   <li>Otherwise it is a torn write. Two kinds of damage are mistaken for a torn write: flipped
+ *   <li>Otherwise, if the segment is sealed, the invalid bytes are damage.
+ *   <li>If a valid mark of the same segment follows, the invalid bytes are a damaged record or a
+ *       damaged mark.
+ *   <li>Otherwise they are a torn write. Two kinds of damage are mistaken for a torn write: flipped
  *       bits in a batch that no mark follows yet, and the loss of all marks after some point.
  * </ul>
  *
@@ -134,11 +136,11 @@
  * acknowledged since. Only sealed segments and snapshots may be restored from a copy, because they
  * never change.
  *
- * <p>If someone restores an old copy anyway, the file {@code commit} can reveal it. That file names
- * a committed entry that was durable on this node. If neither the log nor the newest snapshot
- * covers the entry, the replica is marked as rebuilding. If the hard state has an earlier term than
- * the entry, the node refuses to start. If all files come from the same old copy, only the other
- * nodes can detect it.
+ * <p>If someone restores an old copy anyway, the file {@code commit} can reveal the mistake. That
+ * file names a committed entry that was durable on this node. If neither the log nor the newest
+ * snapshot covers the entry, the replica is marked as rebuilding. If the hard state has an earlier
+ * term than the entry, the node refuses to start. If all files come from the same old copy, only
+ * the other nodes can detect the loss.
  *
  * <h2>Snapshots</h2>
  *
@@ -168,11 +170,11 @@
  * publishing a newer snapshot. Recovery trusts the oldest segment's header to describe the
  * preceding entry, unless it can check the header against the snapshot.
  *
- * <p>A snapshot can be durable before the log reaches it. This happens with a snapshot from another
- * node. It can also happen with a local snapshot, because a node applies entries as soon as a
- * quorum has them. After a crash, the log may therefore end before S, or hold a different,
- * uncommitted entry at S. Such a log is obsolete, because the snapshot includes all of its
- * committed entries.
+ * <p>A snapshot can be durable before the log on disk reaches index S. This happens with a snapshot
+ * from another node. It can also happen with a local snapshot, because a node applies entries as
+ * soon as a quorum has them. After a crash, the log may therefore end before S, or hold a
+ * different, uncommitted entry at S. Such a log is obsolete, because the snapshot covers every
+ * committed entry in that log.
  *
  * <p>Recovery <em>resets</em> an obsolete log to an empty log that starts after S. A running node
  * does the same when the Raft core asks for it. No intermediate state of a reset may look like
@@ -187,9 +189,9 @@
  *   <li>Delete the other segments and fsync the directory. Appends resume only after that.
  * </ol>
  *
- * <p>If the newest segment has the reset flag, recovery first makes its name durable and then
- * deletes all other segments as leftovers. At least one segment exists at all times, so a cluster
- * member without a segment has lost its log.
+ * <p>If the newest segment has the reset flag, recovery first makes that segment's name durable and
+ * then deletes all other segments as leftovers. At least one segment exists at all times, so a
+ * cluster member without a segment has lost its log.
  *
  * <h2>Restored clusters</h2>
  *
@@ -209,10 +211,10 @@
  * chain restarts. It therefore accepts no record, snapshot or member of the old cluster.
  *
  * <p>{@link OfflineReplica} reads an old directory up to its last entry, or up to the first damage
- * in its log, and replays it into a state machine. It follows the rules of recovery. It ignores a
- * torn write, ignores an obsolete log, and takes no state from damaged data. A directory cannot
- * show which of its last entries are committed. All entries are therefore replayed, including every
- * entry that the node acknowledged.
+ * in its log, and replays the entries into a state machine. The replay follows the rules of
+ * recovery. It ignores a torn write, ignores an obsolete log, and takes no state from damaged data.
+ * A directory cannot show which of its last entries are committed. All entries are therefore
+ * replayed, including every entry that the node acknowledged.
  *
  * <h2>I/O failures</h2>
  *

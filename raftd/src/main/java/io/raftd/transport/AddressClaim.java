@@ -11,17 +11,19 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects that another cluster still counts this node as a member, under an old disk id. This is
- * called a claim.
+ * Detects that another cluster still counts this node as a member. The evidence is called a claim:
+ * a HELLO from a peer of the other cluster, addressed to this node's id but to an old disk id. (A
+ * disk id identifies a data directory.)
  *
- * <p>It happens when the first node of a cluster restarts on an empty directory and bootstraps a
- * second cluster. Clients that know the node's address would then write to the wrong cluster, so
- * the node refuses them. This class does no I/O and reads no clock.
+ * <p>Claims occur when the first node of a cluster restarts on an empty directory and bootstraps a
+ * second cluster. Clients that know only the node's address would then write to the wrong cluster,
+ * so the node refuses those clients. This class does no I/O and reads no clock.
  */
 public final class AddressClaim {
     /**
-     * How long a claim must persist before it counts, in nanoseconds. A single attempt proves
-     * nothing, because a peer that has not yet learned of a removal may connect once more.
+     * How long claims must keep arriving before clients are refused, in nanoseconds. A single claim
+     * proves nothing: this node may have been removed from the other cluster, and the peer may not
+     * know that yet.
      */
     static final long MIN_DURATION = TimeUnit.SECONDS.toNanos(5);
 
@@ -37,23 +39,25 @@ public final class AddressClaim {
     /**
      * Creates a detector that has seen no claim.
      *
-     * @param parent the lost cluster that this cluster was restored from, or null. Claims by its
-     *     surviving nodes are ignored.
+     * @param parent the id of the old cluster from which this cluster was restored, or null. Claims
+     *     from the old cluster are ignored.
      */
     public AddressClaim(@Nullable UUID parent) {
         this.parent = parent;
     }
 
     /**
-     * Returns why clients must be refused if their HELLO names no cluster. Returns null while such
-     * clients are accepted.
+     * Returns the error message for clients that send no cluster id in their HELLO. Returns null
+     * while such clients are accepted.
      */
     @Nullable
     String refusal() {
         return refusal;
     }
 
-    /** Examines an incoming HELLO. Returns true only when the node starts to refuse clients. */
+    /**
+     * Examines an incoming HELLO. Returns true if this HELLO makes the node start refusing clients.
+     */
     boolean heard(Hello hello, NodeStatus self, long now) {
         UUID cluster = claimant(hello, self);
         if (refusal != null || cluster == null) {
@@ -74,7 +78,7 @@ public final class AddressClaim {
         return true;
     }
 
-    /** Returns the cluster that claims this node in the HELLO, or null if there is no claim. */
+    /** Returns the sender's cluster id if the HELLO is a claim, or null otherwise. */
     private @Nullable UUID claimant(Hello hello, NodeStatus self) {
         Configuration configuration = self.membership().configuration();
         if (hello.getPurpose() != Hello.Purpose.PEER

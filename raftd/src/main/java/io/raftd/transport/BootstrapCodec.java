@@ -19,8 +19,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts bootstrap messages to and from frames, which the wire protocol calls BIRTH frames. The
- * header is a {@link Birth}. The body is either empty or the cluster's first log entry.
+ * Converts bootstrap messages, which help an empty node to form or join a cluster, to and from
+ * frames of kind BIRTH. A frame's header is a {@link Birth}. Its body is either empty or the
+ * cluster's first log entry.
  */
 final class BootstrapCodec {
     private BootstrapCodec() {}
@@ -61,7 +62,9 @@ final class BootstrapCodec {
         return Frame.of(FrameKind.BIRTH, 0, header.toByteArray(), body);
     }
 
-    /** Decodes a frame. Throws IllegalArgumentException with the reason if it is invalid. */
+    /**
+     * Decodes a frame. If the frame is invalid, throws IllegalArgumentException with the reason.
+     */
     static BootstrapMessage decode(Frame frame, ReplicaId from, String address) {
         try {
             Birth wire = Birth.parseFrom(frame.header());

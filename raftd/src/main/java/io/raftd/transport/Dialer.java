@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Provides the services that all outgoing peer links share: name resolution, socket options and
- * retry backoff.
+ * Provides name resolution, socket options and retry backoff for all links. A link is the outgoing
+ * connection to one peer.
  */
 final class Dialer {
     /**
@@ -29,8 +29,9 @@ final class Dialer {
     static final long FIRST_DELAY_MS = 50;
 
     /**
-     * A link drops messages above the high water mark. That mark exceeds the bytes that a leader
-     * may send without an acknowledgement, so only data that is resent anyway is dropped.
+     * A link drops messages while its write buffer is above the high water mark. The mark is higher
+     * than the number of unacknowledged bytes that a leader may have in flight. A link therefore
+     * drops only data that would be resent anyway.
      */
     private static final WriteBufferWaterMark MARKS = new WriteBufferWaterMark(8 << 20, 32 << 20);
 
@@ -100,7 +101,10 @@ final class Dialer {
                 .option(ChannelOption.WRITE_BUFFER_WATER_MARK, MARKS);
     }
 
-    /** Resolves the address again on every call, and runs the callback on the event loop. */
+    /**
+     * Resolves the address without caching the result. Calls {@code found} or {@code failed} on the
+     * event loop.
+     */
     void resolve(String address, Consumer<InetSocketAddress> found, Consumer<String> failed) {
         Endpoint endpoint;
         try {
@@ -135,7 +139,8 @@ final class Dialer {
     }
 
     /**
-     * Schedules an attempt as soon as {@link #FIRST_DELAY_MS} has passed since the last attempt.
+     * Schedules an attempt for {@link #FIRST_DELAY_MS} after the last attempt, or for now if that
+     * time has passed.
      *
      * @param lastNs the {@code System.nanoTime()} of the last attempt
      */

@@ -7,7 +7,10 @@ import io.raftd.protocol.FramePrefix;
 
 /** Writes frames to Netty buffers, and defines the keepalive frame. */
 final class FrameBuffers {
-    /** An empty frame that shows its sender is alive. The accepting side echoes it. */
+    /**
+     * An empty frame that proves that the sender is alive. The node that accepted the connection
+     * sends the frame back.
+     */
     static final Frame KEEPALIVE = Frame.of(FrameKind.MESSAGE, 0, Frame.EMPTY, Frame.EMPTY);
 
     private FrameBuffers() {}

@@ -12,9 +12,10 @@ import io.raftd.protocol.FramePrefix;
 import java.util.List;
 
 /**
- * Decodes a connection's bytes into {@link Frame}s. It allocates a frame only after all of its
- * bytes have arrived, so a false length cannot exhaust memory. Input that is not a frame is
- * rejected after four bytes. The header and body are copied out of Netty's buffers only once.
+ * Decodes a connection's bytes into {@link Frame}s. A frame is allocated only after all of its
+ * bytes have arrived, so a bogus length field cannot exhaust memory. Input in another protocol is
+ * rejected after its first four bytes. The header and body are copied out of Netty's buffers only
+ * once.
  */
 final class FrameDecoder extends ByteToMessageDecoder {
     /** The event sent to later handlers when bytes arrive but their frame is still incomplete. */
@@ -27,13 +28,19 @@ final class FrameDecoder extends ByteToMessageDecoder {
     private ByteBudget budget;
     private int charged;
 
-    /** The {@code budget} limits the incomplete frames of all connections that share it. */
+    /**
+     * Creates a decoder. {@code budget} limits the total size of incomplete frames, and may be
+     * shared with other connections.
+     */
     FrameDecoder(FrameLimits limits, ByteBudget budget) {
         this.limits = limits;
         this.budget = budget;
     }
 
-    /** Sets the limits and budget for later frames, once the handshake identifies the sender. */
+    /**
+     * Sets the limits and budget for later frames. Called when the handshake has identified the
+     * sender.
+     */
     void admit(FrameLimits nextLimits, ByteBudget nextBudget) {
         limits = nextLimits;
         budget.take(-charged);

@@ -10,9 +10,10 @@ import io.raftd.raft.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes {@link Frame}s and Raft {@link Message}s into bytes. It buffers them until the next
- * flush, so one turn of the event loop needs only one write per connection. Callers should use a
- * void promise. A write with any other promise hands the buffer to the next handler at once.
+ * Encodes {@link Frame}s and Raft {@link Message}s into bytes. The bytes are buffered until the
+ * next flush, so each iteration of the event loop needs only one write per connection. Callers
+ * should pass Netty's void promise. With any other promise, the buffered bytes go to the next
+ * handler at once.
  */
 final class FrameEncoder extends ChannelOutboundHandlerAdapter {
     private static final int INITIAL = 16 << 10;

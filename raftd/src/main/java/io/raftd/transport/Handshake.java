@@ -23,8 +23,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates the HELLO frame that starts an accepted connection, and answers with a WELCOME. It then
- * replaces itself with the handler for a client, peer or bootstrap connection.
+ * Validates the first frame of an incoming connection, which must be a HELLO, and answers with a
+ * WELCOME. This handler then replaces itself with a handler for the connection's purpose: client
+ * requests, Raft messages or cluster bootstrap.
  */
 final class Handshake extends SimpleChannelInboundHandler<Frame> {
     static final long TIMEOUT_MS = 5000;

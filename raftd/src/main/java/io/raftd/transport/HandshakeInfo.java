@@ -16,10 +16,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds this node's HELLO and WELCOME messages, and decides whether a peer must be refused as
- * removed or outdated.
+ * Builds this node's handshake messages, HELLO and WELCOME. Also decides whether to reject a peer
+ * because it was removed from the cluster or runs too old a version.
  *
- * @param status supplies the node's current status; it is called on the event loop
+ * @param status supplies the node's current status. The supplier is called on the event loop.
  * @param maxRequestBytes the maximum combined size of a key and its value
  * @param capabilities the capabilities that this node announces to other members
  */
@@ -47,15 +47,17 @@ public record HandshakeInfo(
                 && configuration.removed().contains(replica);
     }
 
-    /** Returns the refusal for a removed replica, which that replica treats as final. */
+    /** Returns the error that tells a replica that it has been removed permanently. */
     FrameException removed(ReplicaId replica) {
         return new FrameException(
                 ErrorCode.REMOVED, replica + " was removed from cluster " + cluster());
     }
 
     /**
-     * Returns the refusal for a node that does not support the cluster's feature level, or null if
-     * the node may connect. An uncommitted level is ignored, because it may still be rolled back.
+     * Returns the error for a node that does not support the cluster's feature level, or null if
+     * the node may connect. The feature level determines which kinds of entry the log may hold. The
+     * check is skipped while the configuration is uncommitted, because the level may still be
+     * rolled back.
      */
     @Nullable
     FrameException outdated(String node, int featureLevel) {

@@ -10,12 +10,13 @@ import io.raftd.protocol.FrameKind;
 import io.raftd.raft.ReplicaId;
 
 /**
- * Handles a connection accepted from another node. It decodes Raft or bootstrap messages into the
- * local node's inbox, and answers keepalives.
+ * Handles an incoming connection from another node. The handler decodes Raft messages or bootstrap
+ * messages, and puts them in the local node's inbox. It also answers keepalives.
  *
- * <p>On a slow link, a large frame can take longer than an election timeout to arrive, and
- * keepalives queue up behind that frame. While a frame is arriving, this handler therefore sends
- * keepalive replies on its own and tells the local node that the sender is alive.
+ * <p>On a slow link, a large frame can take longer than an election timeout to arrive, and the
+ * sender's keepalives are stuck behind that frame. Each node might then think that the other is
+ * dead. So while a frame is arriving, this handler sends unsolicited keepalive replies, and tells
+ * the local node that the sender is alive.
  */
 final class InboundPeer extends SimpleChannelInboundHandler<Frame> {
     private final FrameKind kind;
@@ -58,7 +59,10 @@ final class InboundPeer extends SimpleChannelInboundHandler<Frame> {
         listener.inbox.offer(input(frame));
     }
 
-    /** Refuses a removed peer. Runs only on keepalives, because reading the status is costly. */
+    /**
+     * Throws if the peer has been removed from the cluster. This is checked only when a keepalive
+     * arrives, because the check has to fetch the node's status, which is costly.
+     */
     private void checkMembership() throws FrameException {
         if (kind == FrameKind.MESSAGE && listener.local.hasRemoved(from)) {
             throw listener.local.removed(from);

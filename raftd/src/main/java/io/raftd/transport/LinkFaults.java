@@ -18,9 +18,9 @@ import java.util.function.Consumer;
  * Injects network faults between this node and its peers by dropping or delaying messages. Client
  * connections are never affected. Use only on the event loop.
  *
- * <p>Blocking both directions also blocks handshakes, so that they cannot carry information across
- * the partition. Blocking one direction drops only Raft messages, because a connection needs both
- * directions to stay up.
+ * <p>If both directions are blocked, even handshakes fail, so no information crosses the partition.
+ * If one direction is blocked, only Raft messages are dropped. Handshakes and keepalives still
+ * pass, because otherwise the connection would close and break the other direction too.
  */
 public final class LinkFaults {
     private static final String CUT_OFF = "cut off by an injected fault";
@@ -120,7 +120,10 @@ public final class LinkFaults {
             }
         }
 
-        /** Hides the partial arrival of a frame that will be dropped. */
+        /**
+         * Suppresses the "frame is still arriving" event if messages from the peer are being
+         * dropped.
+         */
         @Override
         public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
             if (event != FrameDecoder.UNFINISHED || !with(peer).dropReceived) {
@@ -129,7 +132,9 @@ public final class LinkFaults {
         }
 
         /**
-         * Returns whether to drop the message. {@code dropped} says if its direction is blocked.
+         * Returns whether to drop the message.
+         *
+         * @param dropped whether the direction in which the message travels is blocked
          */
         private boolean isLost(Object message, boolean dropped) {
             return isRaft(message) ? dropped : with(peer).cutsOff();

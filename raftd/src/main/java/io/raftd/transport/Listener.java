@@ -23,14 +23,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Accepts connections on the node's single port and limits their number. Peers, clients and
- * operators all use this port, and {@link Handshake} identifies each connection.
+ * Accepts connections on the node's single port, and limits the number of connections. Peers,
+ * clients and operators all use this port. A connection is "unidentified" until {@link Handshake}
+ * has accepted its first frame, the HELLO.
  */
 public final class Listener {
-    /** The errno value on every Linux architecture that Netty has a native library for. */
+    /** This errno has the same value on all Linux architectures that Netty supports natively. */
     private static final int EADDRINUSE = 98;
 
-    /** The maximum number of connections awaiting a HELLO, even with a high open-file limit. */
+    /** The upper limit for unidentified connections, however many files the process may open. */
     public static final int MAX_UNIDENTIFIED = 512;
 
     private static final Logger log = LoggerFactory.getLogger(Listener.class);
@@ -44,11 +45,11 @@ public final class Listener {
      *
      * @param clients creates the handler that reads and writes the frames of a client connection
      * @param maxClients the maximum number of client connections
-     * @param maxUnidentified the maximum number of connections that have not sent a HELLO yet.
-     *     Exceeding it closes the oldest of them.
+     * @param maxUnidentified the maximum number of unidentified connections. If there are more, the
+     *     oldest is closed.
      * @param requestLimits the size limits for a client's frames
-     * @param silenceMs the read timeout of a peer connection. It should be much longer than the
-     *     keepalive interval.
+     * @param silenceMs the read timeout of a peer connection. The timeout should be much longer
+     *     than the keepalive interval.
      */
     public record Admission(
             Supplier<ChannelHandler> clients,
@@ -74,12 +75,12 @@ public final class Listener {
     /** The time of the last warning about unidentified connections, in nanoseconds. */
     private @Nullable Long warnedAt;
 
-    /** The clients whose HELLO named no cluster. */
+    /** The clients that sent no cluster id in their HELLO. */
     private final Set<Channel> clientsWithoutCluster = new LinkedHashSet<>();
 
     /**
-     * Creates a listener. It reports each replica that connects to this node to {@code links},
-     * because replies need an outgoing connection.
+     * Creates a listener. When a replica connects, {@code links} is notified, because replies to
+     * that replica travel on a separate, outgoing connection.
      */
     public Listener(
             Sockets sockets,
@@ -98,7 +99,8 @@ public final class Listener {
 
     /**
      * Returns whether {@link #bind} failed because the address is in use. Without Netty's native
-     * transport this relies on the system's error text, which the launcher keeps in English.
+     * transport, no errno is available, so the error text is matched instead. The launcher script
+     * sets the locale so that this text is in English.
      */
     public static boolean isAddressInUse(Throwable bindFailure) {
         return bindFailure instanceof Errors.NativeIoException e
@@ -163,8 +165,9 @@ public final class Listener {
     }
 
     /**
-     * Checks whether another cluster claims this node as its member. If so, disconnects the clients
-     * that named no cluster.
+     * Uses the HELLO to detect that another cluster still counts this node as a member. In that
+     * case, clients that sent no cluster id are disconnected, because they may have meant the other
+     * cluster.
      */
     void onHello(Hello hello) {
         if (claim.heard(hello, local.status().get(), System.nanoTime())) {
@@ -177,9 +180,10 @@ public final class Listener {
     }
 
     /**
-     * Counts a client connection until it closes. Returns false if the limit is reached.
+     * Adds a client connection to the count of open connections. Returns false instead if the limit
+     * is reached.
      *
-     * @param named whether the client's HELLO named a cluster
+     * @param named whether the client's HELLO contained a cluster id
      */
     boolean admitClient(Channel accepted, boolean named) {
         if (clients >= admission.maxClients()) {

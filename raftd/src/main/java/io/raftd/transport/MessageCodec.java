@@ -30,8 +30,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts Raft messages to and from MESSAGE frames. The header is a {@link PeerMessage}. The body
- * holds log entries in their stored encoding, or a snapshot chunk.
+ * Converts Raft messages to and from frames of kind MESSAGE. A frame's header is a
+ * {@link PeerMessage}. Its body holds either a snapshot chunk or log entries. Entries are encoded
+ * exactly as on disk.
  */
 final class MessageCodec {
     private static final ToWire TO_WIRE = new ToWire();
@@ -68,7 +69,7 @@ final class MessageCodec {
     }
 
     /**
-     * Decodes and validates a frame. The message's entries are views of the frame's body.
+     * Decodes and validates a frame. The decoded entries share the byte array of the frame's body.
      *
      * @throws IllegalArgumentException if the frame is invalid
      */
@@ -280,8 +281,8 @@ final class MessageCodec {
 
         /**
          * Decodes the entries and checks that they continue from {@code prevIndex}. Indexes must be
-         * consecutive and checksums must chain. Terms must not decrease or exceed the message's
-         * term.
+         * consecutive, and each entry must carry the checksum of its predecessor. Terms must
+         * neither decrease nor exceed the message's term.
          */
         private List<Entry> entries(byte[] body, long prevIndex, long prevTerm) {
             List<Entry> entries = new ArrayList<>();

@@ -28,9 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The outgoing connection to one other node. The link reconnects until it is closed, with one
- * attempt at a time. It drops messages while it is disconnected, or while its write buffer is above
- * the high water mark.
+ * The outgoing connection to one other node. The link keeps reconnecting, one attempt at a time,
+ * until {@link #close} is called. Messages are dropped while the link is disconnected or its write
+ * buffer is above the high water mark.
  */
 final class PeerLink {
     private static final Logger log = LoggerFactory.getLogger(PeerLink.class);
@@ -40,7 +40,8 @@ final class PeerLink {
 
     /**
      * The error texts for ECONNREFUSED. Netty's native transport reports the errno value. The JVM
-     * reports only the system's text, which the launcher keeps in English.
+     * reports only the operating system's message. The launcher script sets the locale so that this
+     * message is in English.
      */
     private static final List<String> REFUSED = List.of("error(-111)", "Connection refused");
 
@@ -63,9 +64,10 @@ final class PeerLink {
     private int failures;
     private int unanswered;
     /**
-     * Whether the peer closed a working connection and has not completed a handshake since. If so,
-     * a refused TCP connection means that the peer is gone. Other failed attempts leave the flag
-     * set, because the kernel may still accept and then close connections for an exiting process.
+     * True if the peer closed a working connection and no handshake has succeeded since. While this
+     * flag is set, ECONNREFUSED means that the peer's process has exited. Other connection failures
+     * do not clear the flag: while a process is exiting, its kernel may still accept a connection
+     * and then close it.
      */
     private boolean reset;
 
@@ -104,10 +106,10 @@ final class PeerLink {
     }
 
     /**
-     * Shortens the backoff, because the peer has connected to this node and so must be running.
-     * This only makes a scheduled attempt happen sooner, and keeps the minimum delay between
-     * attempts. Otherwise two nodes with failing connections could drive each other into a busy
-     * loop.
+     * Called when the peer has connected to this node, which shows that the peer is running. If a
+     * connection attempt is scheduled, its backoff is cut to the minimum delay. No extra attempt is
+     * made. Without these limits, two nodes whose connections keep failing could trigger each
+     * other's attempts in a busy loop.
      */
     void peerConnected() {
         Future<?> next = waiting;
@@ -149,7 +151,9 @@ final class PeerLink {
         });
     }
 
-    /** Returns the system's error text, without the system call name that Netty prepends. */
+    /**
+     * Returns the operating system's error text, without the prefix in which Netty names the call.
+     */
     private static String reason(Throwable cause) {
         if (cause instanceof ConnectTimeoutException) {
             return "no answer to the call";
@@ -180,8 +184,8 @@ final class PeerLink {
     }
 
     /**
-     * Handles a connection that the peer closed. If the connection was stable, this link reconnects
-     * at once to find out whether the peer is still running.
+     * Handles a connection that the peer closed. If the connection had lasted until a
+     * {@link #tick}, this link reconnects at once to find out whether the peer is still running.
      */
     private void ended(String why) {
         boolean worked = ready != null;
@@ -196,7 +200,7 @@ final class PeerLink {
         }
     }
 
-    /** Marks the link as down, and logs the reason if it has changed. */
+    /** Marks the link as down. Logs the reason unless it equals the previous reason. */
     private void disconnected(String why) {
         ready = null;
         connection = null;
@@ -225,8 +229,8 @@ final class PeerLink {
     }
 
     /**
-     * Sends a keepalive, or closes the connection if too many are unanswered. TCP alone can take a
-     * long time to detect a dead peer.
+     * Sends a keepalive, or closes the connection if too many keepalives are unanswered. TCP alone
+     * can take a long time to detect a dead peer.
      */
     void tick() {
         Channel c = ready;

@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Implements {@link Transport} with one outgoing {@link PeerLink} per member. It also opens
- * temporary links for bootstrap messages and for replies to non-members. Use only on the event
- * loop.
+ * Implements {@link Transport} with one outgoing {@link PeerLink} per cluster member. There are
+ * also two kinds of temporary link: links for the bootstrap messages that form a cluster, and links
+ * for replies to non-members. Use this class only on the event loop.
  */
 public final class PeerLinks implements Transport, AutoCloseable {
     /** Receives events from the links, on the event loop. */
@@ -34,7 +34,10 @@ public final class PeerLinks implements Transport, AutoCloseable {
         /** Reports that, according to a member, the cluster has removed this replica. */
         void removed(String byWhom);
 
-        /** Reports that the peer closed a working connection and then refused a new connection. */
+        /**
+         * Reports that the peer's process seems to have exited: a working connection was closed,
+         * and the attempt to reconnect was refused.
+         */
         void gone(ReplicaId peer);
 
         /** Reports the capabilities that a replica of this cluster announced in a handshake. */
@@ -57,12 +60,15 @@ public final class PeerLinks implements Transport, AutoCloseable {
     /** The links used to reply to replicas that are not in this node's configuration. */
     private final Map<ReplicaId, TemporaryLink> nonMembers = new HashMap<>();
 
-    /** The address overrides set by {@link #moved}. They decide where this node connects. */
+    /**
+     * The overrides set by {@link #moved}. This node connects to the address in the override
+     * instead of the peer's configured address.
+     */
     private final Map<ReplicaId, Move> moves = new HashMap<>();
 
     /**
-     * The peers whose HELLO announced an address other than their configured address. They are only
-     * reported to the operator.
+     * The peers whose handshake announced an address that differs from the configuration. The
+     * announced address is only reported to the operator. This node does not connect to it.
      */
     private final Map<ReplicaId, Member> elsewhere = new TreeMap<>();
 
@@ -82,7 +88,10 @@ public final class PeerLinks implements Transport, AutoCloseable {
             this.link = link;
         }
 
-        /** Ticks the link. Closes it and returns false if it has been idle for too long. */
+        /**
+         * Handles one timer tick. If the link has been idle for too long, closes the link and
+         * returns false.
+         */
         boolean tick() {
             if (++idle > IDLE_TICKS) {
                 link.close();
@@ -96,7 +105,7 @@ public final class PeerLinks implements Transport, AutoCloseable {
     /**
      * Starts the keepalive timer. Call this on the event loop.
      *
-     * @param background runs blocking name lookups
+     * @param background the executor for DNS lookups, which may block
      * @param fatal receives any exception that stops the keepalive timer
      */
     public PeerLinks(
@@ -132,7 +141,10 @@ public final class PeerLinks implements Transport, AutoCloseable {
         dialer.inject(faults);
     }
 
-    /** Returns the interval in ns between the keepalives sent while a large frame is arriving. */
+    /**
+     * Returns the interval, in ns, at which this node sends keepalives while it receives a large
+     * frame.
+     */
     long progressInterval() {
         return progressInterval;
     }
@@ -175,7 +187,10 @@ public final class PeerLinks implements Transport, AutoCloseable {
         });
     }
 
-    /** Returns the address to connect to. An override ends when the configured address changes. */
+    /**
+     * Returns the address at which to connect to the member. Discards the override from
+     * {@link #moved} if the member's configured address has since changed.
+     */
     private String address(Member m) {
         Move move = moves.get(m.replica());
         if (move != null && move.from.equals(m.address())) {
@@ -186,10 +201,11 @@ public final class PeerLinks implements Transport, AutoCloseable {
     }
 
     /**
-     * Overrides a peer's configured address. The peer must be unreachable at its old address, so
-     * that two copies of one disk never take part at the same time.
+     * Overrides a peer's configured address. The override is rejected if the peer is still
+     * connected at its old address. Otherwise two processes with copies of the same data directory
+     * could act as that peer at the same time.
      *
-     * @return the reason for a refusal, or null on success
+     * @return the reason why the override was rejected, or null on success
      */
     public @Nullable String moved(ReplicaId replica, String address) {
         PeerLink link = peers.get(replica);
@@ -240,9 +256,9 @@ public final class PeerLinks implements Transport, AutoCloseable {
     }
 
     /**
-     * Connects back to a replica of this cluster that has connected to this node. An unknown
-     * replica gets a link too, because it may be a member in a configuration that has not arrived
-     * yet.
+     * Handles an incoming connection from a replica of this cluster by connecting back. Even an
+     * unknown replica gets a link, because it may be a member in a configuration that this node has
+     * not received yet.
      */
     void met(ReplicaId replica, String address, PeerCapabilities capabilities) {
         dialer.events().met(replica, capabilities);

@@ -7,9 +7,9 @@ final class RecordCodec {
     private RecordCodec() {}
 
     /**
-     * Returns the entry at an offset, as a view of the body.
+     * Returns the entry that starts at {@code offset}. The entry shares the bytes of {@code body}.
      *
-     * @throws IllegalArgumentException if no valid record starts there
+     * @throws IllegalArgumentException if no valid entry starts there
      */
     static Entry at(byte[] body, int offset) {
         String defect = Entry.defect(body, offset, body.length - offset);

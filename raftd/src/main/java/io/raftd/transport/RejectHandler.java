@@ -22,11 +22,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Closes an accepted connection after an error. It is the last handler in the pipeline. For a
- * protocol error, it sends the reason in a REFUSED frame and logs it at a limited rate.
+ * Closes an incoming connection after an error. This is the last handler in the Netty pipeline.
+ * After a protocol error, the handler sends the reason in a REFUSED frame. It also logs the reason,
+ * subject to a rate limit.
  *
- * <p>After a refusal, the handler reads and discards input for a short time. Closing a socket with
- * unread input resets the connection, and the other side might then never read the reason.
+ * <p>After sending REFUSED, the handler reads and discards input for a short time. Closing the
+ * socket with unread input would reset the connection, and the other side might never see the
+ * reason.
  */
 @ChannelHandler.Sharable
 final class RejectHandler extends ChannelInboundHandlerAdapter {
@@ -77,8 +79,8 @@ final class RejectHandler extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Removes the decoder and the later handlers that consume frames. Byte-level handlers before
-     * the decoder, such as TLS, must stay because the refusal passes through them.
+     * Removes the decoder and the later handlers that consume frames. Handlers that work on raw
+     * bytes, such as TLS, must stay because the outgoing REFUSED frame passes through them.
      */
     private void stopReading(ChannelPipeline pipeline) {
         boolean reachedDecoder = false;

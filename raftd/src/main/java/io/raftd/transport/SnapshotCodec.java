@@ -33,7 +33,11 @@ final class SnapshotCodec {
                 .setDigest(UnsafeByteOperations.unsafeWrap(HEX.parseHex(snapshot.digest())));
     }
 
-    /** Decodes the metadata. Throws IllegalArgumentException with the reason if it is invalid. */
+    /**
+     * Decodes the metadata.
+     *
+     * @throws IllegalArgumentException if the metadata is invalid. The message says why.
+     */
     static Snapshot decode(InstallSnapshot wire) {
         ByteString digest = wire.getDigest();
         if (digest.size() != DIGEST_BYTES) {

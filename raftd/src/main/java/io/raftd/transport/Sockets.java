@@ -26,8 +26,8 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Owns the node's single Netty event loop and all of its sockets. It uses epoll if Netty's native
- * library loads, and NIO otherwise.
+ * Owns the node's sockets and its single Netty event loop. The loop uses epoll if Netty's native
+ * library is available, and NIO otherwise.
  */
 public final class Sockets {
     private static final int BACKLOG = 1024;
@@ -81,8 +81,9 @@ public final class Sockets {
     }
 
     /**
-     * Closes all sockets and then stops the event loop. Stopping the loop alone is not enough. If
-     * the loop notices the shutdown between two iterations, it exits with its sockets still open.
+     * Closes all sockets and then stops the event loop. Netty does not always close the sockets
+     * itself: if the loop notices the shutdown between two iterations, it exits and leaves them
+     * open.
      */
     public Future<?> close() {
         channels.close().addListener(closed -> group.shutdownGracefully(0, 1, TimeUnit.SECONDS));

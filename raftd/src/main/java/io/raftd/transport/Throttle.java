@@ -15,8 +15,8 @@ final class Throttle {
     }
 
     /**
-     * Returns -1 if this event is suppressed. Otherwise returns the number of events suppressed
-     * since the last event that passed.
+     * Returns -1 if the caller must suppress this event. Otherwise returns how many events were
+     * suppressed since an event was last allowed.
      */
     int pass(long nowNanos) {
         if (started && nowNanos - next < 0) {

@@ -14,14 +14,14 @@
  * InboundPeer and PeerLink. Client connections are not affected.
  *
  * <p>A node sends Raft messages on its outgoing connections and receives them on accepted
- * connections. A message reaches the Raft core only after full validation. This covers its numbers
- * and each entry's checksum, position and link to the previous entry. An invalid message closes the
- * connection.
+ * connections. A message reaches the Raft core only after full validation. Its numeric fields must
+ * be in range. Each entry must have a valid checksum, be at the expected position and be chained to
+ * the previous entry. The node closes the connection if a message is invalid.
  *
  * <p>A failed connection attempt is retried with a backoff of up to one election timeout. The
  * backoff ends early if the peer connects to this node. Two nodes are thus connected in both
- * directions as soon as one reaches the other. For this reason a node starts listening before it
- * connects to its peers.
+ * directions as soon as one reaches the other. Because peers connect back immediately, a node
+ * starts listening before it connects to them.
  */
 @NullMarked
 package io.raftd.transport;

@@ -12,10 +12,11 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * Matches the acceptance cases with the tests that prove them. All maps are keyed by case name.
+ * Matches the acceptance cases (named requirements for a Raft node) with the tests that prove them.
+ * All maps are keyed by case name.
  *
  * @param rules the requirement of each case, in file order
- * @param pending the missing feature for each case that has no test yet
+ * @param pending the cases that have no test yet, each with the missing feature that it waits for
  * @param proofs the tests of each case
  */
 record Acceptance(

@@ -6,7 +6,10 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Marks a test as proving one or more acceptance cases, alone or together with other tests. */
+/**
+ * Names the acceptance cases that a test proves. An acceptance case is a named requirement for a
+ * Raft node. Several tests may share the proof of one case.
+ */
 @Documented
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

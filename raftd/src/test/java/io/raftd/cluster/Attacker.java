@@ -22,8 +22,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Floods the nodes of a test cluster with connections that send invalid or incomplete input, and
- * leaves many of them open. It stops at a deadline and returns the number of connections made.
+ * Floods the nodes of a test cluster with connections that send invalid or incomplete input. Many
+ * of the connections are left open. The attacker stops at a deadline and returns the number of
+ * connections made.
  */
 final class Attacker implements Callable<Integer> {
     private static final int LEFT_OPEN = 100;

@@ -92,7 +92,10 @@ final class ConcurrentClients implements AutoCloseable {
         };
     }
 
-    /** Sends and records a call. Returns null if it was refused or its outcome is unknown. */
+    /**
+     * Sends a call and records it in the history. Returns null if the cluster did not execute the
+     * call, or if the outcome is unknown.
+     */
     private @Nullable CallResult run(ClusterClient client, int number, Call call) {
         int id = history.invoked(number, call, System.nanoTime());
         io.raftd.client.Outcome answer = send(client, call);

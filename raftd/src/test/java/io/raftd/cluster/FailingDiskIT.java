@@ -47,7 +47,9 @@ class FailingDiskIT {
         }
     }
 
-    /** The node must not retry, because a second fsync can succeed even though the data is lost. */
+    /**
+     * A failed fsync must not be retried, because the retry can succeed although the data is lost.
+     */
     @Case("S41/process")
     @Test
     void nodeExitsWithReasonWhenFsyncFails() throws IOException {

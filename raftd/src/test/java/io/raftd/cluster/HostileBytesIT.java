@@ -30,7 +30,7 @@ class HostileBytesIT {
     /** Each attacker's pause between connections, which leaves CPU time for the nodes. */
     private static final long PACE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    /** The minimum baseline for the p99 latency. Differences below it are machine noise. */
+    /** A lower bound for the baseline p99 latency. Smaller latencies are too noisy to compare. */
     private static final double USUAL_MS = 10;
 
     @Case("S44/process")

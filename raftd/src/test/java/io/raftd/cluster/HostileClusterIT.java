@@ -7,8 +7,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Runs a cluster of real processes under random network and process faults. The clients' history
- * must be linearizable. After the faults, the cluster must recover by itself without data loss.
+ * Runs a cluster of real processes and injects random faults into the network and the processes.
+ * The clients' history must be linearizable. After the faults, the cluster must recover by itself
+ * without data loss.
  */
 @Timeout(1800)
 class HostileClusterIT {

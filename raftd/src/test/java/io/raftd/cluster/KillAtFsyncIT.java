@@ -18,21 +18,24 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Kills real nodes at their k-th fsync or rename, during bootstrap, during recovery and under load.
- * Each node must restart without manual repair, and no acknowledged write may be lost.
+ * Kills real nodes at their k-th fsync or rename. The values of k are chosen so that nodes die
+ * during bootstrap, during recovery and under load. Each node must restart without manual repair,
+ * and no acknowledged write may be lost.
  */
 class KillAtFsyncIT {
     private static final Duration SERVED_WITHIN = Duration.ofSeconds(30);
     private static final long STEP_MS = 50;
     private static final int KILLED = 128 + 9;
 
-    /** The kill points for a new node. They cover almost all of its calls during bootstrap. */
+    /** Where to kill a new node. The points cover almost every fsync and rename of a bootstrap. */
     private static final List<Point> BOOTSTRAP_POINTS = points(8, 2, 2);
 
-    /** The kill points for a restarted node, which recovers and then serves clients. */
+    /** Where to kill a restarted node. The points cover recovery and normal operation. */
     private static final List<Point> RESTART_POINTS = points(12, 30, 3);
 
-    /** A kill point, just before a thread's k-th use of the given system calls. */
+    /**
+     * A point at which to kill a node: just before a thread's k-th use of the given system calls.
+     */
     private record Point(String calls, int k) {
         List<String> wrapper() {
             return Strace.from(calls, "signal=KILL:when=" + k);
@@ -78,7 +81,9 @@ class KillAtFsyncIT {
         }
     }
 
-    /** Under load, kills and restarts each node once for each of its kill points. */
+    /**
+     * Gives each node a {@link #shard} of points, and kills and restarts the node at each point.
+     */
     private static void kill(SeededRun run, int shard, int most) throws Exception {
         try (LiveCluster cluster = new LiveCluster(run.directory(), 3)) {
             Map<String, Deque<Point>> pendingKills = new HashMap<>();
@@ -106,8 +111,8 @@ class KillAtFsyncIT {
     }
 
     /**
-     * Returns one shard, or share, of the kill points: one bootstrap point and up to {@code most}
-     * restart points. If {@code most} is large enough, all shards together cover every point.
+     * Returns a numbered subset of the points, with one bootstrap point and up to {@code most}
+     * restart points. If {@code most} is large enough, the subsets together cover every point.
      */
     private static Deque<Point> shard(int number, int most) {
         Deque<Point> selected = new ArrayDeque<>();

@@ -35,7 +35,7 @@ final class LiveCluster implements AutoCloseable {
 
     private static final Duration SETTLED_WITHIN = Duration.ofSeconds(30);
 
-    /** A small segment size, so that a short run fills many segments. */
+    /** The size of a log file. It is small, so that a short test fills many files. */
     private static final long SEGMENT_BYTES = 64 << 10;
 
     /** The key and value used to check that writes succeed. */
@@ -122,7 +122,7 @@ final class LiveCluster implements AutoCloseable {
         processes.values().forEach(DaemonProcess::awaitReady);
     }
 
-    /** Sends a signal, whose {@code name} omits the SIG prefix. */
+    /** Sends a signal to the node's process. The name has no SIG prefix, as in "TERM". */
     void signal(String node, String name) {
         try {
             process(node).signal(name);
@@ -162,7 +162,7 @@ final class LiveCluster implements AutoCloseable {
         return new ClusterClient(new ClientOptions(all, timeout, Duration.ofSeconds(1)));
     }
 
-    /** Asserts that a write succeeds within the bound, and returns its duration in milliseconds. */
+    /** Asserts that a write succeeds within the bound. Returns how long the write took, in ms. */
     long awaitWritable(Duration bound) {
         long begin = System.nanoTime();
         try (ClusterClient client = client(bound)) {

@@ -20,8 +20,9 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Injects seeded random process and network faults into a live test cluster. Several faults can be
- * active at once. Every kind of fault occurs once before any kind repeats.
+ * Injects random faults into the processes and the network of a running test cluster. A seed
+ * determines the sequence. Several faults can be active at once. Every kind of fault occurs once
+ * before any kind repeats.
  */
 final class Nemesis {
     private static final int MAX_ACTIVE = 3;
@@ -39,7 +40,9 @@ final class Nemesis {
     enum Fault {
         KILL,
         KILL_ALL,
-        /** Kills a node without closing its peers' connections, so their messages are lost. */
+        /**
+         * Kills a node, but keeps its peers' connections open and silently drops their messages.
+         */
         VANISH,
         RESTART,
         PAUSE,

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Simulates a simultaneous power loss on all nodes, each on its own ext4 image. Unsynced data is
- * dropped, and every acknowledged write must survive.
+ * Simulates a power loss on all nodes at once. Each node stores its data on its own ext4 image. The
+ * power loss drops data that was not fsynced. Every acknowledged write must survive.
  */
 class PowerLossIT {
     private static final int NODES = 3;
@@ -58,7 +58,9 @@ class PowerLossIT {
         }
     }
 
-    /** Shows that the tests above can fail: with fsync disabled, their check finds lost writes. */
+    /**
+     * Shows that the tests above can fail. With fsync disabled, the same check must find lost data.
+     */
     @Test
     void detectsLossWhenFsyncIsDisabled() throws IOException {
         SeededRun.of("power-loss-unsynced", run -> {

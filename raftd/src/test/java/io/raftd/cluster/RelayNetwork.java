@@ -34,12 +34,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set of TCP relays that injects network faults into a test cluster. Peers and clients reach each
- * node through that node's relay, which identifies them by their first frame.
+ * A set of TCP relays that injects network faults into a test cluster. Each node has one relay,
+ * through which peers and clients connect. The relay reads a connection's first frame to learn who
+ * is connecting.
  *
- * <p>Faults apply between two parties. A party is one node, or all clients together. Each direction
- * between two parties has a {@link Quality}, which applies to all of their connections, regardless
- * of which party opened them.
+ * <p>Faults apply between two parties. A party is one node, or all clients together. Traffic from
+ * one party to another has a {@link Quality}. The quality applies to every connection between the
+ * two, regardless of who opened it.
  */
 final class RelayNetwork implements AutoCloseable {
     /** The party that stands for all clients. */
@@ -60,10 +61,10 @@ final class RelayNetwork implements AutoCloseable {
     private record Direction(String from, String to) {}
 
     /**
-     * The conditions in one direction.
+     * The network conditions in one direction.
      *
-     * @param open whether bytes are delivered. If false, the relay holds back all bytes, and even a
-     *     close, until the direction is open again.
+     * @param open whether bytes are delivered. While this is false, the relay buffers all bytes. If
+     *     the sender closes the connection, that event is held back too.
      */
     record Quality(boolean open, long delayMs, long bytesPerSecond) {
         static final Quality GOOD = new Quality(true, 0, Long.MAX_VALUE);
@@ -141,8 +142,8 @@ final class RelayNetwork implements AutoCloseable {
     }
 
     /**
-     * Resets a party's connections on its side only. The other parties notice nothing, and their
-     * bytes are dropped.
+     * Resets the connections between a party and the relays. The other parties stay connected to
+     * the relays, which silently drop anything sent on those connections.
      */
     void vanish(String party) {
         onLoop(() -> select(c -> c.joins(party)).forEach(c -> c.vanish(party)));
@@ -217,7 +218,9 @@ final class RelayNetwork implements AutoCloseable {
             });
         }
 
-        /** Returns the node named in the HELLO, or {@link #CLIENTS} for any other input. */
+        /**
+         * Returns the sender's node id from the handshake, or {@link #CLIENTS} if there is no id.
+         */
         private static String dialler(ByteBuf first) {
             try {
                 Frame frame = Frame.decode(first.nioBuffer(), FrameLimits.FIRST);
@@ -305,7 +308,7 @@ final class RelayNetwork implements AutoCloseable {
             drain();
         }
 
-        /** Sends the chunks that are due, and schedules itself for the next chunk. */
+        /** Sends the chunks that are due, and sets a timer for the next chunk. */
         void drain() {
             if (lost || sink == null || !connection.quality(this).open) {
                 return;
@@ -362,7 +365,7 @@ final class RelayNetwork implements AutoCloseable {
             connection.ended();
         }
 
-        /** Resumes the opposite direction, whose sink is this pipe's source. */
+        /** Resumes the opposite pipe, which writes to the channel that this pipe reads from. */
         @Override
         public void channelWritabilityChanged(ChannelHandlerContext ctx) {
             connection.drain();

@@ -25,9 +25,9 @@ final class Strace {
     private Strace() {}
 
     /**
-     * Returns a command prefix that injects faults for the whole life of a daemon. For speed, a
-     * seccomp filter makes strace intercept only the given calls. When the fault is a signal,
-     * strace runs without the filter and intercepts every call.
+     * Returns a command prefix that starts a daemon under strace and injects faults until the
+     * daemon exits. For speed, strace normally uses a seccomp filter to intercept only the given
+     * calls. If the fault is a signal, strace runs without the filter and intercepts every call.
      */
     static List<String> from(String calls, String injection) {
         List<String> command = new ArrayList<>(List.of("strace", "-D", "-f"));

@@ -12,9 +12,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Runs system commands for tests, and checks that the host has the tools and privileges that a test
- * needs. If something is missing, the test is skipped with the reason. With
- * {@code -Drequire.root=true} it fails instead.
+ * Runs system commands for tests, and checks that the host has the required tools and privileges.
+ * If something is missing, the test is skipped and the reason is reported. With
+ * {@code -Drequire.root=true}, the test fails instead.
  */
 final class TestHost {
     private TestHost() {}

@@ -12,9 +12,10 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 
 /**
- * A small file system for disk fault tests, which stays mounted until it is closed. An ext4 volume
- * simulates a power loss by reverting to a copy of its image file. The copy lacks all data that was
- * only in the page cache.
+ * A small file system for testing disk faults. It stays mounted until {@link #close}.
+ *
+ * <p>To simulate a power loss, an ext4 volume copies its image file while mounted, and then reverts
+ * to the copy. The copy lacks all data that was only in the page cache.
  */
 final class Volume implements AutoCloseable {
     private static final String BYTES = "32M";

@@ -48,7 +48,9 @@ final class Volumes implements AutoCloseable {
         return new Volumes(directory, nodes, at -> Volume.tmpfs(at, bytes));
     }
 
-    /** Simulates a power loss on all nodes at once. Their processes have exited on return. */
+    /**
+     * Simulates a power loss on all nodes at once. Returns after all their processes have exited.
+     */
     void losePower(LiveCluster cluster) throws IOException, InterruptedException {
         cluster.nodes().forEach(node -> cluster.signal(node, "STOP"));
         cluster.nodes().forEach(node -> awaitStopped(cluster.process(node)));
@@ -93,7 +95,7 @@ final class Volumes implements AutoCloseable {
         }
     }
 
-    /** Unmounts every volume, even if one of them fails. */
+    /** Unmounts every volume. If an unmount fails, the remaining volumes are still unmounted. */
     @Override
     public void close() {
         List<Throwable> failures = new ArrayList<>();

@@ -16,12 +16,12 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * A reference linearizability checker that tries every order, used to test the fast checker. It has
- * its own model of the store.
+ * A slow but simple linearizability checker that tries every order of the operations. Tests use it
+ * as a reference for {@link Linearizability}. The two checkers have separate models of the store.
  *
  * <p>A history is linearizable if some sequential order produces every result that the clients saw.
- * The order includes all completed operations and any subset of those with an unknown outcome. If
- * one operation returned before another was invoked, it must come first.
+ * The order must include all completed operations. Operations with an unknown outcome are optional.
+ * If operation A returned before operation B was invoked, A must come before B.
  */
 final class BruteForce {
     private BruteForce() {}

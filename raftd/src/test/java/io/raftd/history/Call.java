@@ -3,13 +3,13 @@ package io.raftd.history;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's request to the key-value store, as recorded in a history. Keys must be ASCII, so that
- * string order equals byte order.
+ * A client's request to the key-value store, as recorded for a linearizability check. Keys must be
+ * ASCII, so that they sort the same way as strings and as bytes.
  *
  * @param key the key, or the prefix for a scan
  * @param argument the value to write, the amount of an increment, or the limit of a scan (0 means
  *     no limit)
- * @param expected the value that a compare-and-set expects, or null if it expects an absent key
+ * @param expected the value that a compare-and-set expects, or null if the key must be absent
  */
 public record Call(
         Kind kind,
@@ -53,7 +53,9 @@ public record Call(
         return new Call(Kind.INCREMENT, key, Long.toString(by), null);
     }
 
-    /** Returns the effect of a snapshot restore on one key. A null value deletes the key. */
+    /**
+     * Returns a call that models restoring one key from a snapshot. A null value deletes the key.
+     */
     public static Call restore(String key, @Nullable String value) {
         return new Call(Kind.RESTORE, key, value, null);
     }

@@ -3,7 +3,9 @@ package io.raftd.history;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The result that a client received for a {@link Call}, as recorded in a history. */
+/**
+ * The result that a client received for a {@link Call}, as recorded for a linearizability check.
+ */
 public sealed interface CallResult {
     /** The result of a get. The value is null if the key is absent. */
     record Found(@Nullable String value) implements CallResult {}

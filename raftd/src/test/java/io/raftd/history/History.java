@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * This class is thread-safe. All times must be nanoseconds from the same monotonic clock.
  */
 public final class History {
-    /** The operations by id. A refused call leaves null. */
+    /** The operations, indexed by id. The element is null for a {@link #refused} call. */
     private final List<@Nullable Operation> operations = new ArrayList<>();
 
     /**

@@ -11,15 +11,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks whether a history of client operations is linearizable (Herlihy and Wing). It is
- * linearizable if a sequential store could have produced every result, running each operation
- * between its invocation and its return.
+ * Checks whether a history of client operations is linearizable (Herlihy and Wing). A history is
+ * linearizable if a sequential store could have produced every result. That store must run each
+ * operation at some moment between the operation's invocation and its return.
  *
- * <p>Keys are independent, so each key is checked separately. Keys that share a scan are checked
- * together.
+ * <p>Each key is normally checked separately. Keys covered by the same scan are checked together.
  */
 public final class Linearizability {
-    /** The state limit of one search. Each state takes a few hundred bytes. */
+    /** The maximum number of states that one search may visit. Each takes a few hundred bytes. */
     private static final long MAX_STATES = 1_000_000;
 
     private static final int ROWS = 20;
@@ -27,10 +26,10 @@ public final class Linearizability {
     private Linearizability() {}
 
     /**
-     * Returns null if the history is linearizable, and otherwise describes its shortest failing
-     * prefix.
+     * Returns null if the history is linearizable. Otherwise returns a description of the history's
+     * shortest non-linearizable prefix.
      *
-     * @throws IllegalStateException if the search exceeds its state limit
+     * @throws IllegalStateException if the search visits too many states
      */
     public static @Nullable String flaw(List<Operation> history) {
         for (List<Operation> part : independent(history)) {
@@ -50,7 +49,7 @@ public final class Linearizability {
                 .toList());
     }
 
-    /** Partitions the operations into groups of keys, so that no scan spans two groups. */
+    /** Groups the operations by key. All keys covered by one scan go into the same group. */
     private static Iterable<List<Operation>> independent(List<Operation> history) {
         TreeMap<String, String> parents = new TreeMap<>();
         for (Operation o : history) {
@@ -145,7 +144,7 @@ public final class Linearizability {
         return prefix;
     }
 
-    /** Formats the latest completed and the latest unanswered operations, in invocation order. */
+    /** Formats the most recent operations, both completed and unanswered, in invocation order. */
     private static String table(List<Operation> history) {
         Stream<Operation> known = history.stream()
                 .filter(Operation::isKnown)

@@ -23,27 +23,30 @@ import org.jspecify.annotations.Nullable;
  * produces every result that the clients saw.
  *
  * <p>The search backtracks (Wing and Gong) and caches which sets of operations led to which state
- * (Lowe). It tries completed operations sorted by return time. The <em>frontier</em> is the first
- * of them that is not yet placed in the order. Usually only a few operations after the frontier are
- * already placed, so cache keys stay small.
+ * (Lowe). Completed operations are sorted by return time and tried in that sequence. The
+ * <em>frontier</em> is the first such operation that is not yet placed in the linearization. A
+ * cache key lists only the placed operations after the frontier. There are usually few, so the keys
+ * stay small.
  *
  * <p>An <em>unknown write</em> is a write whose outcome the client never learned. It may take
- * effect at any time after its invocation, or never. The search loses no solution by using as few
- * unknown writes as possible and placing them as late as possible. It therefore skips an unknown
- * write that changes nothing, makes no difference to the next operation, or commutes with that
- * operation. Among identical unknown writes, it takes the oldest first.
+ * effect at any time after its invocation, or never. It is enough to try linearizations that use as
+ * few unknown writes as possible and place them as late as possible. The search therefore skips an
+ * unknown write that changes nothing, makes no difference to the next operation, or commutes with
+ * that operation. Among identical unknown writes, the oldest is used first.
  */
 final class LinearizationSearch {
     /**
-     * The placeholder for a value on which no remaining result depends. Using one placeholder makes
-     * more states equal.
+     * The placeholder for a value on which no remaining result depends. States that differ only in
+     * such values become equal, so the cache has more hits.
      */
     private static final String UNREAD = "(unread)";
 
     private static final int STATES_SHOWN = 4;
 
     private final List<Operation> known;
-    /** {@code earliest[i]} is the earliest invocation among the operations from index i on. */
+    /**
+     * {@code earliest[i]} is the earliest invocation time in {@link #known} at index i or later.
+     */
     private final long[] earliest;
 
     private final List<UnknownWrites> unknown;
@@ -66,11 +69,17 @@ final class LinearizationSearch {
      */
     private record UnknownWrites(Call call, int first, List<Long> invoked) {}
 
-    /** The group of the unknown write that was just ordered, and the state before that write. */
+    /**
+     * The unknown write that was placed just now.
+     *
+     * @param unknown the index of the write's group
+     * @param before the state before the write
+     */
     private record LastUnknown(int unknown, SequentialModel before) {}
 
     /**
-     * A cache key. The operations before the frontier and those in {@code beyond} led to the state.
+     * A cache key: a state and the operations that led to it. These are all operations before the
+     * frontier, plus the later operations listed in {@code beyond}.
      */
     private record Reached(
             int frontier,
@@ -122,7 +131,10 @@ final class LinearizationSearch {
         path.push(new Position(0, empty, null, -1));
     }
 
-    /** Maps each value to the return time of the last operation whose result depends on it. */
+    /**
+     * For each value, finds the last operation whose result depends on that value. Maps the value
+     * to the operation's return time.
+     */
     private static Map<String, Long> lastRead(List<Operation> history) {
         Map<String, Long> last = new HashMap<>();
         for (Operation o : history) {
@@ -171,7 +183,11 @@ final class LinearizationSearch {
         return all;
     }
 
-    /** Returns whether a linearization exists. Throws IllegalStateException at the state limit. */
+    /**
+     * Returns whether a linearization exists.
+     *
+     * @throws IllegalStateException if the search visits more than {@code maxStates} states
+     */
     boolean succeeds() {
         while (!path.isEmpty()) {
             Position here = path.element();
@@ -307,9 +323,10 @@ final class LinearizationSearch {
     }
 
     /**
-     * Returns whether the current path has used all unknown writes in {@code some}, the set used by
-     * an earlier visit to the same state. If so, that visit had at least the same options, and this
-     * path can be pruned.
+     * Returns whether the current path has used every write in {@code some}. If so, the path can be
+     * pruned, because it has no options that the earlier visit lacked.
+     *
+     * @param some the unknown writes used by an earlier visit to the same state
      */
     private boolean isUsed(BitSet some) {
         BitSet rest = (BitSet) some.clone();

@@ -8,9 +8,9 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * Generates random linearizable histories for testing the checker. It runs each call on a
- * sequential store at some moment between the call's invocation and its return. Keys come in pairs
- * that share a prefix, so that scans cover more than one key.
+ * Generates random linearizable histories for testing the linearizability checker. The generator
+ * runs each call on a sequential store at some moment between the call's invocation and its return.
+ * Keys come in pairs that share a prefix, so that a scan can cover more than one key.
  */
 final class RandomHistory {
     private static final List<Call.Kind> KINDS = List.of(Call.Kind.values());
@@ -88,7 +88,10 @@ final class RandomHistory {
         return value < 2 ? Integer.toString(value) : "v" + value;
     }
 
-    /** Returns a copy with one timing or result changed. The copy may still be linearizable. */
+    /**
+     * Returns a copy of the history in which one operation's timing or result is changed. The copy
+     * is not guaranteed to violate linearizability.
+     */
     List<Operation> perturbed(List<Operation> history) {
         List<Operation> other = new ArrayList<>(history);
         int i = random.nextInt(other.size());

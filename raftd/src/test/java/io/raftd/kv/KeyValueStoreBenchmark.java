@@ -8,9 +8,9 @@ import java.lang.management.ThreadMXBean;
 import java.util.SplittableRandom;
 
 /**
- * Measures put throughput with 256-byte values, in puts per second of thread CPU time. It first
- * measures the map alone, then the whole store with 64 sessions. Run it with {@code java -cp ...
- * io.raftd.kv.KeyValueStoreBenchmark [keys]}.
+ * Measures the throughput of puts with 256-byte values, in puts per second of thread CPU time. It
+ * first measures {@link OrderedMap} alone, then the whole store with 64 client sessions. Usage:
+ * {@code java -cp ... io.raftd.kv.KeyValueStoreBenchmark [keys]}.
  */
 final class KeyValueStoreBenchmark {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();

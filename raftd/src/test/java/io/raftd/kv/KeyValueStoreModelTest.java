@@ -20,8 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Compares the key-value store with the reference model {@link NaiveStore} on random commands,
- * including duplicates, delays and clock jumps.
+ * Applies the same random commands to the key-value store and to the reference model
+ * {@link NaiveStore}, and compares the results. Some commands are duplicated or delayed, and the
+ * clock sometimes jumps.
  */
 class KeyValueStoreModelTest {
     private static final int COMMANDS = 25_000;

@@ -29,7 +29,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the commands, queries, digest and forks of the key-value store. */
+/**
+ * Tests the key-value store: its commands, queries, state digest and forks (independent copies).
+ */
 class KeyValueStoreTest {
     private final TestLog log = new TestLog();
     private final KeyValueStore store = new KeyValueStore();
@@ -289,7 +291,10 @@ class KeyValueStoreTest {
         assertThatThrownBy(() -> store.query(foreign)).isInstanceOf(IllegalArgumentException.class);
     }
 
-    /** Nodes of different versions compare digests, so the value must not change. */
+    /**
+     * Nodes that run different releases compare their digests, so the digest of a given state must
+     * never change.
+     */
     @Test
     void digestMatchesGoldenValue() {
         put("a", "1");

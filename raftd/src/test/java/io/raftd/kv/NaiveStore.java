@@ -34,7 +34,7 @@ final class NaiveStore implements Command.Handler<CommandResult> {
     long revision;
     private long timeMs;
 
-    /** The id of the last committed restore, or null. */
+    /** The id of the last committed restore, or null. A restore replaces all keys from a backup. */
     @Nullable
     UUID restored;
 
@@ -103,7 +103,10 @@ final class NaiveStore implements Command.Handler<CommandResult> {
         return kept;
     }
 
-    /** Returns the expected heap estimate, which excludes staged items. */
+    /**
+     * Returns the heap usage that a real store must report. The items of a restore in progress are
+     * not counted.
+     */
     long heapBytes() {
         long ofItems = items.values().stream()
                 .mapToLong(item -> item.key().length + item.value().length + 128)

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Compares the copy-on-write {@link OrderedMap} with a {@link TreeMap}, and checks that forks are
- * independent.
+ * Compares the copy-on-write {@link OrderedMap} with a {@link TreeMap}. Also checks that a map and
+ * its forks (copies) do not affect each other.
  */
 class OrderedMapTest {
     /** A fork and its expected contents. */

@@ -12,8 +12,8 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 
 /**
- * Generates random key-value commands from several client sessions, including duplicates, delays
- * and clock jumps.
+ * Generates random key-value commands from several client sessions. Some commands are duplicated or
+ * delayed, and the clock sometimes jumps.
  */
 final class RandomCommands {
     private static final int KEYS = 300;
@@ -27,8 +27,8 @@ final class RandomCommands {
     /**
      * Creates a generator.
      *
-     * @param log the log whose cluster time the generator advances
-     * @param model the source of current revisions and values, so that some compare-and-sets
+     * @param log the test's log. The generator advances this log's clock.
+     * @param model supplies current revisions and values, so that some compare-and-set commands
      *     succeed
      */
     RandomCommands(SplittableRandom random, TestLog log, NaiveStore model) {
@@ -37,7 +37,7 @@ final class RandomCommands {
         this.model = model;
     }
 
-    /** A stamped command, which may be sent more than once. */
+    /** A command with its session id and sequence number. It may be sent more than once. */
     record Sent(SessionStamp stamp, Command command) {}
 
     /** A client session that skips some sequence numbers and confirms some results late. */

@@ -19,8 +19,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests how committed and staged restores are serialized in a snapshot of the store, and that
- * malformed restore fields are rejected.
+ * Tests how a snapshot of the store records restores. A restore replaces the store's contents with
+ * a backup, and is called staged until it is committed. The tests cover committed restores, staged
+ * restores and the rejection of malformed fields.
  */
 class RestoreInStateTest {
     private static final UUID FIRST = new UUID(1, 2);
@@ -109,8 +110,9 @@ class RestoreInStateTest {
     }
 
     /**
-     * Returns the prefix of an empty store with a staged restore of two items and 300 bytes. The
-     * next field is the restore's expiry time.
+     * Returns the first part of a snapshot of an empty store. The store has a staged restore that
+     * expects two items and 300 bytes. The returned bytes end just before the restore's expiry
+     * time.
      */
     private static RawState staging(long next) {
         return raw(0).int64(5, 0, 0).int8(1).bytes(ID).int64(2, 300, 0, next);

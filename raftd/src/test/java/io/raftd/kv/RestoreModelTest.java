@@ -22,9 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Compares the store with the reference model {@link NaiveStore} on random commands mixed with
- * restores. Restore steps may be missing, repeated or late. Stores loaded from snapshots during the
- * run must match too.
+ * Compares the store with the reference model {@link NaiveStore}. Both apply random commands, mixed
+ * with the steps that restore a backup. These steps may be missing, repeated or late. During the
+ * run, the test loads more stores from snapshots, and those stores must match the model too.
  */
 class RestoreModelTest {
     private static final int STEPS = 6_000;

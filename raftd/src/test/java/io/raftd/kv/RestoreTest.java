@@ -29,8 +29,9 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the commands that replace the store's contents through the log: begin, batch, commit and
- * abort.
+ * Tests restores, which replace the store's contents with a backup. A restore goes through the Raft
+ * log as a series of commands: a begin, batches of items, and a commit or an abort. The new items
+ * are staged (kept aside) until the commit.
  */
 class RestoreTest {
     private static final UUID ID = new UUID(7, -8);
@@ -131,8 +132,8 @@ class RestoreTest {
     }
 
     /**
-     * To compute the expected sum, each key is put into its own empty store. There it gets revision
-     * 1, like the restored keys.
+     * The test computes the expected sum by putting each key into a separate empty store. Each key
+     * thus gets revision 1, which is also the revision of every restored key.
      */
     @Test
     void digestIsSumOfRestoredItems() {

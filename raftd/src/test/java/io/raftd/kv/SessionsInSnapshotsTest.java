@@ -24,8 +24,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that write deduplication and session expiry work the same after a store is loaded from a
- * snapshot.
+ * Tests that a store behaves like the original after being loaded from a snapshot. Both stores must
+ * deduplicate writes and expire sessions in the same way.
  */
 class SessionsInSnapshotsTest {
     private static final long START = 10 * LIFETIME_MS;
@@ -33,7 +33,7 @@ class SessionsInSnapshotsTest {
 
     private final TestLog log = new TestLog();
 
-    /** The store that applies every entry. */
+    /** The original store, which applies every entry. */
     private final KeyValueStore store = new KeyValueStore();
 
     /** The store that is loaded from a snapshot. */
@@ -52,7 +52,7 @@ class SessionsInSnapshotsTest {
         return new SessionStamp(session(session), sequence, firstIncomplete, START);
     }
 
-    /** Applies a command before the snapshot, to the original store only. */
+    /** Applies a command to the original store only. Use this before the snapshot is taken. */
     private CommandResult before(SessionStamp stamp, Command command) {
         return store.apply(log.command(stamp, command));
     }

@@ -209,8 +209,8 @@ class SessionsTest {
     }
 
     /**
-     * Applying an entry removes only a few expired sessions. Writes from the expired sessions that
-     * remain must still be rejected.
+     * Each applied entry removes only a few expired sessions. A write from an expired session must
+     * be rejected even if the session has not been removed yet.
      */
     @Test
     void removesExpiredSessionsGradually() {

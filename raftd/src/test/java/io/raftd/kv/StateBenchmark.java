@@ -13,8 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Measures the thread CPU time to write a store of 256-byte values to a file, to validate the file,
- * and to load it. Run it with {@code java -Xmx2g -cp ... io.raftd.kv.StateBenchmark [keys]}.
+ * Measures the thread CPU time of three operations: writing a store to a file, validating the file,
+ * and loading the file. The store holds 256-byte values. Run the benchmark with {@code java -Xmx2g
+ * -cp ... io.raftd.kv.StateBenchmark [keys]}.
  */
 final class StateBenchmark {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();

@@ -36,8 +36,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests the snapshot format of the key-value store: exact bytes, round trips, and writing while the
- * store changes.
+ * Tests the snapshot format of the key-value store: exact bytes, round trips, and writing a
+ * snapshot while the store is being modified.
  */
 class StateCodecTest {
     private static final byte[] ALL = {};
@@ -80,7 +80,9 @@ class StateCodecTest {
     }
 
     /**
-     * Returns a small store with varied cached results, a sequence gap, and extreme byte values.
+     * Returns a small store that covers edge cases. Its sessions have cached results of several
+     * kinds, and one session has a gap in its sequence numbers. One key consists of the bytes 0x00
+     * and 0xff.
      */
     static KeyValueStore small() {
         KeyValueStore store = new KeyValueStore();
@@ -194,7 +196,7 @@ class StateCodecTest {
         assertThat(rejections).isEqualTo(EnumSet.allOf(CommandResult.Rejected.class));
     }
 
-    /** Deleted keys and expired sessions must leave no trace in the bytes. */
+    /** Deleted keys and expired sessions must leave no trace in a snapshot. */
     @ParameterizedTest
     @ValueSource(longs = {32, 33})
     void equalStatesWriteEqualBytes(long seed) throws IOException {
@@ -205,7 +207,10 @@ class StateCodecTest {
         assertSame(another, one);
     }
 
-    /** Returns a store with a fixed final state of 300 keys and sessions, but a random history. */
+    /**
+     * Returns a store with a random history. The history always ends in the same state, which has
+     * 300 keys and 300 sessions.
+     */
     private static KeyValueStore withPast(SplittableRandom random) {
         KeyValueStore store = new KeyValueStore();
         TestLog log = new TestLog();
@@ -235,7 +240,10 @@ class StateCodecTest {
         return new SessionStamp(new UUID(random.nextLong(), random.nextLong()), 1, 1, 0);
     }
 
-    /** A random workload that first fills the store with more than a megabyte. */
+    /**
+     * Applies random writes to the store. The constructor fills the store with more than a
+     * megabyte.
+     */
     private final class RandomWrites {
         private final SplittableRandom random = new SplittableRandom(41);
         private long sequence;

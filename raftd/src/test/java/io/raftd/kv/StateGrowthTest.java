@@ -12,7 +12,8 @@ import io.raftd.kv.Command.Put;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that the store correctly predicts how much each command changes its estimated heap size.
+ * Tests {@link KeyValueStore#growth}, which predicts how much a command will change the store's
+ * estimated heap size.
  */
 class StateGrowthTest {
     private final TestLog log = new TestLog();

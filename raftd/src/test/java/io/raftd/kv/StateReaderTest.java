@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests that a malformed snapshot of the key-value store is rejected, with the byte offset of the
- * problem.
+ * Tests that a malformed snapshot of the key-value store is rejected, and that the error gives the
+ * byte offset of the problem.
  */
 class StateReaderTest {
     private static final long LIFETIME = Sessions.LIFETIME_MS;
@@ -28,7 +28,10 @@ class StateReaderTest {
     private static final byte[] NONE = {};
     private static final int LONGEST = 16 << 20;
 
-    /** Parses the state twice, to summarize it and to load it. Asserts that the outcomes agree. */
+    /**
+     * Parses the snapshot twice: once to summarize it, and once to load it. Asserts that both
+     * passes give the same digest or the same error.
+     */
     private static KeyValueStore read(byte[] state) throws IOException {
         StateSummary summary;
         try {
@@ -65,7 +68,10 @@ class StateReaderTest {
         return raw().int64(0, 1).bytes(ID).int64(LIFETIME, 3);
     }
 
-    /** Returns a partial snapshot that ends just before the cached result of sequence 3. */
+    /**
+     * Returns a partial snapshot with one client session. The bytes end just before the cached
+     * result of the write with sequence number 3.
+     */
     private static RawState rawAnswer() {
         return rawSession().int16(1).int64(3);
     }

@@ -8,8 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /**
- * Creates consecutive log entries for tests of the store. The test sets their cluster time through
- * {@link #timeMs}.
+ * Creates consecutive log entries for tests of the store. Each entry gets the current value of
+ * {@link #timeMs} as its timestamp.
  */
 final class TestLog {
     long timeMs;

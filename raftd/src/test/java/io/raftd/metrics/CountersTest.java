@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.raftd.metrics.Counters.Counter;
 import org.junit.jupiter.api.Test;
 
-/** Tests that a node's metric counters are independent and only grow. */
+/** Tests that a node's metric counters do not affect each other and never decrease. */
 class CountersTest {
     private final Counters counters = new Counters();
 

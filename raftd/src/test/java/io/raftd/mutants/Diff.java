@@ -30,7 +30,10 @@ record Diff(String file, List<Hunk> hunks) {
         return diffs;
     }
 
-    /** Returns the index of the line that starts the first diff, or the line count if none does. */
+    /**
+     * Returns the index of the line that starts the first diff, or the number of lines if there is
+     * no diff.
+     */
     static int start(List<String> lines) {
         for (int i = 0; i < lines.size(); i++) {
             if (lines.get(i).startsWith(FROM)) {

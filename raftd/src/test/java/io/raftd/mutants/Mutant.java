@@ -23,25 +23,28 @@ import javax.tools.ToolProvider;
 /**
  * A deliberate bug that the tests must detect. It is stored as a diff against the production code.
  *
- * @param name the name of the diff file. It starts with the id of the acceptance case that the bug
- *     violates, such as S01.
+ * @param name the name of the diff file. The name starts with an id such as S01, which identifies
+ *     the requirement (acceptance case) that the bug violates.
  * @param fault a description of the bug
- * @param killers the tests that should fail, as {@code package.Class} or
- *     {@code package.Class#method} relative to {@code io.raftd}
+ * @param killers the tests that should fail. Each has the form {@code package.Class} or
+ *     {@code package.Class#method}, without the prefix {@code io.raftd}.
  */
 record Mutant(String name, String fault, List<String> killers, List<Diff> diffs) {
     private static final Path TOP = Path.of("..").toAbsolutePath().normalize();
     private static final Path DIRECTORY = TOP.resolve("raftd/src/test/resources/mutants");
     private static final String KILLERS = "Killed by:";
 
-    /** Matches the code that the simulator does not run: sockets, framing and real disk access. */
+    /**
+     * Matches the paths of source files that the simulator does not run. These files handle
+     * sockets, framing and real disk access.
+     */
     private static final Pattern UNSIMULATED =
             Pattern.compile(".*/(transport|server|protocol|client)/.*|.*/DiskFiles\\.java");
 
     private static final JavaCompiler COMPILER =
             Objects.requireNonNull(ToolProvider.getSystemJavaCompiler(), "needs a JDK");
 
-    /** The file manager is shared because it caches the contents of the jars. */
+    /** All compilations share this file manager, because it caches the contents of the jars. */
     private static final StandardJavaFileManager FILES =
             COMPILER.getStandardFileManager(null, null, StandardCharsets.UTF_8);
 

@@ -28,12 +28,13 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Checks that the tests detect ("kill") every mutant. A mutant is a deliberate bug, stored as a
  * diff in the {@code mutants} resources.
  *
- * <p>Each mutant faces up to three stages: the tests named in its diff, all other in-process tests,
- * and simulator runs with random seeds. The report also shows whether the simulator runs find the
- * bug on their own.
+ * <p>Each mutant goes through up to three stages. The first stage runs the tests that the diff file
+ * lists. The second runs all other in-process tests. The third runs simulations with random seeds.
+ * The simulations run even for a mutant that is already killed, so that the report can show whether
+ * they would find the bug on their own.
  *
- * <p>{@code -Dmutant=S01} selects mutants by name prefix. Two properties set the seconds of
- * simulation: {@code -Dmutants.budget} for a mutant that survived the tests, and
+ * <p>{@code -Dmutant=S01} selects mutants by name prefix. Two properties set the simulation time in
+ * seconds: {@code -Dmutants.budget} for a mutant that survived the first two stages, and
  * {@code -Dmutants.alone} for a mutant that is already killed.
  */
 @Tag("gate")
@@ -50,11 +51,12 @@ class MutantsTest {
 
     private final List<Row> rows = new ArrayList<>();
 
-    /** The seconds that each stage takes without a mutant. */
+    /** The duration of each stage without a mutant, in seconds. */
     private final Map<String, Double> controls = new HashMap<>();
 
     /**
-     * A row of the report. {@code alone} is the result of the random seeds, or null if none ran.
+     * A row of the report. {@code alone} is the result of the simulations, or null if they were
+     * skipped.
      */
     private record Row(
             Mutant mutant, Verdict killed, @Nullable Verdict alone) {}
@@ -90,8 +92,8 @@ class MutantsTest {
     }
 
     /**
-     * Runs one stage. The run counts as hung after 10 seconds plus ten times the stage's duration
-     * without a mutant.
+     * Runs one stage. The time limit is {@code 10 + 10 * t} seconds, where {@code t} is the stage's
+     * duration without a mutant. A run that exceeds the limit counts as hung.
      */
     private Verdict test(String stage, List<String> whole, Mutant mutant, List<String> tests) {
         double control = control(stage, whole);
@@ -114,7 +116,10 @@ class MutantsTest {
                 Duration.ofSeconds(seconds + 60L));
     }
 
-    /** Checks once that a stage passes without a mutant, and returns its duration in seconds. */
+    /**
+     * Checks that a stage passes without a mutant, and returns the stage's duration in seconds. The
+     * result is cached.
+     */
     private double control(String stage, List<String> tests) {
         return controls.computeIfAbsent(stage, name -> {
             Verdict verdict = TestProcess.run(

@@ -60,9 +60,11 @@ final class TestProcess {
     }
 
     /**
-     * Runs tests, given as package names or in the form of {@link Mutant#killers}.
+     * Runs the given tests. Each item is a package name, or a test name as in
+     * {@link Mutant#killers}.
      *
-     * @param directory the directory to create for the process's output, which is kept
+     * @param directory where to store the process's output. The directory is created, and is kept
+     *     after the run.
      * @param properties system properties in the form {@code -Dname=value}
      * @param limit the time after which the process is killed and counts as hung
      */
@@ -182,9 +184,9 @@ final class TestProcess {
     }
 
     /**
-     * Returns patterns that match the unit tests and any class named explicitly. The caller
-     * excludes the simulator tests in {@code sim.campaign}, because they spend a long time
-     * minimizing a failure. {@code SeedSearch} runs random seeds instead.
+     * Returns class name patterns that match the unit tests and any class listed in {@code args}.
+     * {@link #main} additionally excludes the randomized simulator tests in {@code sim.campaign},
+     * because they spend a long time minimizing a failure. {@code SeedSearch} takes their place.
      */
     private static String[] patterns(String... args) {
         return Stream.concat(

@@ -29,7 +29,7 @@ class DiskQueueTest {
         return new Write(id, new HardState(id, null), null, List.of());
     }
 
-    /** A write or a compaction in the same job could remove the requested entries. */
+    /** If a write or a compaction ran first, it could remove the entries that the read asks for. */
     @Test
     void readsRunBeforeWritesAndCompaction() {
         List<Object> found = new ArrayList<>();

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests which feature level a cluster can reach, and which members prevent a higher level. A
- * feature level is a numbered set of features that every member must support.
+ * feature level is a numbered set of features. A cluster can move to a level only if every member
+ * supports that level.
  */
 class FeatureLevelSupportTest {
     private static final Configuration CLUSTER =

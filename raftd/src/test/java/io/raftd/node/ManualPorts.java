@@ -11,8 +11,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fake disk and network for tests of a node. Disk and background jobs wait until the test calls
- * {@link #runJobs}. Their results wait until the test calls {@link #deliverResults}.
+ * A fake disk and network for tests of a node. Jobs for the disk thread and the background thread
+ * are queued until the test calls {@link #runJobs}. Their results are held back until the test
+ * calls {@link #deliverResults}.
  */
 final class ManualPorts {
     /** The names of the storage methods that were called, in order. */

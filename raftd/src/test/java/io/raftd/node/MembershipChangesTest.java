@@ -85,7 +85,7 @@ class MembershipChangesTest {
         assertThat(raft.leader()).isEqualTo(N1);
     }
 
-    /** Delivers a heartbeat from n2 as the leader of the next term. */
+    /** Deposes n1 by delivering a heartbeat that n2 sends as the leader of the next term. */
     private void depose() {
         raft.step(new Message.AppendEntries(N2, N1, raft.term() + 1, 1, 0, 1, 0, 0, List.of()));
         assertThat(raft.leader()).isEqualTo(N2);
@@ -98,7 +98,7 @@ class MembershipChangesTest {
         }
     }
 
-    /** Stores the whole log on both nodes, which commits it. */
+    /** Commits the whole log by storing it on both nodes. */
     private void replicate() {
         persist();
         acknowledge(raft.lastIndex());

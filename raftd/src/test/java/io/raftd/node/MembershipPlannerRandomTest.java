@@ -141,8 +141,8 @@ class MembershipPlannerRandomTest {
     }
 
     /**
-     * Asserts that ids and addresses are unique, except for a voter and the learner that replaces
-     * it.
+     * Asserts that node ids and addresses are unique. The only exception is that a learner may
+     * share both with the voter that it will replace.
      */
     private static void assertNoDuplicates(Half half) {
         for (List<Member> some : List.of(half.voters(), half.learners())) {
@@ -161,7 +161,7 @@ class MembershipPlannerRandomTest {
         }
     }
 
-    /** Commits the configuration, and picks a new leader if the old one is no longer a voter. */
+    /** Commits the configuration, and picks a new leader if the old leader is no longer a voter. */
     private void commit(Half half) {
         Set<ReplicaId> left = replicas(configuration.members());
         Configuration next = new Configuration(half, null);

@@ -115,7 +115,7 @@ class NodeTest {
         }
     }
 
-    /** Offers a put with a value of the given size, or an increment if the size is 0. */
+    /** Proposes a put whose value has the given size. If the size is 0, proposes an increment. */
     private boolean propose(int bytes) {
         SessionStamp stamp = new SessionStamp(new UUID(1, 1), ++sequence, 1, 0);
         Command command =
@@ -211,7 +211,7 @@ class NodeTest {
         assertThat(node.status().alarms().full()).isFalse();
     }
 
-    /** Returns a dry run of adding n2 as a learner. */
+    /** Returns a dry-run request to add n2 as a learner. */
     private Input.ChangeMembers dryRun() {
         return new Input.ChangeMembers(
                 new MembershipChange.AddLearner(new Member(NON_MEMBER, "there:1"), false),

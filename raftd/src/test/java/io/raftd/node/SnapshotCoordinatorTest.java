@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests how node n1 of a three-node cluster takes, sends and receives snapshots. Each test decides
- * when disk and background jobs run.
+ * Tests how node n1 of a three-node cluster takes, sends and receives snapshots. Each test controls
+ * when disk jobs and background jobs run.
  */
 class SnapshotCoordinatorTest {
     private static final long SECOND = 1_000_000_000;
@@ -56,7 +56,10 @@ class SnapshotCoordinatorTest {
     private @Nullable Write unwritten;
     private long time;
 
-    /** Records its calls. By default, an incoming snapshot is complete after its first chunk. */
+    /**
+     * A snapshot store that records the calls made to it. By default, it reports an incoming
+     * snapshot as complete after the first chunk.
+     */
     private static final class FakeSnapshots implements SnapshotStore {
         final IndexOnlyMachine installed = new IndexOnlyMachine();
         final List<Snapshot> written = new ArrayList<>();
@@ -144,7 +147,7 @@ class SnapshotCoordinatorTest {
                 0);
     }
 
-    /** Runs n1 until it has applied all committed entries. Its log writes stay pending. */
+    /** Runs n1 until it has applied all committed entries. Writes to the log stay pending. */
     private void turns() {
         do {
             Ready ready = n1.ready();
@@ -293,7 +296,10 @@ class SnapshotCoordinatorTest {
         return requireNonNull(n1.snapshot());
     }
 
-    /** Elects n1, starts sending a snapshot to n3, and takes a second snapshot. Returns both. */
+    /**
+     * Elects n1, starts sending a snapshot to n3, and takes a second snapshot. Returns both
+     * snapshots.
+     */
     private List<Snapshot> sendOneAndTakeAnother() {
         n1.step(new Message.TimeoutNow(N2, N1, 0));
         turns();

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests requests to take, read and send snapshots, on a one-node cluster. */
+/** Tests how the node of a one-node cluster handles requests to take, read and send snapshots. */
 class SnapshotInputsTest {
     private static final long SECOND = 1_000_000_000;
     private static final Settings SETTINGS =

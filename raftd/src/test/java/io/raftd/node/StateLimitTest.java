@@ -41,7 +41,7 @@ class StateLimitTest {
     private boolean grace;
     private long others = Long.MAX_VALUE;
 
-    /** A state machine whose size and growth per command are set by the test. */
+    /** A fake state machine. The test sets its size, and how much each command would add. */
     private static final class SizedMachine implements StateMachine {
         long heapBytes;
         long growth;

@@ -24,7 +24,8 @@ class CommitmentTest {
     private static final ReplicaId N1 = TestCluster.id("n1");
 
     /**
-     * The columns are the terms in the voter's log, those in the candidate's log, and the decision.
+     * Each row lists the terms in the voter's log, the terms in the candidate's log, and whether
+     * the vote is granted.
      */
     @Case("S4")
     @ParameterizedTest
@@ -139,7 +140,7 @@ class CommitmentTest {
         assertThat(cluster.at("n1").applied).hasSize(4);
     }
 
-    /** Entries after the heartbeat's prevIndex may come from another leader. */
+    /** The follower's entries after the heartbeat's prevIndex may have come from another leader. */
     @Case("S15")
     @Test
     void heartbeatDoesNotCommitUnverifiedEntries() {

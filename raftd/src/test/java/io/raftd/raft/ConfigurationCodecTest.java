@@ -135,7 +135,7 @@ class ConfigurationCodecTest {
         }
     }
 
-    /** Varies the length so that the writer's buffer has to grow within different fields. */
+    /** Each length makes the encoder's buffer fill up at a different point in the encoding. */
     @Test
     void roundTripsAtEveryNodeIdLength() {
         for (int length = 1; length <= 255; length++) {

@@ -57,8 +57,8 @@ class DiskSpaceTest {
     }
 
     /**
-     * Nodes that report no disk space status run an older version. Such a node would keep the
-     * leadership even if its own disk were full.
+     * A node that does not report its disk space is running an older raftd. As leader, such a node
+     * would not hand over even if its own disk were full.
      */
     @Test
     void noTransferToNodesThatDoNotReportDiskSpace() {

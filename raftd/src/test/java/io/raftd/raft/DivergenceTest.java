@@ -16,7 +16,10 @@ class DivergenceTest {
     private final TestCluster cluster = TestCluster.of(3);
     private final List<Event> events = new ArrayList<>();
 
-    /** Makes both leaders of term 2 commit their own versions of the commands. Leaves n1 down. */
+    /**
+     * Makes n1 and n2 each lead term 2 and commit different entries at the same indexes.
+     * Afterwards, n1 is down.
+     */
     private void committedTwice(String... commands) {
         cluster.elect("n2");
         cluster.elapse(TestCluster.HEARTBEAT);
@@ -70,8 +73,8 @@ class DivergenceTest {
     }
 
     /**
-     * An AppendEntries may lack the checksum of the preceding entry, so the entries that it carries
-     * must be enough to reveal the divergence.
+     * An AppendEntries message may lack the checksum of the preceding entry. The follower must then
+     * detect the divergence from the message's entries alone.
      */
     @Test
     void rejectsEntriesFromDivergedLeader() {
@@ -99,8 +102,8 @@ class DivergenceTest {
     }
 
     /**
-     * A reply can acknowledge more than the leader's log holds if the leader, n2, is restored from
-     * an older copy and wins term 2 a second time.
+     * Suppose that a leader is restored from an older copy and wins the same term again. A follower
+     * may then acknowledge entries that the leader no longer has.
      */
     @Test
     void detectsAcknowledgementBeyondLeadersLog() {

@@ -226,7 +226,10 @@ class ElectionTest {
                 .isEqualTo(cluster.now() + TestCluster.SETTINGS.electionTimeout());
     }
 
-    /** The first write to complete started before the campaign, so it does not contain the vote. */
+    /**
+     * A disk write is already running when the campaign starts. The node's own vote becomes durable
+     * only with the second write.
+     */
     @Test
     void ownVoteCountsOnlyOnceDurable() {
         TestCluster cluster = TestCluster.of(1);
@@ -241,7 +244,10 @@ class ElectionTest {
         assertThat(cluster.raft("n1").roleName()).isEqualTo(RoleName.LEADER);
     }
 
-    /** After voting for n2, n1 must not campaign when its own pre-votes are granted. */
+    /**
+     * n1 asks for pre-votes and then votes for n2. When the pre-votes are granted, n1 must not
+     * campaign.
+     */
     @Test
     void preCandidateAbandonsCampaignAfterVoting() {
         TestCluster cluster = TestCluster.of("n1@1", "n2@1", "n3@1");
@@ -301,7 +307,7 @@ class ElectionTest {
         assertThat(n1.nextTick()).isEqualTo(6 * TestCluster.SETTINGS.electionTimeout());
     }
 
-    /** The node may already have voted in this term with a disk that it has since lost. */
+    /** The node may have voted in this term and then lost the disk that recorded the vote. */
     @Test
     void nodeThatWasNeverMemberDoesNotVote() {
         TermLog log = TermLog.of(TestCluster.members(List.of("n2", "n3")));
@@ -325,7 +331,7 @@ class ElectionTest {
                         new PreVoteReply(N1, TestCluster.id("n2"), 1, 2, VoteReason.NOT_A_MEMBER));
     }
 
-    /** A learner grants its vote when asked, but the candidate does not count it. */
+    /** A learner grants its vote when asked, but the candidate does not count that vote. */
     @Case({"S5", "S32/quorum"})
     @Test
     void learnerVoteDoesNotCount() {

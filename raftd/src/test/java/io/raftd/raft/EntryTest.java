@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the encoding and validation of log records, and pins the released format. */
+/**
+ * Tests the encoding and validation of log records, and checks that the released format does not
+ * change.
+ */
 class EntryTest {
     private static final Entry GOLDEN = Entry.encode(
             EntryType.COMMAND,

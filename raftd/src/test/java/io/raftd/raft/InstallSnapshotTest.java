@@ -71,7 +71,10 @@ class InstallSnapshotTest {
         assertThat(cluster.raft("n1").snapshotsInUse()).isEmpty();
     }
 
-    /** The leader must stop probing even though no new entry is proposed during the transfer. */
+    /**
+     * After the transfer, the leader must switch from probing the follower's log to normal
+     * replication, even though no new entry was proposed.
+     */
     @Case("S24")
     @Test
     void replicationResumesAfterSnapshot() {
@@ -90,8 +93,8 @@ class InstallSnapshotTest {
     }
 
     /**
-     * n3 starts a pre-vote while it loads the snapshot. The snapshot's configuration enables the
-     * read lease, so n3 must abandon the pre-vote.
+     * n3 starts a pre-vote while loading the snapshot. The snapshot's configuration enables the
+     * read lease. The leader may still hold that lease, so n3 must abandon the pre-vote.
      */
     @Test
     void honorsLeaseLearnedFromSnapshot() {
@@ -176,7 +179,10 @@ class InstallSnapshotTest {
         assertThat(bytes[0]).isEqualTo(taken.bytes() - staged);
     }
 
-    /** A new leader can resume because all nodes write identical snapshots at the same index. */
+    /**
+     * A new leader can resume the transfer, because the snapshot for a given index is identical on
+     * all nodes.
+     */
     @Test
     void newLeaderResumesTransfer() {
         Snapshot taken = leaveN3Behind();
@@ -224,7 +230,10 @@ class InstallSnapshotTest {
         }
     }
 
-    /** The entries are kept even if the leader takes newer snapshots meanwhile. */
+    /**
+     * The leader keeps the entries that follow the snapshot in transit, even after taking newer
+     * snapshots.
+     */
     @Test
     void keepsEntriesAfterSnapshotBeingSent() {
         Snapshot taken = beginATransfer();
@@ -255,7 +264,10 @@ class InstallSnapshotTest {
         assertThat(ready.chunkReads()).hasSize(1);
     }
 
-    /** A newer snapshot replaces the old one while a chunk of the old one is being read. */
+    /**
+     * The transfer switches to a newer snapshot while the leader is reading a chunk of the old
+     * snapshot.
+     */
     @Test
     void dropsChunkOfReplacedSnapshot() {
         Snapshot taken = beginATransfer();
@@ -270,8 +282,8 @@ class InstallSnapshotTest {
     }
 
     /**
-     * The disk read began before compaction. When it completes, the entry that precedes the fetched
-     * entries is no longer in the log.
+     * The log is compacted while the leader reads entries from disk. By the end of the read, the
+     * entry that precedes those entries is no longer in the log.
      */
     @Test
     void dropsFetchedEntriesThatWereCompacted() {
@@ -396,7 +408,7 @@ class InstallSnapshotTest {
                 .contains(new Event.ConfigurationChanged(2, 1, cluster.members()));
     }
 
-    /** The local snapshot was still being written when the newer one arrived. */
+    /** The follower was still writing its own snapshot when the leader's newer snapshot arrived. */
     @Test
     void olderLocalSnapshotDoesNotReplaceInstalledOne() {
         TermLog log = cluster.log(1, 1, 2, 2);
@@ -428,8 +440,8 @@ class InstallSnapshotTest {
     }
 
     /**
-     * If chunks were stored before the term, a crash could leave a snapshot whose term is higher
-     * than the stored term.
+     * The new term must be stored before any chunk of the snapshot. Otherwise, a crash could leave
+     * a snapshot whose term is higher than the stored term.
      */
     @Test
     void nothingIsStagedBeforeTheTermIsDurable() {
@@ -517,7 +529,10 @@ class InstallSnapshotTest {
         assertThat(cluster.at("n4").applied).isEqualTo(cluster.at("n1").applied);
     }
 
-    /** The leader cannot probe further back than the entry just before its first index. */
+    /**
+     * The leader searches backwards for a matching entry, but knows no entry before firstIndex - 1.
+     * If the logs still conflict there, the leader must send a snapshot.
+     */
     @Test
     void snapshotResolvesConflictAtStartOfLog() {
         Settings keepsNothing = new Settings(

@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Tests how much of its log a leader keeps for lagging peers when it compacts. */
+/** Tests which entries a leader keeps for lagging peers during log compaction. */
 class KeptLogTest {
     private static final ReplicaId N3 = TestCluster.id("n3");
     private static final int KEPT = 5;

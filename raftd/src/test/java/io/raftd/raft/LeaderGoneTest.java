@@ -11,8 +11,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests fast failover. A follower campaigns early when its connection to the leader is reset and a
- * reconnect is refused.
+ * Tests fast failover. A follower treats the leader as gone if their TCP connection is reset and
+ * reconnecting fails with "connection refused". The follower then campaigns before its election
+ * timeout.
  */
 class LeaderGoneTest {
     private static final ReplicaId N1 = TestCluster.id("n1");

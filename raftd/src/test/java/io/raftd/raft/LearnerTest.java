@@ -14,8 +14,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that a learner counts towards no quorum and cannot become leader. In each test, n1 is the
- * leader, n2 is the other voter, and n3 is the learner.
+ * Tests that a learner never counts towards a quorum and cannot become leader. In each test, n1 is
+ * the leader, n2 is the other voter, and n3 is the learner.
  */
 class LearnerTest {
     private static final ReplicaId N1 = TestCluster.id("n1");

@@ -8,8 +8,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests how a replica recovers after silently losing acknowledged entries. Such a loss happens when
- * the end of its log is damaged, or its directory is restored from an older copy.
+ * Tests how a replica recovers after losing entries that it had acknowledged, without noticing the
+ * loss. This happens when the end of the log is damaged, or when the data directory is restored
+ * from an older copy.
  */
 class LostAcknowledgementsTest {
     private static final ReplicaId N1 = TestCluster.id("n1");
@@ -17,7 +18,7 @@ class LostAcknowledgementsTest {
     private final TestCluster cluster = TestCluster.of(3);
     private final List<Event> events = new ArrayList<>();
 
-    /** Elects n1 and commits entries 5 and 6 on n1 and n3 only. */
+    /** Elects n1, then commits entries 5 and 6 while n2 is isolated. */
     private void committedByTwo() {
         cluster.elect("n1");
         cluster.propose("n1", "a", "b");
@@ -49,7 +50,7 @@ class LostAcknowledgementsTest {
         assertThat(cluster.raft("n1").term()).isEqualTo(1);
     }
 
-    /** If n3 voted, it could elect n2, which lacks the committed entries. */
+    /** With n3's vote, n2 could become leader although n2 lacks committed entries. */
     @Case("S45")
     @Test
     void doesNotVoteUntilEntriesAreRecovered() {
@@ -125,7 +126,10 @@ class LostAcknowledgementsTest {
         assertThat(cluster.at("n3").disk.log()).isEqualTo(cluster.at("n1").disk.log());
     }
 
-    /** A delayed message can only understate how much the replica has acknowledged. */
+    /**
+     * The leader's messages tell a replica which index it has acknowledged. A delayed message can
+     * only carry a lower index, so it never suggests a loss.
+     */
     @Test
     void delayedMessagesCauseNoFalseAlarm() {
         List<Message> sent = new ArrayList<>();

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Tests the quorum calculations on random simple and joint configurations. */
+/** Tests the quorum calculations on random configurations, both simple and joint. */
 class MajorityTest {
     private static final List<Member> ALL = TestCluster.members(
                     IntStream.range(0, 9).mapToObj(i -> "n" + i).toList())
@@ -31,8 +31,8 @@ class MajorityTest {
     }
 
     /**
-     * Counts the voters in one half of a configuration, and returns whether a majority of them has
-     * reached {@code index}.
+     * Returns whether a majority of the voters in {@code half} has reached {@code index}. A half is
+     * one set of voters and learners; a joint configuration has two.
      */
     private static boolean have(Half half, Map<ReplicaId, Long> indexes, long index) {
         long yes = half.voters().stream()

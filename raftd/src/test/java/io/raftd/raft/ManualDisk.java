@@ -13,11 +13,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-memory disk for tests of the consensus core. The test decides when its I/O completes.
+ * An in-memory disk for tests of the Raft core. The test decides when the disk's I/O completes.
  *
- * <p>Requests queue up until {@link #begin} starts a job with all of them. Reads see the state at
- * the start of the job, and writes take effect at its {@link #end}. A power loss discards
- * unfinished writes.
+ * <p>Requests are queued until {@link #begin} starts them all as one job. A read returns the data
+ * as of the start of the job. A write takes effect when {@link #end} is called. A power loss
+ * discards unfinished writes.
  */
 final class ManualDisk {
     private final ArrayDeque<Write> writes = new ArrayDeque<>();
@@ -68,7 +68,7 @@ final class ManualDisk {
         return first;
     }
 
-    /** Returns the number of bytes received of the incoming snapshot. */
+    /** Returns how many bytes of the incoming snapshot have arrived. */
     int staged() {
         return staged.length;
     }
@@ -226,7 +226,7 @@ final class ManualDisk {
         log = found;
     }
 
-    /** Discards all entries after the snapshot and sets the rebuilding flag. */
+    /** Discards all entries after the snapshot, and marks the replica as rebuilding its log. */
     void loseLog() {
         log = snapshot == null
                 ? new TermLog(List.of())

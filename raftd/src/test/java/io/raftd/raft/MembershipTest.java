@@ -89,7 +89,7 @@ class MembershipTest {
         assertThat(cluster.raft("n3").configuration().removed()).isEmpty();
     }
 
-    /** Neither the old majority nor the new one decides alone. */
+    /** Neither the old voters nor the new voters can commit an entry on their own. */
     @Case("S31")
     @ParameterizedTest
     @CsvSource({"n2, n3", "n4, n5"})
@@ -113,7 +113,7 @@ class MembershipTest {
                 .containsExactly(TestCluster.id("n2"), TestCluster.id("n3"));
     }
 
-    /** Guards against the known bug in the originally published single-server change algorithm. */
+    /** Without this rule, Raft's original algorithm for single-server changes had a safety bug. */
     @Case("S28")
     @Test
     void rejectsChangeBeforeFirstCommitOfTerm() {
@@ -144,7 +144,10 @@ class MembershipTest {
         assertThat(cluster.change("n1", FOUR, List.of("n5"))).isEqualTo(ChangeOutcome.STARTED);
     }
 
-    /** Tries a change after the joint configuration commits, but before the leader replaces it. */
+    /**
+     * Requests a change after the joint configuration is committed, but before the leader appends
+     * the final configuration.
+     */
     @Case("S31")
     @Test
     void rejectsChangeWhileConfigurationIsJoint() {
@@ -208,7 +211,7 @@ class MembershipTest {
         assertThat(cluster.raft("n1").peers()).hasSize(1);
     }
 
-    /** A new member's log is short, so it would reject the newest entries. */
+    /** A new member would reject the newest entries, because it lacks the entries before them. */
     @Test
     void probesNewMemberBeforeSendingEntries() {
         cluster.join("n4");
@@ -264,8 +267,8 @@ class MembershipTest {
     }
 
     /**
-     * The entry that removes n1 is only in n1's log. n2 has a shorter log, so it cannot win n1's
-     * vote.
+     * Only n1 has the entry that removes n1. Because n2's log is shorter, n2 cannot get n1's vote.
+     * So n1 must become leader once more.
      */
     @Case("S29")
     @Test
@@ -327,7 +330,9 @@ class MembershipTest {
         assertThat(two.raft("n1").configuration().isJoint()).isFalse();
     }
 
-    /** n3 campaigns because it does not know of its removal. The others must not vote for it. */
+    /**
+     * n3 campaigns because it does not know that it was removed. n1 and n2 must not vote for n3.
+     */
     @Case("S30")
     @Test
     void nodeRemovedDuringPartitionDoesNotDisruptCluster() {
@@ -439,9 +444,9 @@ class MembershipTest {
     }
 
     /**
-     * A node refuses to vote until its own log lists it as a member. If it were promoted before
-     * then, a cluster growing from one node to two might be unable to elect a leader after a
-     * restart.
+     * A node does not vote until its own log lists it as a member. Promoting a learner earlier
+     * would create a voter that cannot vote. A cluster that grows from one voter to two might then
+     * be unable to elect a leader after a restart.
      */
     @Test
     void rejectsPromotionUntilLearnerHasConfiguration() {

@@ -15,8 +15,8 @@ final class Messages {
     }
 
     /**
-     * Returns a vote request with the leadership transfer flag. Voters consider such a request even
-     * while they have a live leader.
+     * Returns a vote request that is marked as part of a leadership transfer. Voters may grant such
+     * a request even while they have a live leader.
      */
     static RequestVote requestVote(String from, String to, long term, TermLog log) {
         return new RequestVote(

@@ -9,8 +9,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that the outbox holds messages until the term and vote are durable, and that it tracks
- * pending disk requests.
+ * Tests {@link Outbox}, which collects the output of the Raft core. The outbox must hold messages
+ * back until the term and vote are durable, and must track unfinished disk requests.
  */
 class OutboxTest {
     private static final ReplicaId N1 = TestCluster.id("n1");

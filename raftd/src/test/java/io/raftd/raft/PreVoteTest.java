@@ -12,8 +12,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the pre-vote phase, in which a node asks whether it could win an election before it
- * increments its term (Raft dissertation 9.6).
+ * Tests the pre-vote phase (Raft dissertation 9.6). Before a node increments its term, it asks the
+ * other voters whether they would vote for it.
  */
 class PreVoteTest {
     private static final long ET = TestCluster.ELECTION_TIMEOUT;
@@ -77,7 +77,9 @@ class PreVoteTest {
         assertThat(cluster.raft("n2").roleName()).isEqualTo(RoleName.PRECANDIDATE);
     }
 
-    /** n2 yields to n3, but the messages of n3's campaign are lost. */
+    /**
+     * n2 gives up its campaign in favour of n3, but then the messages of n3's campaign are lost.
+     */
     @Test
     void preCandidateRetriesSoonAfterYielding() {
         TestCluster cluster = twoThatAskAtOnce();
@@ -203,7 +205,7 @@ class PreVoteTest {
         assertThat(cluster.leader()).isEqualTo("n1");
     }
 
-    /** Only n3 has a log recent enough to win, but it must first learn the current term. */
+    /** Only n3 has a log recent enough to win, but n3 must first learn the current term. */
     @Case("S10")
     @Test
     void preCandidateWithStaleTermAndBestLogIsElected() {

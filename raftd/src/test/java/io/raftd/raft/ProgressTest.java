@@ -8,8 +8,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests the leader's replication state for one peer: the send window, probing, and resting. Resting
- * is the pause between the disk reads that fetch entries for a lagging peer.
+ * Tests the leader's replication state for one peer: the send window, probing, and resting. The
+ * leader reads the entries for a lagging peer from disk in batches. The pause between two such
+ * reads is called a rest.
  */
 class ProgressTest {
     private static final int WINDOW = 100;
@@ -81,7 +82,10 @@ class ProgressTest {
         assertThat(p.isProbing()).isFalse();
     }
 
-    /** In every row, match is 4 and next is 9. A probe therefore asks about index 8. */
+    /**
+     * In every row, the match index is 4 and the next index is 9. A probe therefore has a
+     * {@code prevIndex} of 8.
+     */
     @ParameterizedTest
     @CsvSource({
         "false, 3, false",
@@ -119,7 +123,10 @@ class ProgressTest {
         assertThat(p.isResting(200, 1099)).isFalse();
     }
 
-    /** No matter how fast the log grows, a lagging peer gets four entries for each new entry. */
+    /**
+     * A lagging peer must catch up however fast the log grows. It is therefore sent four old
+     * entries for each entry that the leader appends.
+     */
     @Test
     void restEndsWhenLogGrowsByQuarterOfFetch() {
         p.fetch(100, 1000);

@@ -127,8 +127,8 @@ class RaftLogTest {
     }
 
     /**
-     * The pending write holds the old entries. Its completion must not mark their replacements as
-     * durable.
+     * Entries are replaced while they are being written. When that write completes, the new entries
+     * must not count as durable.
      */
     @Test
     void pendingWriteCountsOnlyUpToTruncation() {

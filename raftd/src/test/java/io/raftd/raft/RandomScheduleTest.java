@@ -11,9 +11,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs clusters of consensus cores under random faults: lost, duplicated and reordered messages,
- * slow disks, crashes between writes, and clock jumps. {@link SafetyChecker} checks every step.
- * After the faults stop, the cluster must commit again.
+ * Runs clusters of {@link Raft} instances under random faults. Messages are lost, duplicated and
+ * reordered. Disks are slow, nodes crash between writes, and the clock jumps. {@link SafetyChecker}
+ * checks every step. After the faults stop, the cluster must be able to commit a new entry.
  */
 class RandomScheduleTest {
     private static final Settings TIGHT =
@@ -97,8 +97,8 @@ class RandomScheduleTest {
         }
 
         /**
-         * Turns the read lease on or off. A run that uses leases never injects a TimeoutNow,
-         * because a lease assumes that only the leader sends that message.
+         * Turns the read lease on or off. Test runs with leases never inject a fake TimeoutNow,
+         * because a lease is safe only if every TimeoutNow comes from the leader.
          */
         private void lease(TestReplica r) {
             ReadLease lease = random.nextInt(3) == 0 ? null : LEASE;
@@ -110,7 +110,8 @@ class RandomScheduleTest {
         }
 
         /**
-         * Crashes the replica. Also discards its log if the intact replicas still form a quorum.
+         * Crashes the replica and discards its log. The log is kept if too few intact replicas
+         * would remain for a quorum.
          */
         private void loseLog(TestReplica r) {
             r.crash(random.nextInt(3));

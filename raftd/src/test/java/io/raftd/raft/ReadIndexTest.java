@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests linearizable reads that need no log entry (Raft dissertation 6.4). The leader confirms them
- * with a round, which is a numbered heartbeat that a quorum must answer.
+ * Tests linearizable reads that need no log entry (Raft dissertation 6.4). Before granting a read,
+ * the leader confirms its leadership with a round: a numbered heartbeat that a quorum must answer.
  */
 class ReadIndexTest {
     private static TestCluster ledBy(String leader, int size) {
@@ -54,7 +54,8 @@ class ReadIndexTest {
     }
 
     /**
-     * The delayed message from n1's earlier term has a round number that would confirm the read.
+     * A follower rejects a delayed message from n1's earlier term. That message's round number is
+     * high enough to confirm the new read, but the rejection must not count.
      */
     @Case("S35")
     @Test
@@ -249,9 +250,7 @@ class ReadIndexTest {
         assertThat(cluster.raft("n2").commit()).isEqualTo(3);
     }
 
-    /**
-     * The follower may lack the entry at the read index, or hold an earlier leader's entry there.
-     */
+    /** At the read index, the follower has either no entry or an entry from an earlier leader. */
     @Case("S15")
     @ParameterizedTest
     @ValueSource(strings = {"n2@5: 1", "n2@5: 1 2"})

@@ -118,7 +118,10 @@ class ReadLeaseTest {
         assertThat(answersAtOnce("n1")).isFalse();
     }
 
-    /** Replies to heartbeats from before the change do not count for the new configuration. */
+    /**
+     * A heartbeat that was sent before the membership change cannot renew the lease under the new
+     * configuration.
+     */
     @Test
     void membershipChangeSuspendsLeaseUntilRenewed() {
         leased(cluster);
@@ -135,7 +138,7 @@ class ReadLeaseTest {
         assertThat(answersAtOnce("n1")).isTrue();
     }
 
-    /** The lease runs from the time the heartbeat was sent, however late the replies arrive. */
+    /** The lease starts when the heartbeat is sent, no matter how late the replies arrive. */
     @Case("S8/lease")
     @Test
     void leaseExpiresEarlyToAllowForDrift() {
@@ -164,7 +167,9 @@ class ReadLeaseTest {
         }
     }
 
-    /** Delivers to n1 a reply to an old heartbeat, which cannot renew the lease. */
+    /**
+     * Simulates the peer answering an old heartbeat from n1. Such a reply cannot renew the lease.
+     */
     private void hears(String peer, long match) {
         hears(peer, match, 0);
     }
@@ -207,7 +212,10 @@ class ReadLeaseTest {
         assertThat(cluster.now()).isGreaterThan(until);
     }
 
-    /** The message that carries the lease must already extend the follower's election timer. */
+    /**
+     * A follower must extend its election timer as soon as it receives the configuration that
+     * enables the lease.
+     */
     @Test
     void followerHonorsNewLeaseImmediately() {
         cluster.elect("n1");
@@ -285,7 +293,8 @@ class ReadLeaseTest {
     }
 
     /**
-     * A follower that has not stored the lease configuration would forget the lease in a restart.
+     * A follower that has not stored the lease configuration would forget the lease if it
+     * restarted.
      */
     @Case("S32")
     @Test
@@ -303,8 +312,9 @@ class ReadLeaseTest {
     }
 
     /**
-     * A quorum can confirm a heartbeat before the lease is committed. For heartbeats, the leader
-     * counts itself without waiting for its own disk.
+     * A quorum can confirm a heartbeat before the lease configuration is committed. This is because
+     * the leader counts towards a heartbeat's quorum immediately, but towards a commit only after
+     * writing the entry to its disk.
      */
     @Case("S32")
     @Test

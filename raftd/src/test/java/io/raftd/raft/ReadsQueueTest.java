@@ -7,7 +7,10 @@ import io.raftd.raft.LeaderReads.Round;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests the leader's queue of reads that wait for a heartbeat round to confirm them. */
+/**
+ * Tests the leader's queue of pending reads. A read waits in the queue until a round of heartbeats
+ * confirms the leadership.
+ */
 class ReadsQueueTest {
     private static final Reader A = new Reader(null, 1);
     private static final Reader B = new Reader(TestCluster.id("n2"), 2);

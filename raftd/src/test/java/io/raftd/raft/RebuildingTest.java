@@ -39,7 +39,10 @@ class RebuildingTest {
         assertThat(cluster.raft("n3").commit()).isEqualTo(5);
     }
 
-    /** Discards n3's log and delivers a heartbeat to n3. Its replies stay in the network queue. */
+    /**
+     * Discards n3's log and delivers a heartbeat to n3. The replies from n3 stay in the network
+     * queue.
+     */
     private void lost() {
         led();
         cluster.rebuild("n3");
@@ -124,7 +127,10 @@ class RebuildingTest {
         assertThat(cluster.raft("n3").term()).isEqualTo(1);
     }
 
-    /** The leader does not choose n3 even though no other follower responds. */
+    /**
+     * The leader does not transfer leadership to n3, even though n3 is the only follower that
+     * responds.
+     */
     @Test
     void rebuildingReplicaIsNotChosenAsSuccessor() {
         lost();
@@ -163,8 +169,9 @@ class RebuildingTest {
     }
 
     /**
-     * Reaching the commit index is not enough. n3 acknowledged entry 6 before losing its log. The
-     * acknowledgement arrives late and lets n1 commit that entry.
+     * Rebuilding the log only up to the commit index is not enough. Here n3 acknowledges entry 6
+     * and then loses its log. The acknowledgement arrives late, so n1 commits an entry that n3 no
+     * longer has.
      */
     @Test
     void rebuildMustReachLeadersLastIndex() {
@@ -283,7 +290,8 @@ class RebuildingTest {
     }
 
     /**
-     * An acknowledgement sent before the loss may reach the leader after n3 has rejected an append.
+     * Before losing its log, n3 sent an acknowledgement. That message may reach the leader late,
+     * when n3 is already rejecting AppendEntries requests.
      */
     @Test
     void rebuildsDespiteDelayedAcknowledgement() {

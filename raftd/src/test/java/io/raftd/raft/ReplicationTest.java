@@ -76,8 +76,9 @@ class ReplicationTest {
     }
 
     /**
-     * The columns are the terms in the follower's log, prevIndex, prevTerm, and the (index,term)
-     * hint in the rejection. An empty hint means that the follower accepts.
+     * Each row gives the terms in the follower's log, the request's prevIndex and prevTerm, and the
+     * expected hint. A hint is the (index,term) pair that the follower sends with a rejection. In
+     * rows without a hint, the follower accepts the request.
      */
     @ParameterizedTest
     @CsvSource({
@@ -109,7 +110,8 @@ class ReplicationTest {
     }
 
     /**
-     * The columns are the follower's terms, the leader's terms, prevIndex, and the resulting terms.
+     * Each row gives the terms in the follower's log, the terms in the leader's log, the request's
+     * prevIndex, and the terms in the follower's log afterwards.
      */
     @Case("S14")
     @ParameterizedTest
@@ -148,7 +150,7 @@ class ReplicationTest {
         assertThat(cluster.at("n1").disk.log()).isEqualTo(log);
     }
 
-    /** The follower logs are those of figure 7 in the paper. */
+    /** The followers' logs come from figure 7 of the Raft paper. */
     @Case("S13")
     @ParameterizedTest
     @ValueSource(
@@ -266,8 +268,9 @@ class ReplicationTest {
     }
 
     /**
-     * The follower rejects an index that it has acknowledged. If the leader answered each such
-     * rejection at once, the two would exchange messages endlessly.
+     * The follower rejects a request whose prevIndex it has already acknowledged. If the leader
+     * retried immediately after each such rejection, the two nodes would exchange messages
+     * endlessly.
      */
     @Case("S16")
     @Test
@@ -318,7 +321,10 @@ class ReplicationTest {
         assertThat(cluster.at("n2").applied).hasSize(12);
     }
 
-    /** The rows with a cache size of 0 make the leader read the entries from disk. */
+    /**
+     * {@code tailBytes} is the size of the leader's entry cache. If it is 0, the leader must read
+     * the entries from disk.
+     */
     @Case("S17")
     @ParameterizedTest
     @CsvSource({
@@ -393,7 +399,10 @@ class ReplicationTest {
         assertThat(cluster.at("n2").disk.log()).isEqualTo(cluster.at("n1").disk.log());
     }
 
-    /** The fetch started in an earlier term, and the log has changed since. */
+    /**
+     * The node began to read the entries from disk in an earlier term, and its log has changed
+     * since then.
+     */
     @Test
     void dropsFetchedEntriesThatWereReplaced() {
         TestCluster cluster = TestCluster.of("n1@4: 1 4 4", "n2@4: 1", "n3@4: 1 4 4");
@@ -415,7 +424,10 @@ class ReplicationTest {
         assertThat(((AppendEntries) ready.messages().get(0)).entries()).isEqualTo(good);
     }
 
-    /** Catching up must leave disk and CPU time for client writes. */
+    /**
+     * While a follower catches up, the leader must keep enough disk and CPU time free for writes
+     * from clients.
+     */
     @Test
     void throttlesCatchUpWhileLogGrows() {
         String all = ": 1" + " 4".repeat(20);
@@ -443,7 +455,10 @@ class ReplicationTest {
         assertThat(ready.fetches()).extracting(Fetch::from).containsExactly(19L);
     }
 
-    /** A delayed reply advances the follower's position while the fetch is pending. */
+    /**
+     * While the leader reads entries from disk for the follower, a delayed reply advances the
+     * follower's match index.
+     */
     @Test
     void dropsFetchedEntriesIfFollowerHasAdvanced() {
         TestCluster cluster = TestCluster.of("n1@4: 1 4 4", "n2@4: 1", "n3@4: 1 4 4");
@@ -504,7 +519,10 @@ class ReplicationTest {
                 .containsExactly(new AppendReply(N1, N2, 1, 1, 100));
     }
 
-    /** The first write to complete holds the old entries, not their replacements. */
+    /**
+     * The entries are replaced while they are being written. When that write completes, the disk
+     * holds only the old entries.
+     */
     @Test
     void doesNotAcknowledgeEntriesReplacedDuringWrite() {
         TestCluster cluster = TestCluster.of("n1@1", "n2", "n3");

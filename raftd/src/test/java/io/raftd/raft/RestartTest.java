@@ -15,8 +15,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests which state survives a crash, and how a replica restarts from it (Raft paper 5.1 and 5.2,
- * dissertation 3.8).
+ * Tests which state survives a crash, and how a replica restarts from that state (Raft paper 5.1
+ * and 5.2, dissertation 3.8).
  */
 class RestartTest {
     private final TestCluster cluster = TestCluster.of(3);

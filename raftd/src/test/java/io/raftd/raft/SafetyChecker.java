@@ -9,9 +9,9 @@ import java.util.Map;
 
 /**
  * Checks Raft's safety properties (paper, figure 3) whenever a replica in a {@link TestCluster} has
- * handled an input. Also checks that a message is sent only after the state that it depends on is
- * durable (dissertation 3.8). The checker remembers the leaders, votes and committed entries of the
- * whole run.
+ * handled an input. Also checks that no message depends on state that is not yet durable
+ * (dissertation 3.8). The checker remembers the leaders, votes and committed entries of the whole
+ * run.
  */
 final class SafetyChecker {
     private final Map<Long, ReplicaId> leaders = new HashMap<>();
@@ -24,8 +24,8 @@ final class SafetyChecker {
     private record Vote(ReplicaId voter, long term) {}
 
     /**
-     * Disables the cluster-wide checks, because the test makes a replica forget a vote. Two leaders
-     * in one term and conflicting commits then become possible.
+     * Disables the cluster-wide checks. Call this if the test makes a replica forget its vote. A
+     * forgotten vote can lead to conflicting commits, or to two leaders in one term.
      */
     void voteForgotten() {
         voteForgotten = true;
@@ -116,7 +116,10 @@ final class SafetyChecker {
         }
     }
 
-    /** Returns the first index at or after {@code index} whose term the log still knows. */
+    /**
+     * Returns {@code index}, raised if necessary to the lowest index for which the log still has a
+     * term.
+     */
     private static long known(Raft raft, long index) {
         return Math.max(Math.max(1, raft.firstIndex() - 1), index);
     }

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests snapshot transfers that an operator requests. The leader sends the snapshot even if the
- * peer could catch up from the log.
+ * Tests snapshot transfers that are started by an operator. The leader sends the snapshot even if
+ * the peer could catch up from the log.
  */
 class SendSnapshotTest {
     private static final ReplicaId N3 = TestCluster.id("n3");
@@ -53,7 +53,8 @@ class SendSnapshotTest {
     }
 
     /**
-     * Makes n3 miss ten entries while it still answers heartbeats. Returns a new snapshot of n1.
+     * Makes n3 miss ten entries while it still answers heartbeats. Then takes a snapshot on n1 and
+     * returns that snapshot.
      */
     private Snapshot leaveN3Behind() {
         cluster.lose(SendSnapshotTest::bringsN3Entries);

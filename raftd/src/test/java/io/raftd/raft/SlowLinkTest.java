@@ -46,7 +46,10 @@ class SlowLinkTest {
         assertThat(cluster.leader()).isNotEqualTo("n1");
     }
 
-    /** The follower's replies do not echo the heartbeat round that the read waits for. */
+    /**
+     * The read waits for replies to a new heartbeat. The followers never receive that heartbeat, so
+     * their replies do not count.
+     */
     @Test
     void partialMessageDoesNotConfirmRead() {
         cluster.elect("n1");

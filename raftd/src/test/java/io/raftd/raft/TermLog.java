@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * An immutable log for tests, built from a list of terms. It has the bootstrap entry at index 1,
- * followed by one entry per listed term. Logs that start with the same terms start with identical
- * entries, as real Raft logs do.
+ * An immutable log for tests, built from a list of terms. Index 1 holds the cluster's initial
+ * configuration. One entry per listed term follows. If two lists of terms share a prefix, their
+ * logs hold identical entries for that prefix, as real Raft logs would.
  */
 record TermLog(List<Entry> entries) {
     static final UUID CLUSTER = new UUID(7, 7);
@@ -113,7 +113,7 @@ record TermLog(List<Entry> entries) {
         return new Snapshot(point, records(index).length, "%064x".formatted(last.crc()));
     }
 
-    /** Returns the concatenated records up to {@code index}. */
+    /** Returns the encoded entries up to {@code index}, concatenated. */
     byte[] records(long index) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         slice(1, index).forEach(e -> out.write(e.buffer(), e.offset(), e.length()));

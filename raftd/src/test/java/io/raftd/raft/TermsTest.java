@@ -121,8 +121,8 @@ class TermsTest {
     }
 
     /**
-     * The role does not change either, except that a pre-candidate yields to the sender and becomes
-     * a follower.
+     * A pre-vote request changes neither the receiver's term nor, usually, its role. The exception
+     * is a pre-candidate, which yields to the sender and becomes a follower.
      */
     @ParameterizedTest
     @EnumSource(RoleName.class)

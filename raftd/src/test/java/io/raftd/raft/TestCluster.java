@@ -19,12 +19,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster of consensus cores whose network, disks and clock the test controls. Messages wait in
- * one queue until the test delivers or drops them.
+ * A cluster of {@link Raft} instances (cores) in which the test controls the network, the disks and
+ * the clock. Messages wait in one queue until the test delivers or drops them.
  *
- * <p>{@link #settle} runs all pending work without advancing time, and {@link #elapse} also
- * advances time. A turn gives one core its input and collects its output. {@link SafetyChecker}
- * checks every turn.
+ * <p>{@link #settle} runs all pending work without advancing time. {@link #elapse} advances time
+ * and runs the work that becomes due. Work is done in turns. In each turn, one core handles an
+ * input, and {@link SafetyChecker} checks the result.
  */
 final class TestCluster {
     static final long MS = 1_000_000;
@@ -55,10 +55,11 @@ final class TestCluster {
     }
 
     /**
-     * Creates one replica per description of the form {@code name[@term][: entry terms]}. For
-     * example, {@code "n1@4: 1 3"} is in term 4 and has entries of terms 1 and 3 after the
-     * bootstrap entry. The term defaults to that of the last entry. Nodes listed earlier time out
-     * first.
+     * Creates one replica for each string in {@code nodes}. The format is {@code name[@term][:
+     * entry terms]}. For example, {@code "n1@4: 1 3"} is in term 4, and its log holds the initial
+     * configuration followed by entries of terms 1 and 3. Without an explicit term, a replica is in
+     * the term of its last entry. The earlier a node is listed, the shorter its election timeout
+     * is.
      */
     TestCluster(Settings settings, String... nodes) {
         this(settings, List.of(nodes), i -> bound -> bound / nodes.length * i);
@@ -152,7 +153,10 @@ final class TestCluster {
         return members(List.copyOf(replicas.keySet()));
     }
 
-    /** Returns a log with this cluster's bootstrap entry and one entry per given term. */
+    /**
+     * Returns a log with this cluster's initial configuration, followed by one entry per given
+     * term.
+     */
     TermLog log(long... terms) {
         return TermLog.of(members(), terms);
     }
@@ -201,7 +205,7 @@ final class TestCluster {
         return first[0];
     }
 
-    /** Starts a linearizable read on a node and returns its id. */
+    /** Starts a linearizable read on a node and returns the id of the read. */
     long read(String node) {
         long read = nextRead++;
         safety.asked(read);
@@ -335,7 +339,7 @@ final class TestCluster {
         return first;
     }
 
-    /** Advances time to the node's next timer and runs one turn of that node. */
+    /** Advances time until the node's next timer expires, and runs one turn of that node. */
     void tick(String node) {
         now = Math.max(now, raft(node).nextTick());
         turn(node, raft -> {});

@@ -10,8 +10,8 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node of a {@link TestCluster}. It connects a consensus core to a fake disk, and records the
- * entries applied and the reads answered since the last start.
+ * One node of a {@link TestCluster}. It connects a consensus core to a fake disk. It also records
+ * which entries were applied and which reads were answered since the node last started.
  */
 final class TestReplica {
     final ReplicaId id;

@@ -125,7 +125,8 @@ class TimingTest {
     }
 
     /**
-     * First breaks the link between the followers. Then repairs it and breaks a link of the leader.
+     * First breaks the link between the followers, and then instead a link between leader and
+     * follower.
      */
     @Case("S7")
     @Test
@@ -210,8 +211,8 @@ class TimingTest {
     }
 
     /**
-     * Nodes refuse to vote while a leader is alive. That rule must not lock out a member with a
-     * higher term forever.
+     * n3 returns with a higher term, so it rejects the leader. The other nodes deny it their votes
+     * while that leader is alive. This standoff must not keep n3 out forever.
      */
     @Case("S9")
     @Test
@@ -230,7 +231,7 @@ class TimingTest {
         writes(cluster, leader);
     }
 
-    /** Each retry uses a new random timeout. */
+    /** The vote is split at first, but each candidate retries after a new random timeout. */
     @Test
     void simultaneousCandidatesEventuallyElectLeader() {
         for (int seed = 0; seed < 20; seed++) {
@@ -265,8 +266,8 @@ class TimingTest {
     }
 
     /**
-     * Cluster time still advances for up to two election timeouts. The leader steps down after the
-     * first timeout, and keeps estimating the time until the end of the second.
+     * After the partition, cluster time advances for at most two election timeouts. The leader
+     * steps down after one timeout, and then extrapolates the time for one more timeout.
      */
     @Case("S37")
     @Test

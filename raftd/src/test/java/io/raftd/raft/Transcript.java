@@ -13,17 +13,17 @@ import java.util.List;
  *   wait 50                advances the clock by 50 ms without running any node
  *   tick n1                advances the clock to n1's next timer and runs n1
  *   deliver n1 n2          delivers the queued messages from n1 to n2 (* matches any node)
- *   lose n1 n2             drops those messages
+ *   lose n1 n2             drops the queued messages from n1 to n2
  *   disk n1                completes all of n1's disk requests
- *   begin n1, end n1       does the same in two steps
+ *   begin n1, end n1       like disk, but starts and completes the requests separately
  *   propose n1 x y         proposes two commands together
  *   read n1                starts a linearizable read
  *   transfer n1 n2         transfers leadership from n1 to n2
  *   crash n1, start n1     stops or starts n1
  *   forget n1              crashes n1 and discards its log
- *   cut n1, heal           starts or stops isolating n1 during settle and run
+ *   cut n1, heal           isolates or reconnects n1; affects only "settle" and "run"
  *   settle                 runs all pending work and prints only the final state
- *   run 1000               does the same for 1000 ms
+ *   run 1000               like settle, but also lets 1000 ms pass
  * </pre>
  */
 final class Transcript {

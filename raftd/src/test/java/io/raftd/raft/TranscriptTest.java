@@ -11,9 +11,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Replays the golden transcripts in {@code src/test/resources/transcripts} against the consensus
- * core and compares the output. Run with {@code -Dtranscripts.update=true} to regenerate them, and
- * review the diff before you commit it.
+ * Replays the transcripts in {@code src/test/resources/transcripts} against the consensus core. A
+ * transcript holds commands and their expected output. Run with {@code -Dtranscripts.update=true}
+ * to regenerate the expected output, and review the diff before committing.
  */
 class TranscriptTest {
     private static final Path DIRECTORY = Path.of("src/test/resources/transcripts");

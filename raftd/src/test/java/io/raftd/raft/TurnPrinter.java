@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
  * transcripts. Log entries appear as (index,term).
  */
 final class TurnPrinter implements Message.Handler<String> {
-    /** Returns one line per event, disk request, applied batch, read result and message. */
+    /**
+     * Returns one line for each item in {@code ready}, such as an event, a disk write or a message.
+     */
     List<String> format(TestReplica replica, Ready ready) {
         String self = replica.id.node();
         List<String> lines = new ArrayList<>();
@@ -177,7 +179,9 @@ final class TurnPrinter implements Message.Handler<String> {
         return "";
     }
 
-    /** Prints only the low 32 bits of the context, because the high bits are random. */
+    /**
+     * Prints only the low 32 bits of the request id (context), because the high bits are random.
+     */
     @Override
     public String readIndexRequest(Message.ReadIndexRequest m) {
         return " context " + (int) m.context();

@@ -34,9 +34,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests that this version reads an earlier release's data directories exactly as that release did.
- * The directories come from three voters, a learner, and a node whose cluster started from a
- * snapshot.
+ * Tests that the current code reads data directories written by an earlier release, and finds the
+ * same contents as that release. There are five directories: three from voters, one from a learner,
+ * and one from a node whose cluster was restored from a snapshot.
  */
 class StoredDirectoriesTest {
     private static final int PAGE = 1 << 20;
@@ -87,7 +87,7 @@ class StoredDirectoriesTest {
         }
     }
 
-    /** Describes the replica with the property names that the release used. */
+    /** Describes the replica, using the same property names as the file of expected values. */
     private static Properties facts(OfflineReplica stored, int events) {
         HardState hardState = requireNonNull(stored.hardState());
         SnapshotPoint end = requireNonNull(stored.end());

@@ -12,15 +12,15 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
 /**
- * A test fixture that holds a data directory written by an earlier release, and its expected
- * contents.
+ * A test fixture: a data directory written by an earlier release, together with the directory's
+ * expected contents.
  *
- * @param facts the properties that the release reported for the directory
- * @param keys one line per key, in order, as a client read them. Each line holds the key and value
- *     in Base64, the create revision, the last revision and the version.
+ * @param facts the metadata that the earlier release reported, such as the term and the last index
+ * @param keys the stored keys in order, one per line. Each line holds the key and value in Base64,
+ *     the revisions of the key's creation and last change, and the key's version.
  */
 record StoredNode(String id, Path data, Properties facts, List<String> keys) {
-    /** Unpacks the fixtures written by the release at the given commit. */
+    /** Unpacks the fixtures of one release, which is identified by its Git commit. */
     static void unpack(String commit, Path directory) throws IOException {
         InputStream file = Objects.requireNonNull(
                 StoredNode.class.getResourceAsStream("/released/" + commit + ".zip"), commit);

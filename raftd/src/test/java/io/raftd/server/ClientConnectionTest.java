@@ -254,8 +254,7 @@ class ClientConnectionTest {
     }
 
     /**
-     * The requests of a disconnected client stay in the node, so they still count towards the
-     * limit.
+     * Requests stay pending after their client disconnects, so they still count towards the limit.
      */
     @Test
     void limitsPendingRequestsAcrossConnections() {

@@ -107,7 +107,8 @@ class EventJournalTest {
     }
 
     /**
-     * A partitioned node requests pre-votes endlessly, and these events must not fill its journal.
+     * A partitioned node requests pre-votes endlessly. The resulting events must not fill its
+     * journal.
      */
     @Test
     void thinsOutRepeatedEvents() {

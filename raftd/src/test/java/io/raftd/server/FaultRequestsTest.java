@@ -16,7 +16,7 @@ import io.raftd.server.FaultInjection.Link;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Tests requests to inject network and disk faults into a node. */
+/** Tests how a node handles client requests that inject network faults and disk faults. */
 class FaultRequestsTest {
     private static Faults.Builder cutOff(String node) {
         Faults.Builder faults = Faults.newBuilder().setForceDelayMs(50);

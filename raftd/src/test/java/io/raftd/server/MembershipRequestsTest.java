@@ -37,7 +37,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests how the server decodes membership requests for the node, and encodes the results. */
+/**
+ * Tests how the server converts membership requests into inputs for the Raft node, and the node's
+ * results into responses.
+ */
 class MembershipRequestsTest {
     private static final UUID DISK = new UUID(30, 31);
     private static final Member N3 = new Member(new ReplicaId("n3", DISK), "127.0.0.1:7003");
@@ -50,8 +53,8 @@ class MembershipRequestsTest {
     }
 
     /**
-     * Sends a request and returns the input that reaches the node. Answers the request with BUSY,
-     * so that the next request can reuse its id.
+     * Sends a request and returns the resulting input for the Raft node. Completes the request with
+     * BUSY, so that the request id can be used again.
      */
     private Input.ChangeMembers submit(ChangeMembers.Builder change) {
         ask(change);

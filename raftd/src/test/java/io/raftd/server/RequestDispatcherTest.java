@@ -49,7 +49,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Tests how the server decodes each kind of client request for the node, and encodes the result.
+ * Tests how the server converts each kind of client request into an input for the Raft node, and
+ * the node's result into a response.
  */
 class RequestDispatcherTest {
     private static final byte[] KEY = {'k'};

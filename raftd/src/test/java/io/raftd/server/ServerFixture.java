@@ -43,8 +43,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A real {@link ClientService} in front of a fake node. Tests inspect the inputs that reach the
- * node, and supply its answers.
+ * A test fixture with a real {@link ClientService} in front of a fake node. A test inspects the
+ * inputs that reach the node, and answers them on the node's behalf.
  */
 final class ServerFixture {
     static final int MAX_REQUEST = 1 << 20;
@@ -61,7 +61,7 @@ final class ServerFixture {
     /** The new addresses that clients have reported for n2. */
     final List<String> moves = new ArrayList<>();
 
-    /** The queued tasks of the event journal's thread. */
+    /** The tasks waiting to run on the event journal's thread. */
     final ArrayDeque<Runnable> writes = new ArrayDeque<>();
 
     final MemoryJournal journal = new MemoryJournal();
@@ -297,7 +297,7 @@ final class ServerFixture {
         }
     }
 
-    /** Asserts that the next response has this id and code, and returns it. */
+    /** Returns the next response, after asserting that it has this id and code. */
     static Response expect(EmbeddedChannel client, long id, ErrorCode code) {
         Frame frame = Objects.requireNonNull(next(client), "no answer");
         Response response = response(frame);

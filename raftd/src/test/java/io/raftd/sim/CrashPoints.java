@@ -9,8 +9,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Counts simulated crashes by file operation and kind of file, to show that crash injection covers
- * every combination. A crash happens just before an operation, or in the middle of a write.
+ * Counts simulated crashes at each crash point, which is one kind of operation on one kind of file.
+ * The counts show whether the injected crashes cover every point. A crash happens just before an
+ * operation, or in the middle of a write.
  */
 final class CrashPoints {
     /** The kinds of files in a data directory. */

@@ -13,12 +13,12 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * The simulator's disk faults: slow, full or failing disks under a running node, and corrupted
- * files of a stopped node.
+ * The simulator's disk faults. They make a running node's disk slow, full or faulty, or they
+ * corrupt a stopped node's files.
  *
  * <p>A node with corrupted files must either refuse to start, or start with all the data that it
- * had reported as durable. If it refuses, the simulator restores the original files, as an operator
- * with a good copy would.
+ * had reported as durable. If the node refuses to start, the simulator restores the original files,
+ * like an operator who has a good copy.
  */
 final class DiskFaults {
     private DiskFaults() {}
@@ -167,11 +167,12 @@ final class DiskFaults {
     }
 
     /**
-     * A copy of a node's files, to be corrupted only where the damage is detectable or harmless.
+     * A copy of a node's files. It is corrupted only in places where the damage is detectable or
+     * harmless.
      *
-     * <p>The records after the last fsync mark (the log's record of a completed fsync) are never
-     * corrupted, and the newest segment is never deleted. A node could not distinguish such damage
-     * from a torn write.
+     * <p>An <i>fsync mark</i> is the log's record of a completed fsync. The records after the last
+     * mark are never corrupted, and the newest log segment is never deleted. A node could not
+     * distinguish such damage from a torn write.
      */
     private static final class Image {
         final SortedMap<String, byte[]> files;

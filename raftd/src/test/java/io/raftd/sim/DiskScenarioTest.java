@@ -234,7 +234,10 @@ class DiskScenarioTest {
         cluster.world().agree();
     }
 
-    /** Tests the simulator itself. The node crashes before it can detect the damage. */
+    /**
+     * Tests the simulator itself. A node starts with damaged files and crashes before it detects
+     * the damage. When the node later refuses to start, the simulator must still restore the files.
+     */
     @Test
     void filesAreRestoredWhenRefusalFollowsCrash() {
         Scenario cluster = Scenario.of(3);
@@ -253,7 +256,9 @@ class DiskScenarioTest {
         cluster.world().agree();
     }
 
-    /** The node is paused during shutdown, so that the final fsync is the one that fails. */
+    /**
+     * Pauses the node during shutdown, so that the injected failure hits the node's final fsync.
+     */
     @Case("S41")
     @Test
     void nodeExitsWhenFsyncFailsDuringShutdown() {
@@ -272,7 +277,10 @@ class DiskScenarioTest {
         cluster.world().agree();
     }
 
-    /** At the crash, the newer segment is deleted but the older one is not yet truncated. */
+    /**
+     * The node crashes after deleting the newer log segment, but before truncating the older
+     * segment.
+     */
     @Case("S14")
     @Test
     void recoversFromCrashInTruncationAcrossSegments() {
@@ -311,8 +319,8 @@ class DiskScenarioTest {
     }
 
     /**
-     * Writes until a second log segment starts, at most {@code atMost} times. Returns the number of
-     * writes.
+     * Writes until the leader starts a second log segment or {@code atMost} writes are done.
+     * Returns the number of writes.
      */
     private static int write(Scenario cluster, int atMost) {
         int written = 0;

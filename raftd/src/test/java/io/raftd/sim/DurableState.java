@@ -17,12 +17,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The simulator's model of the data that a replica's disk must contain: everything that its storage
- * has reported as durable. Each restart is checked against this model.
+ * The simulator's model of what a replica's disk must contain: all data that the storage layer has
+ * reported as durable. At each restart, the disk is checked against this model.
  *
- * <p>If the process crashes during a storage call, the disk may be in any state between those
- * before and after the call. The model keeps the whole log from index 1, even if the disk has
- * replaced a prefix with a snapshot.
+ * <p>If the process crashes during a storage call, the call may have taken effect fully, partly or
+ * not at all. The model keeps the whole log from index 1, even if a snapshot has replaced the
+ * oldest entries on disk.
  */
 final class DurableState {
     private final ReplicaId self;
@@ -35,15 +35,17 @@ final class DurableState {
     private boolean rebuilding;
 
     /**
-     * Whether the operator has dropped the log since the node last started. Any prefix of the log
-     * may remain on disk.
+     * Whether the simulated operator has dropped (discarded) the log since the node last started.
+     * Any prefix of the log may remain on disk.
      */
     private boolean dropped;
 
-    /** The entries of the older copy that was put back on the disk, if any. */
+    /**
+     * If the operator has replaced the log with an older copy, this list has the copy's entries.
+     */
     private List<Entry> copied = List.of();
 
-    /** Whether the node has no way to see that its files are an older copy. */
+    /** True if the log was replaced with an older copy and the node cannot detect this. */
     private boolean unaware;
 
     /**
@@ -118,7 +120,10 @@ final class DurableState {
         unaware = !detectable;
     }
 
-    /** Works like {@link #holds}, but includes lost entries, whose acknowledgements still count. */
+    /**
+     * Like {@link #holds}, but also returns true for an entry that the replica has lost. The
+     * replica's earlier acknowledgement of that entry still counts towards a quorum.
+     */
     boolean hasHeld(Entry entry) {
         return holds(entry) || rebuilding && lost.contains(entry);
     }
@@ -142,7 +147,10 @@ final class DurableState {
         unaware = false;
     }
 
-    /** Checks that a snapshot ends at a committed entry, before it is written or installed. */
+    /**
+     * Called before a snapshot is written or installed. Checks that the snapshot ends at a
+     * committed entry.
+     */
     void aboutToStore(SnapshotPoint point) {
         Entry committed = entryTree.committed(point.index()).entry();
         Violation.unless(
@@ -331,16 +339,16 @@ final class DurableState {
     }
 
     /**
-     * Returns whether the log was dropped, and {@code stored} is either a prefix of that log or the
-     * older copy that was put back.
+     * Returns whether {@code stored} is a valid leftover after the operator dropped the log. A
+     * valid leftover is a prefix of the dropped log, or equals {@link #copied}.
      */
     private boolean isRemnantOfDroppedLog(List<Entry> stored) {
         return dropped && (isPrefix(stored, log) || stored.equals(copied));
     }
 
     /**
-     * Returns whether the log was legally reset to a snapshot. A reset is legal if the log did not
-     * contain the snapshot's last entry.
+     * Returns whether {@code stored} results from legally discarding the log in favour of a
+     * snapshot. This is legal if the log did not contain the snapshot's last entry.
      */
     private boolean isResetToSnapshot(List<Entry> stored) {
         for (SnapshotPoint point : Arrays.asList(snapshot, pendingSnapshot)) {

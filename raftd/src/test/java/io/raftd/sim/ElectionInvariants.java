@@ -26,7 +26,7 @@ final class ElectionInvariants {
     /** One replica's history as a voter and as a candidate, by term. */
     private static final class Ballots {
         private final Map<Long, ReplicaId> votes = new HashMap<>();
-        /** The replicas that granted this replica a pre-vote. */
+        /** For each term, the replicas that granted a pre-vote to this replica. */
         private final Map<Long, Set<ReplicaId>> supporters = new HashMap<>();
         /** The replica's configuration at the start of each campaign. */
         private final Map<Long, Configuration> begun = new HashMap<>();
@@ -70,14 +70,17 @@ final class ElectionInvariants {
         }
     }
 
-    /** Checks an outgoing vote request: the sender's own vote, and its pre-vote quorum. */
+    /**
+     * Checks that the sender of a vote request has durably voted for itself and has won a quorum of
+     * pre-votes.
+     */
     void voteRequested(RequestVote m, HardState disk) {
         votes(m.from(), m.term(), m.from(), disk);
         campaigned(m.term());
         checkPreVoteQuorum(m);
     }
 
-    /** Checks an outgoing vote against earlier votes and the voter's durable hard state. */
+    /** Checks that an outgoing vote is on disk and is the voter's only choice in this term. */
     void votes(ReplicaId voter, long term, ReplicaId candidate, HardState disk) {
         ReplicaId other = of(voter).votes.putIfAbsent(term, candidate);
         unless(
@@ -97,12 +100,12 @@ final class ElectionInvariants {
     }
 
     /**
-     * Checks that a quorum, counting the candidate, granted pre-votes (dissertation, 9.6).
-     * Leadership transfers are exempt.
+     * Checks that the candidate and the replicas that granted it pre-votes form a quorum (Raft
+     * dissertation, 9.6). Leadership transfers are exempt.
      *
-     * <p>The check uses the pre-votes and the configuration recorded for the request's term, not
-     * the latest ones. A slow disk can delay the request until after the next pre-vote or a
-     * membership change.
+     * <p>A slow disk can delay the vote request until after a later pre-vote or a membership
+     * change. The check therefore uses the pre-votes and the configuration that were recorded for
+     * the request's term.
      */
     private void checkPreVoteQuorum(RequestVote m) {
         Ballots r = of(m.from());

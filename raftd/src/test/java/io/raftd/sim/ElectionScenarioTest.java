@@ -335,7 +335,10 @@ class ElectionScenarioTest {
                 () -> cluster.world().leader() != null && cluster.world().leader() != leader);
     }
 
-    /** The node's no-op entry stays in its log, although no status ever showed it as leader. */
+    /**
+     * The node wins an election and is deposed within one turn of its event loop, so its status
+     * never shows it as leader. The no-op entry that it appended as leader still stays in its log.
+     */
     @Test
     void nodeElectedAndDeposedInOneTurnCountsAsLeader() {
         Scenario cluster = Scenario.of(3);

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Records every entry seen in any log of a simulated run, and checks Raft's log invariants.
  *
- * <p>The entries form a tree, because each entry contains its predecessor's checksum. A log is the
- * path from the root to its last entry. An index and a term identify exactly one entry, which is
- * the Log Matching property. The tree also tracks the committed path.
+ * <p>Each entry identifies its predecessor by checksum, so the entries form a tree. Each replica's
+ * log is a path that starts at the root. By the Log Matching property, an index and a term identify
+ * exactly one entry. This class also tracks which path is committed.
  */
 final class EntryTree {
     /**
@@ -131,7 +131,8 @@ final class EntryTree {
     }
 
     /**
-     * Checks that all quorums of two consecutive configurations overlap (dissertation, 4.1, 4.3).
+     * Checks that every quorum of a configuration overlaps every quorum of the next configuration
+     * (Raft dissertation, 4.1 and 4.3).
      */
     private static void checkOverlap(Configuration before, Configuration after, Entry entry) {
         Set<ReplicaId> from = voters(before.current());
@@ -199,7 +200,7 @@ final class EntryTree {
         return index < byIndex.size() ? byIndex.get((int) index) : List.of();
     }
 
-    /** Returns the entry, or null if it is unknown. An entry is unknown until sent or stored. */
+    /** Returns the entry with this index and term, or null if no replica has sent or stored it. */
     @Nullable
     Known find(long index, long term) {
         for (Known k : at(index)) {

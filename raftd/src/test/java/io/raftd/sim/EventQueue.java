@@ -23,9 +23,9 @@ final class EventQueue {
     private long done;
 
     /**
-     * Returns an array of length {@code end} in which each position from {@code first} on holds its
-     * own index. These are the new free slots. The queue keeps its free slots after the heap, from
-     * position {@code size} on.
+     * Creates the free slot numbers {@code first} to {@code end - 1}, with number i at position i
+     * of the returned array. In the field {@code slots}, the first {@code size} positions belong to
+     * the heap, and the remaining positions hold free slot numbers.
      */
     private static int[] slots(int first, int end) {
         int[] slots = new int[end];
@@ -44,7 +44,7 @@ final class EventQueue {
         return done;
     }
 
-    /** Schedules an action. A time in the past means now. */
+    /** Schedules an action. If {@code time} is in the past, the current time is used instead. */
     void at(long time, Runnable action) {
         if (size == times.length) {
             grow();

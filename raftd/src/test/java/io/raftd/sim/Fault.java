@@ -6,8 +6,8 @@ import java.util.function.Consumer;
  * The kinds of faults and operator actions that the simulator injects. Each kind occurs at its own
  * random times, and each occurrence ends after a random duration.
  *
- * <p>Random streams depend on the names and the order of the constants. Changing either changes the
- * run that a seed produces.
+ * <p>The simulator's random numbers depend on the names and the order of these constants. If you
+ * rename or reorder them, the same seed produces a different run.
  */
 public enum Fault {
     /** One node is cut off from all others in both directions. */
@@ -20,11 +20,17 @@ public enum Fault {
     HOLES(NetworkFaults::holes),
     /** Two groups are connected only through one node. */
     BRIDGE(NetworkFaults::bridge),
-    /** All nodes can communicate only with one central node. */
+    /**
+     * One central node can communicate with all others. The other nodes cannot communicate with
+     * each other.
+     */
     STAR(NetworkFaults::star),
     /** Each node can communicate only with its two neighbours. */
     RING(NetworkFaults::ring),
-    /** One node's links, or random links, go down and up repeatedly. */
+    /**
+     * Some links go down and come back repeatedly: either all links of one node, or a random set of
+     * links.
+     */
     FLAPPING(NetworkFaults::flapping),
     /** All links drop, duplicate and reorder many messages. */
     STORM(NetworkFaults::storm),
@@ -38,7 +44,7 @@ public enum Fault {
     RESET(NetworkFaults::reset),
     /** A node wrongly concludes that a peer has crashed, as if a proxy refused connections. */
     REFUSED(NetworkFaults::refused),
-    /** Some links drop certain messages only, such as replies or appends with entries. */
+    /** Some links drop only one kind of message, such as replies or non-empty AppendEntries. */
     SOME_MESSAGES(NetworkFaults::someMessages),
     /** Clients cannot reach one of the nodes. */
     CLIENTS_CUT_OFF(NetworkFaults::clientsCutOff),
@@ -46,9 +52,11 @@ public enum Fault {
     ANSWERS_LOST(NetworkFaults::answersLost),
     /** Old messages are delivered again, possibly in a later term or after a restart. */
     REPLAY(NetworkFaults::replay),
-    /** Old replies are delivered again: those that confirmed leadership for earlier reads. */
+    /** Old replies that confirmed leadership for earlier reads are delivered again. */
     LATE_CONFIRMATIONS(NetworkFaults::lateConfirmations),
-    /** Non-members send random messages, except those that only a leader sends. */
+    /**
+     * Nodes outside the cluster send random Raft messages, but none that only a leader would send.
+     */
     STRANGERS(NonMemberMessages::inject),
 
     KILL(ProcessFaults::kill),
@@ -59,7 +67,10 @@ public enum Fault {
     POWER_LOSS_OF_ALL(ProcessFaults::powerLossOfAll),
     /** A process crashes during one of its next file operations. */
     DEATH_AT_A_WRITE(ProcessFaults::deathAtAWrite),
-    /** A process crashes during bootstrap, and again during cleanup. Injected at time 0. */
+    /**
+     * A process crashes during bootstrap, and again while cleaning up after that crash. This fault
+     * is injected at the start of the run.
+     */
     DEATH_IN_BIRTH(ProcessFaults::deathInBootstrap),
     /** A process crashes during an append, and again while truncating its log. */
     DEATH_AT_A_CUT(ProcessFaults::deathAtACut),
@@ -77,7 +88,7 @@ public enum Fault {
     HALT(ProcessFaults::pause),
     /** A machine is suspended, which also stops its monotonic clock. */
     SUSPEND(ProcessFaults::suspend),
-    /** A monotonic clock runs up to a tenth faster or slower. */
+    /** A node's monotonic clock runs up to 10% too fast or too slow. */
     CLOCK_RATE(ProcessFaults::clockRate),
     WALL_CLOCK_JUMP(ProcessFaults::wallClockJump),
     /** Every node, including any stale leader, receives a burst of writes. */
@@ -100,7 +111,7 @@ public enum Fault {
     STALLED_DISK(DiskFaults::stalled),
     FULL_DISK(DiskFaults::full),
     FAILING_FSYNC(DiskFaults::failingFsync),
-    /** A write gets some of its bytes to the disk, and fails. */
+    /** A write fails after some of its bytes have reached the disk. */
     FAILING_WRITE(DiskFaults::failingWrite),
     FAILING_READ(DiskFaults::failingRead),
     /** A bit flips in a file of a stopped node. */
@@ -113,7 +124,9 @@ public enum Fault {
     FILES_CHANGED(DiskFaults::filesChanged),
     /** A node is started on another node's directory. */
     FOREIGN_DIRECTORY(DiskFaults::foreignDirectory),
-    /** A node loses its disk, and the operator replaces the member. */
+    /**
+     * A node loses its disk. The operator replaces the lost replica through a membership change.
+     */
     WIPE(DiskFaults::wipe),
     /**
      * A node's log is damaged. The operator makes the node rebuild its log from the other nodes.
@@ -127,7 +140,10 @@ public enum Fault {
         this.inject = inject;
     }
 
-    /** Returns the key of this fault's random stream. Recorded seeds depend on the exact text. */
+    /**
+     * Returns the name from which this fault's random numbers are derived. If the name changes,
+     * recorded seeds no longer reproduce their runs.
+     */
     String streamName() {
         return "fault " + (this == FAILING_FSYNC ? "FAILING_FORCE" : name());
     }

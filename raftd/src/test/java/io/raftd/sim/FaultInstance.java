@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
 
 /**
  * One occurrence of a {@link Fault} in a simulated run. It collects the actions that undo the
- * fault. The run's statistics include the occurrence only if it has had an effect.
+ * fault. An occurrence that has had no effect is left out of the run's statistics.
  */
 final class FaultInstance {
     private final Simulator world;
@@ -26,7 +26,7 @@ final class FaultInstance {
         return world;
     }
 
-    /** Returns this occurrence's own random stream. */
+    /** Returns the random number generator that belongs to this occurrence. */
     SeededRandom random() {
         return random;
     }
@@ -59,12 +59,12 @@ final class FaultInstance {
         undo.add(action);
     }
 
-    /** Drops the traffic that {@code obstacle} matches until the fault ends. */
+    /** Until the fault ends, drops all traffic that matches {@code obstacle}. */
     void block(SimNetwork.Obstacle obstacle) {
         undo(world.network().addObstacle(obstacle, this::tookEffect));
     }
 
-    /** Works like {@link #block}, but only for traffic between nodes. */
+    /** Works like {@link #block}, but never drops traffic to or from clients. */
     void blockNodes(SimNetwork.Obstacle obstacle) {
         int nodes = world.size();
         block((from, to, message) ->

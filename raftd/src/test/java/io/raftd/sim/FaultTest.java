@@ -43,9 +43,9 @@ class FaultTest {
     }
 
     /**
-     * A reply that confirmed leadership for an earlier read proves nothing after a restart or a
-     * leader change. Seed 22 produces a stale read if a node treats every reply from the leader as
-     * confirmation.
+     * An old reply that confirmed leadership for an earlier read must not confirm a new read, even
+     * after a restart or a leader change. If a node wrongly accepted every reply from the leader as
+     * a confirmation, seed 22 would produce a stale read.
      */
     @Case("S52")
     @ParameterizedTest
@@ -56,7 +56,7 @@ class FaultTest {
         assertThat(run.faultCounts()).containsKeys(Fault.LATE_CONFIRMATIONS, Fault.KILL);
     }
 
-    /** Each kind of fault has its own random stream. */
+    /** Each kind of fault has its own random number generator. */
     @Test
     void faultTimesDoNotDependOnOtherFaults() {
         assertThat(occurrences(EnumSet.of(Fault.TRANSFER)))

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One simulated raftd process, from its start to its exit or crash. It connects a real {@link Node}
- * to the simulated disk and network, and schedules the turns of the node's event loop.
+ * to the simulated disk and network. It also schedules the iterations of the node's event loop,
+ * which are called turns.
  */
 final class Incarnation {
     private static final int READ_BYTES = 1 << 20;
@@ -43,7 +44,10 @@ final class Incarnation {
     private final Node node;
     private final List<Runnable> answers = new ArrayList<>();
 
-    /** The feature level that each peer has announced to this process. */
+    /**
+     * The highest feature level that each peer supports, as announced to this process. A feature
+     * level is a version number for replicated data.
+     */
     private final Map<ReplicaId, Integer> peerLevels = new HashMap<>();
 
     private @Nullable NodeStatus status;
@@ -159,7 +163,8 @@ final class Incarnation {
     }
 
     /**
-     * Closes the storage. Closing can fail, because it writes a mark that records the last fsync.
+     * Closes the storage. Closing can fail because it writes to the disk: it records in the log
+     * that the last fsync completed.
      */
     private void close(Runnable ended) {
         ended.run();
@@ -200,7 +205,10 @@ final class Incarnation {
                 .add(machine.id(), event, event.getClass().getName().hashCode() + event.term());
     }
 
-    /** Checks that a leader raises the feature level only after every member announced support. */
+    /**
+     * Checks that a leader raises the cluster's feature level only after every member has announced
+     * support for the new level.
+     */
     private void checkLevel(Configuration next) {
         Configuration before = status == null ? null : status.membership().configuration();
         int level = next.featureLevel();
@@ -251,7 +259,7 @@ final class Incarnation {
         return recovered;
     }
 
-    /** Returns the client replies to deliver at the end of the turn. */
+    /** Returns the replies that will be sent to clients at the end of the turn. */
     List<Runnable> answers() {
         return answers;
     }

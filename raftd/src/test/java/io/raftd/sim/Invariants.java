@@ -94,10 +94,10 @@ final class Invariants {
         }
 
         /**
-         * Returns whether the two configurations are equal. Skips the comparison and returns true
-         * if the previous call received the same two objects.
+         * Returns whether the two configurations are equal. If the previous call received the same
+         * two objects, returns true without comparing them again.
          */
-        @SuppressWarnings("ReferenceEquality") // a shortcut
+        @SuppressWarnings("ReferenceEquality") // an identity check saves time
         private boolean isSame(Configuration ofLog, @Nullable Configuration inUse) {
             boolean same = ofLog == logged && inUse == used || ofLog.equals(inUse);
             logged = ofLog;
@@ -105,7 +105,7 @@ final class Invariants {
             return same;
         }
 
-        /** Records a restart from the given snapshot, or from an empty state if it is null. */
+        /** Records a restart from the given snapshot. A null snapshot stands for an empty state. */
         void restarted(@Nullable Snapshot snapshot, long digest) {
             status = null;
             unchecked.clear();
@@ -198,8 +198,9 @@ final class Invariants {
     }
 
     /**
-     * Checks exactly-once execution. A duplicate must return the first result, which includes the
-     * revision, unless the session has discarded that result.
+     * Checks that a write is executed exactly once. A duplicate of the write must return the
+     * original result, including the same revision. The duplicate may be rejected instead if the
+     * client's session no longer holds that result.
      */
     void executed(Entry entry, CommandResult result) {
         if (entry.type() != EntryType.COMMAND) {
@@ -255,8 +256,8 @@ final class Invariants {
     }
 
     /**
-     * Called when a replica exits because it believes that it was removed. Checks that a committed
-     * configuration did remove it.
+     * Called when a replica exits because it considers itself removed from the cluster. Checks that
+     * a committed configuration really removed the replica.
      */
     void retired(ReplicaId replica) {
         long last = entryTree.committedIndex();
@@ -267,8 +268,8 @@ final class Invariants {
     }
 
     /**
-     * Records an election as it happens, because the leader may be deposed before its next status
-     * is checked.
+     * Records the winner of an election immediately. Waiting for the winner's next status could
+     * miss the election, because the winner may have been deposed by then.
      */
     void elected(long term, ReplicaId leader) {
         entryTree.leads(term, leader);
@@ -327,8 +328,9 @@ final class Invariants {
     }
 
     /**
-     * Returns the size of the entries that must stay in memory because they are not yet durable or
-     * applied. Returns {@code Long.MAX_VALUE} if the last entry is unknown.
+     * Returns the size in bytes of the entries that must stay in memory. An entry must stay until
+     * it is both durable and applied. Returns {@code Long.MAX_VALUE} if the simulator has not seen
+     * the log's last entry yet.
      */
     private long unreleased(LogPosition log) {
         Known tip = entryTree.find(log.lastIndex(), log.lastTerm());
@@ -411,8 +413,8 @@ final class Invariants {
     }
 
     /**
-     * Checks that a leader changes the configuration only after committing both the previous change
-     * and an entry of its own term.
+     * Checks the two preconditions of a configuration change. The previous change must be
+     * committed, and the leader must have committed an entry of its own term.
      */
     private void oneAtATime(NodeStatus before, NodeStatus s) {
         boolean leads = s.role() == RoleName.LEADER
@@ -452,8 +454,9 @@ final class Invariants {
     }
 
     /**
-     * Checks an advance of the highest commit index. Only a leader may advance it, and only to an
-     * entry of its own term that is durable on a quorum (dissertation, 3.6.2).
+     * Checks a node whose commit index is higher than any seen before. The node must have advanced
+     * the index as leader. The entry at that index must be from the leader's own term, and must be
+     * durable on a quorum (dissertation, 3.6.2).
      */
     private void committed(@Nullable NodeStatus before, NodeStatus s) {
         long commit = s.log().commitIndex();
@@ -478,7 +481,10 @@ final class Invariants {
         }
     }
 
-    /** Returns the term that the node leads, or led until it stepped down in this turn. */
+    /**
+     * Returns the term in which the node is leader. If the node has just stepped down, returns the
+     * term in which it was leader.
+     */
     private static long termLed(@Nullable NodeStatus before, NodeStatus s) {
         boolean leads = s.role() == RoleName.LEADER;
         boolean led = before != null && before.role() == RoleName.LEADER;
@@ -495,10 +501,10 @@ final class Invariants {
     /**
      * Returns whether a quorum has stored the entry. Entry 1 is committed by definition.
      *
-     * <p>A leader counts acknowledgments against the newest configuration in its log (dissertation,
-     * 4.1). That configuration may be newer than the entry, or may have changed since the leader
-     * counted. This check therefore accepts a quorum of either configuration: the one in effect at
-     * the entry, or the leader's current one.
+     * <p>A leader determines the quorum from the newest configuration in its log (dissertation,
+     * 4.1). That configuration may be newer than the entry. The leader may also have changed the
+     * configuration since it committed the entry. This check therefore accepts a quorum of either
+     * the configuration in effect at the entry, or the leader's current configuration.
      */
     private boolean isQuorum(Known known, @Nullable Configuration leaders) {
         Predicate<ReplicaId> holds = r -> watch(r).durableState.hasHeld(known.entry());
@@ -508,8 +514,8 @@ final class Invariants {
     }
 
     /**
-     * Checks a node's indexes and configuration against its log. The check is skipped if the last
-     * entry has not been sent or stored yet.
+     * Checks a node's indexes and configuration against its log. The simulator sees an entry only
+     * once it is sent or stored, so the check is skipped while the log's last entry is unseen.
      */
     private void log(NodeStatus s, Watched w) {
         Known tip = entryTree.find(s.log().lastIndex(), s.log().lastTerm());

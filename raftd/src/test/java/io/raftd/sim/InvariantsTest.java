@@ -36,7 +36,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the simulator's invariant checks by feeding them forged events from an idle cluster. */
+/**
+ * Tests that the simulator detects violations of its invariants. Each test starts an idle cluster,
+ * then passes forged events to {@link Invariants}.
+ */
 class InvariantsTest {
     private final Simulator world = new Simulator(SimPlan.calm(1, 3));
     private final Invariants invariants = world.invariants();
@@ -190,7 +193,10 @@ class InvariantsTest {
                 .hasMessageContaining("PreVote: " + self + " campaigns in term 2");
     }
 
-    /** A slow disk delayed the vote request until after the pre-vote for the next term. */
+    /**
+     * The candidate's disk is slow. By the time the candidate sends its vote request for term 3, it
+     * has already been granted a pre-vote for term 4.
+     */
     @Test
     void acceptsDelayedVoteRequestWithItsOwnPreVotes() {
         ReplicaId self = follower().self();
@@ -214,7 +220,10 @@ class InvariantsTest {
                 .hasMessageContaining("has lost its log, and sends PreVoteReply");
     }
 
-    /** The replica reports a finished rebuild while it still lacks committed entries. */
+    /**
+     * The replica has lost its log. It reports the log as rebuilt while committed entries are still
+     * missing.
+     */
     @Test
     void detectsRebuildThatFinishesTooEarly() {
         SimNode node = world.node(follower().self().node());

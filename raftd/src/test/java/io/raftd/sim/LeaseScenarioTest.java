@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Simulated scenarios for the read lease, which lets a leader serve reads without a quorum. */
+/**
+ * Simulated scenarios for the read lease, which lets a leader serve reads without contacting a
+ * quorum.
+ */
 class LeaseScenarioTest {
     private static final long LEASE_DURATION = 3 * ELECTION_TIMEOUT / 2;
 
@@ -56,7 +59,10 @@ class LeaseScenarioTest {
         assertThat(read(old, ELECTION_TIMEOUT / 2, () -> {})).allMatch(t -> t.value() != null);
     }
 
-    /** In the second case, the leader's clock runs as slowly as the lease tolerates. */
+    /**
+     * With the value -0.16, the leader's clock runs at about the slowest rate that the lease
+     * tolerates.
+     */
     @Case("S8/lease")
     @ParameterizedTest
     @ValueSource(doubles = {0, -0.16})
@@ -104,7 +110,7 @@ class LeaseScenarioTest {
         assertThat(answer == null || ((Got) answer).revision() == 2).isTrue();
     }
 
-    /** Shows a documented limit: the lease is unsafe if the leader's clock stops. */
+    /** Shows a documented limitation: the lease is unsafe if the leader's clock stops. */
     @Case("S8/lease")
     @Test
     void aMachineThatSleepsCanServeAStaleRead() {

@@ -83,8 +83,8 @@ class MembershipScenarioTest {
     }
 
     /**
-     * The leader stops replicating to the follower, so the follower cannot learn from its log that
-     * the removal is committed.
+     * The leader stops replicating to a removed follower. The follower therefore cannot learn from
+     * its log that the removal is committed, and needs a separate notification.
      */
     @Case("S30")
     @Test
@@ -115,8 +115,8 @@ class MembershipScenarioTest {
     }
 
     /**
-     * The leader stays a member during the joint configuration. It may exit only after the final
-     * configuration is committed.
+     * A leader that removes itself is still a member of the joint configuration. The leader may
+     * exit only after the final configuration is committed.
      */
     @Case("S29")
     @Test
@@ -160,7 +160,10 @@ class MembershipScenarioTest {
         cluster.write();
     }
 
-    /** With an unreachable third voter, the cluster could not tolerate any failure. */
+    /**
+     * The promotion would give the cluster three voters, one of them unreachable. Such a cluster
+     * could not tolerate any further failure.
+     */
     @Case("S33")
     @Test
     void unreachableLearnerIsNotPromoted() {
@@ -215,9 +218,10 @@ class MembershipScenarioTest {
     }
 
     /**
-     * Tests the simulated operator. A stale leader still lists a demoted node as a voter. An
-     * operator who trusted that list would skip the promotion, and the simulator could then wipe
-     * the disks of too many voters.
+     * Tests the simulated operator, which must promote a demoted node back to voter. A stale leader
+     * still lists that node as a voter. If the operator trusted the stale leader, it would skip the
+     * promotion. The cluster would then have fewer voters than the simulator assumes, and the
+     * simulator could wipe too many of their disks.
      */
     @Test
     void operatorDoesNotTrustStaleLeader() {

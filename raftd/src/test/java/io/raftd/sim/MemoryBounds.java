@@ -17,18 +17,19 @@ import org.jspecify.annotations.Nullable;
 /** Checks that a simulated node's buffers and state stay within their configured limits. */
 record MemoryBounds(Settings settings, long inboxBytes, Supplier<StateBudget> state) {
     /**
-     * An upper bound on the size of an entry in a random run. It covers even a configuration that
-     * lists every removed replica. Tests that write larger entries use larger limits.
+     * An upper bound on the size of a log entry in a randomized simulation. Even a configuration
+     * entry that lists every removed replica fits. Tests that write larger entries configure larger
+     * limits.
      */
     private static final int LARGEST_ENTRY = 8 << 10;
 
     private static final int KINDS = Message.class.getPermittedSubclasses().length;
 
     /**
-     * Checks a node's status after a turn of its event loop.
+     * Checks a node's status after an iteration of its event loop.
      *
      * @param known the number of replicas that may have sent messages to the node
-     * @param unreleased the size in bytes of the entries that are not yet durable or applied
+     * @param unreleased the size in bytes of the entries that are not yet both durable and applied
      */
     void check(NodeStatus s, int known, LongSupplier unreleased) {
         PendingWork pending = s.pending();
@@ -62,9 +63,10 @@ record MemoryBounds(Settings settings, long inboxBytes, Supplier<StateBudget> st
     }
 
     /**
-     * Returns the limit on bytes that await an fsync. For a follower, this is what one leader may
-     * have in flight. For a leader, it is the sum of a full inbox of commands, the input of the
-     * turn that filled the inbox, and the no-op entry.
+     * Returns the maximum number of bytes that may be waiting for an fsync. A follower may hold as
+     * many bytes as one leader can have in flight. A leader may hold twice {@code inboxBytes}, plus
+     * its no-op entry. The factor is two because a leader just below {@code inboxBytes} can still
+     * accept another full inbox of commands.
      */
     private long maxUndurable() {
         return Math.max(maxInFlight(), 2 * inboxBytes) + Entry.HEADER;

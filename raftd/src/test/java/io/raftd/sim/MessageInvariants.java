@@ -17,7 +17,10 @@ final class MessageInvariants implements Message.Handler<Boolean> {
         return invariants.watch(m.from()).durableState().hardState();
     }
 
-    /** Fails if the sender has lost its log. Its vote could elect a leader that lacks entries. */
+    /**
+     * Fails if the sender has lost its log. Such a node must not vote or campaign, because it could
+     * help to elect a leader that lacks committed entries.
+     */
     private void checkMayVote(Message m) {
         Violation.unless(
                 !invariants.watch(m.from()).durableState().isRebuilding(),
@@ -72,9 +75,12 @@ final class MessageInvariants implements Message.Handler<Boolean> {
     }
 
     /**
-     * Returns whether the leader has stored the entry. The simulator sees an entry only when it is
-     * stored or sent. An entry may stay unsent, because a leader withholds entries from peers whose
-     * release might not support them.
+     * Returns whether the entry at {@code index} is on the leader's disk.
+     *
+     * <p>The simulator learns of an entry only when the entry is stored or sent. It can check a
+     * sent entry only if it knows the preceding entry. The preceding entry may be unsent, because a
+     * leader does not send entries that might be too new for a peer's software version.
+     * {@link #appendEntries} therefore asks whether the preceding entry was stored.
      */
     private boolean isOnDisk(ReplicaId leader, long index) {
         return index <= invariants.watch(leader).durableState().lastIndex();

@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Simulates a cluster that mixes the first release of raftd with the current one. A feature level
- * is a version number for replicated data. This class checks that no node receives or stores data
- * above the level that the node's release supports.
+ * Simulates a cluster in which some nodes run the first release of raftd and others run the current
+ * release. A feature level is a version number for replicated data, and each release has a highest
+ * supported level. This class checks that no node receives or stores data of an unsupported level.
  */
 final class MixedReleases {
     static final int OLD = Configuration.FIRST_LEVEL;
@@ -28,7 +28,10 @@ final class MixedReleases {
     /** The commands that need the newest level. */
     private final Set<ByteBuffer> newer = new HashSet<>();
 
-    /** If {@code mixed} is false, all nodes run one release and no command needs a new level. */
+    /**
+     * If {@code mixed} is false, all nodes run the same release, and no command needs the newest
+     * level.
+     */
     MixedReleases(boolean mixed, List<SimNode> nodes) {
         this.mixed = mixed;
         this.nodes = nodes;
@@ -43,9 +46,10 @@ final class MixedReleases {
     }
 
     /**
-     * Picks the feature level of a client's next command. While some node runs the old release, the
-     * cluster should refuse the newest level, and that level is picked often. Otherwise it is
-     * picked rarely, because raising the cluster's level rules out later downgrades.
+     * Picks the feature level that a client's next command needs. While some node runs the old
+     * release, the newest level is picked often, to test that the cluster rejects such commands.
+     * Otherwise the newest level is picked rarely. Such a command then raises the cluster's level,
+     * after which no node can be downgraded.
      */
     int draw(SeededRandom random) {
         if (!mixed) {

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 final class NetworkFaults {
     private static final int REPLAYED = 20;
 
-    /** The classes of messages that a link may drop selectively. */
+    /** The kinds of messages that a link may drop selectively. */
     private static final List<Predicate<Message>> CLASSES = List.of(
             m -> m instanceof AppendEntries a && !a.entries().isEmpty(),
             m -> m instanceof AppendEntries a && a.entries().isEmpty(),
@@ -99,7 +99,10 @@ final class NetworkFaults {
         });
     }
 
-    /** Toggles links with a period of one heartbeat, or of 0.3 to 3 election timeouts. */
+    /**
+     * Repeatedly cuts and restores some links. One cycle lasts either one heartbeat interval, or
+     * 0.3 to 3 election timeouts.
+     */
     static void flapping(FaultInstance fault) {
         Simulator world = fault.world();
         SeededRandom random = fault.random();
@@ -161,7 +164,10 @@ final class NetworkFaults {
         fault.blockNodes((a, b, message) -> a == from && b == to);
     }
 
-    /** Drops a connection's messages in flight, and all further ones until it reconnects. */
+    /**
+     * Resets the connection between two nodes. Drops the messages in flight, and all further
+     * messages until the nodes reconnect.
+     */
     static void reset(FaultInstance fault) {
         int a = fault.victim().endpoint();
         int b = fault.world().anyNode(fault.random()).endpoint();

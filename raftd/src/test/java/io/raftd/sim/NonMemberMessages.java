@@ -18,9 +18,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulator fault that sends random messages from replicas outside the cluster. A sender has an
- * unknown node id, or a member's node id with a wrong disk id. Its messages must never count toward
- * a quorum.
+ * A simulated fault in which replicas outside the cluster send random messages. A replica is
+ * identified by a node id and a disk id. Each sender either has an unknown node id, or combines a
+ * member's node id with a wrong disk id. These messages must never count toward a quorum.
  */
 final class NonMemberMessages {
     private NonMemberMessages() {}
@@ -49,8 +49,9 @@ final class NonMemberMessages {
     }
 
     /**
-     * Returns a bootstrap greeting from another cluster. The sender uses the address of a simulated
-     * node, so that the reply can be delivered.
+     * Returns a greeting, the message that nodes exchange while forming a cluster. This greeting
+     * comes from another cluster. The sender uses the address of a simulated node, so that the
+     * reply can be delivered.
      */
     private static BootstrapMessage greeting(FaultInstance fault, ReplicaId stranger) {
         String address = fault.world().bootstrap().get(0).address();

@@ -29,7 +29,10 @@ class OlderCopyScenarioTest {
     private final SortedMap<String, byte[]> files = node.files().image();
     private final List<Entry> log = disk.log();
 
-    /** Commits writes on the leader and the node only, then rolls back the node's files. */
+    /**
+     * Commits writes that reach only the leader and {@code node}. Then replaces the files of
+     * {@code node} with a copy from before those writes.
+     */
     private void writeAndLose(boolean logOnly) {
         cluster.isolate(other);
         for (int i = 0; i < 5; i++) {
@@ -58,7 +61,10 @@ class OlderCopyScenarioTest {
         assertThat(lastIndex(node)).isEqualTo(lastIndex(cluster.leader()));
     }
 
-    /** The simulator's invariants check that the node neither votes nor leads until it recovers. */
+    /**
+     * {@code node} must neither vote nor lead until it has its lost entries back. The simulator's
+     * invariants check this rule.
+     */
     @Case("S45")
     @Test
     void leaderResendsLostEntries() {
@@ -69,7 +75,10 @@ class OlderCopyScenarioTest {
         assertFullRecovery();
     }
 
-    /** The leader is down. The node and the lagging third node must not form a majority. */
+    /**
+     * The leader is down, and both followers lack committed entries: {@code node} lost them, and
+     * {@code other} never received them. The two must not elect a leader.
+     */
     @Case("S45")
     @Test
     void nodeThatDetectsLostEntriesDoesNotVote() {
@@ -85,9 +94,9 @@ class OlderCopyScenarioTest {
     }
 
     /**
-     * A forgotten vote can give one term two leaders. The test runs two identical simulations,
-     * elects a different leader in each, and delivers the heartbeats of one simulation to the
-     * other.
+     * An outdated copy can make a node forget its vote and vote again, so one term can get two
+     * leaders. To imitate this, the test runs two identical simulations and elects a different
+     * leader in each. It then delivers the heartbeats of one simulation to the other.
      */
     @Case("S46")
     @Test
@@ -114,7 +123,10 @@ class OlderCopyScenarioTest {
         cluster.world().agree();
     }
 
-    /** Makes {@code next} the leader of term 2 and writes once. Returns its later heartbeats. */
+    /**
+     * Makes {@code next} the leader of term 2 and commits one write. Returns the heartbeats that
+     * {@code next} sends afterwards.
+     */
     private static List<Message> lead(Scenario cluster, SimNode next) {
         cluster.transfer(cluster.leader(), next.id());
         cluster.await("it leads", ELECTION_TIMEOUT, () -> cluster.world().leader() == next);

@@ -18,8 +18,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The simulator's process faults, clock faults and operator actions. {@link Fault} describes each
- * of them.
+ * Implements the faults that the simulator injects into processes and clocks, and the simulated
+ * operator actions. {@link Fault} describes each fault and action.
  */
 final class ProcessFaults {
     /** An hour in ms. */
@@ -112,7 +112,10 @@ final class ProcessFaults {
                 new Point(Operation.TRUNCATE, Kind.SEGMENT));
     }
 
-    /** Isolates a node until it probably needs a snapshot, then crashes it during the transfer. */
+    /**
+     * Isolates a node until it probably needs a snapshot. Then reconnects the node and crashes it
+     * during the snapshot transfer.
+     */
     static void deathInTransfer(FaultInstance fault) {
         SimNode node = fault.victim();
         int endpoint = node.endpoint();
@@ -225,8 +228,8 @@ final class ProcessFaults {
     }
 
     /**
-     * Suspends a machine, which stops its clock. If the run uses read leases, this only pauses the
-     * process, because leases need running clocks.
+     * Suspends a node's machine, so that its clock stops too. Read leases rely on running clocks,
+     * so a simulation with leases only pauses the process instead.
      */
     static void suspend(FaultInstance fault) {
         if (fault.world().plan().faults().contains(Fault.LEASES)) {

@@ -135,7 +135,7 @@ class ReleaseScenarioTest {
     }
 
     /**
-     * The leader raises the level because it has not heard of the downgrade. The downgraded node
+     * The leader has not heard of the downgrade, so it raises the level anyway. The downgraded node
      * then receives no entries until it is upgraded again.
      */
     @Case("S33/level")

@@ -27,9 +27,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated client that restores a random backup into the running cluster. It retries each step
- * with the same session until it gets a result. In the linearizability history, a restore appears
- * as one write to every key.
+ * A simulated client that restores a random backup into the running cluster. A restore consists of
+ * several steps: begin, batches of keys, and commit. Each step has its own session, in which the
+ * client retries until it gets a result. In the history for the linearizability check, a restore
+ * appears as one write per key.
  */
 final class RestoreClient {
     private static final int CLIENT = -1;
@@ -134,7 +135,10 @@ final class RestoreClient {
             }
         }
 
-        /** Encodes the next step in a new session that starts at the given cluster time. */
+        /**
+         * Encodes the next step as the first command of a new session. {@code clusterTimeMs} is the
+         * session's start time.
+         */
         private byte[] command(long clusterTimeMs) {
             SessionStamp stamp = new SessionStamp(
                     new UUID(session.getMostSignificantBits(), next), 1, 1, clusterTimeMs);

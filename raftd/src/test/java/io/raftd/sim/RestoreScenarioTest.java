@@ -30,8 +30,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Simulated scenarios showing that an online restore is atomic, and survives crashes and leader
- * changes. The simulator also checks that all nodes have the same digest after each entry.
+ * Simulated scenarios for restoring a backup into a running cluster. The restore must be atomic,
+ * and must survive crashes and leader changes. The simulator also checks that the digest of the
+ * state is the same on all nodes after each entry.
  */
 class RestoreScenarioTest {
     private static final UUID ID = new UUID(70, 71);
@@ -65,7 +66,8 @@ class RestoreScenarioTest {
     }
 
     /**
-     * Sends a step to the current leader, and retries in the same session until it gets a result.
+     * Sends one step of the restore to the current leader. Retries in the same session until a
+     * result arrives.
      */
     private Result step(RestoreStep step) {
         SessionStamp stamp = cluster.stamp(leader());

@@ -16,8 +16,8 @@ import java.util.TreeSet;
  * @param done the number of requests whose outcome the client learned
  * @param unknown the number of requests with an unknown outcome
  * @param faultCounts the number of times that each fault had an effect
- * @param deaths the number of crashes per kind of file operation; 0 for a kind that was performed
- *     but never hit by a crash
+ * @param deaths the number of crashes during each kind of file operation. A count of 0 means that
+ *     such operations ran, but no crash interrupted them.
  */
 public record RunStatistics(
         long runs,

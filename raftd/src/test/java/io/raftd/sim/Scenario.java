@@ -66,7 +66,10 @@ final class Scenario {
         return new Scenario(SimPlan.calm(nodes, nodes).withFaults(EnumSet.of(Fault.DOWNGRADE)));
     }
 
-    /** Returns a cluster with frequent snapshots and a state limit of {@code maxState} bytes. */
+    /**
+     * Returns a cluster that takes frequent snapshots and limits its state to {@code maxState}
+     * bytes.
+     */
     static Scenario withEagerSnapshots(int nodes, long maxState) {
         return new Scenario(
                 SimPlan.calm(nodes, nodes).withEagerSnapshots(),
@@ -187,7 +190,10 @@ final class Scenario {
         await("a write", SECOND, () -> reply.value() != null);
     }
 
-    /** Collects matching messages from now on. This replaces the network's drop filter. */
+    /**
+     * Returns a list that collects the matching messages from now on. This replaces any filter set
+     * with {@link SimNetwork#drop}.
+     */
     List<Message> watch(Predicate<Message> kind) {
         List<Message> seen = new ArrayList<>();
         network().drop(message -> {

@@ -3,9 +3,9 @@ package io.raftd.sim;
 import org.junit.jupiter.api.Test;
 
 /**
- * Measures how quickly the simulator finds a bug. It runs consecutive seeds, starting at
- * {@code -Dhunt.from}, until one fails or {@code -Dhunt.seconds} have passed. The mutation tests
- * run this class; the regular test suite does not.
+ * Measures how quickly the simulator finds a bug. Runs one simulation per seed, counting up from
+ * {@code -Dhunt.from}. Stops when a simulation fails or after {@code -Dhunt.seconds} seconds. This
+ * class is run only by the mutation tests, not by the regular test suite.
  */
 class SeedSearch {
     @Test

@@ -6,7 +6,8 @@ import java.util.function.LongUnaryOperator;
 
 /**
  * The simulator's random number generator (SplitMix64). A seed gives the same sequence on any JVM.
- * Each component forks its own stream, so extra draws in one component do not affect another.
+ * Each component gets its own stream from {@link #fork}, so a component can draw more numbers
+ * without affecting the other components.
  */
 final class SeededRandom implements LongUnaryOperator {
     private static final long STEP = 0x9e3779b97f4a7c15L;

@@ -12,8 +12,8 @@ import io.raftd.storage.SegmentHeader;
  * bytes to corrupt.
  *
  * @param newest the segment's file name
- * @param fsyncedTo the byte offset of the last fsync mark, which proves that all earlier bytes were
- *     fsynced
+ * @param fsyncedTo the byte offset of the last {@link FsyncMark}. All bytes before that mark are
+ *     known to be fsynced.
  * @param end the byte offset at which the records end
  * @param lastIndex the index of the last entry
  */
@@ -52,7 +52,7 @@ record SegmentExtent(String newest, int fsyncedTo, int end, long lastIndex) {
             end = (int) position;
         }
 
-        /** Ignores crash leftovers, because only the valid records matter here. */
+        /** Ignores defects such as torn writes, because only the valid records matter here. */
         @Override
         public void defect(Defect defect) {}
     }

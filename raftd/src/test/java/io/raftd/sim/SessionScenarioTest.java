@@ -53,7 +53,10 @@ class SessionScenarioTest {
         return cluster.leader();
     }
 
-    /** Checks that a new session's increment returns 2, and that all nodes converge. */
+    /**
+     * Checks that the counter was incremented exactly once: another increment, from a new session,
+     * must return 2. Then checks that all nodes converge.
+     */
     private void assertIncrementedOnce() {
         cluster.nodes().forEach(SimNode::startIfDown);
         SimNode leader = cluster.leader();

@@ -73,7 +73,7 @@ final class SimClient {
         task.attempt();
     }
 
-    /** Starts a session at the cluster time that the current target node reports. */
+    /** Starts a session. Its start time is read from the replicated clock on the target node. */
     private void openSession() {
         NodeStatus status = target.status();
         session = random.uuid();
@@ -223,7 +223,10 @@ final class SimClient {
             };
         }
 
-        /** Converts a result. Returns null if the session no longer knows the write's outcome. */
+        /**
+         * Converts a result for the linearizability check. Returns null if the cluster no longer
+         * remembers the write's outcome.
+         */
         private @Nullable CallResult outcome(CommandResult result) {
             if (result instanceof CommandResult.Written w) {
                 return call.kind() == Call.Kind.INCREMENT

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Simulates the disk thread of one process. Jobs run one at a time, and each takes a random amount
- * of virtual time. A job changes the files when that time is over. If the process crashes earlier,
- * only some of the job's changes happen.
+ * of virtual time. A job changes the files at the moment it finishes. If the process crashes during
+ * a job, a random prefix of the job's changes takes effect.
  */
 final class SimDisk implements Executor {
     private final EventQueue events;

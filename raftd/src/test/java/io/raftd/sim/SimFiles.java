@@ -56,7 +56,10 @@ final class SimFiles implements Files {
     private enum Surviving {
         NONE,
         ALL,
-        /** A prefix of the changes survives. Its last write may be torn at any byte. */
+        /**
+         * The changes survive up to a random point. The last surviving write may be torn at any
+         * byte.
+         */
         FIRST,
         /** Random sectors of any change survive, and some sectors are torn. */
         ANY
@@ -225,7 +228,10 @@ final class SimFiles implements Files {
         return operations;
     }
 
-    /** Lets {@code more} modifying operations pass, then throws {@link Killed} from the next. */
+    /**
+     * Allows {@code more} further modifying operations. The operation after those throws
+     * {@link Killed}.
+     */
     void killAfter(long more) {
         killAt = operations + more;
     }
@@ -280,7 +286,7 @@ final class SimFiles implements Files {
         setFree(bytes, () -> {});
     }
 
-    /** Sets the free space. Each write that does not fit runs {@code callback}. */
+    /** Sets the free space. Runs {@code callback} whenever a write does not fit. */
     void setFree(long bytes, Runnable callback) {
         free = bytes;
         full = callback;

@@ -9,18 +9,23 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The simulated network. Nodes and clients are numbered endpoints, with one link in each direction
- * between any two. A link delays messages, and can drop, duplicate or reorder them. By default it
- * delivers in order, like a TCP connection.
+ * The simulated network. Nodes and clients are numbered endpoints. Each pair of endpoints has one
+ * link in each direction. A link delays messages, and can drop, duplicate or reorder them. By
+ * default a link delivers in order, like a TCP connection.
  */
 final class SimNetwork {
     /** The mean delay of a late duplicate. The delay is long enough for the term to change. */
     private static final long REPLAY = 3 * SimPlan.SECOND;
 
-    /** The most messages that can queue on a clogged or slow link. Further ones are dropped. */
+    /**
+     * The maximum number of messages queued on a blocked or slow link. Further messages are
+     * dropped.
+     */
     private static final int MAX_CLOGGED = 500;
 
-    /** The interval in nanoseconds at which a node learns that a long message is still arriving. */
+    /**
+     * While a long message is arriving, the receiver is notified at this interval, in nanoseconds.
+     */
     private static final long PROGRESS = 10 * SimPlan.MILLISECOND;
 
     /** One in this many messages is saved for replay. */
@@ -92,7 +97,10 @@ final class SimNetwork {
         }
     }
 
-    /** Runs {@code arrive} after the link's delay. A faulty link may run it twice or never. */
+    /**
+     * Runs {@code arrive} after the link's delay. On a faulty link, {@code arrive} may run twice or
+     * not at all.
+     */
     void send(int from, int to, Runnable arrive) {
         carry(from, to, null, arrive);
     }
@@ -201,8 +209,8 @@ final class SimNetwork {
     }
 
     /**
-     * Drops the traffic that {@code obstacle} matches, and runs {@code stopped} for each drop. The
-     * returned action removes the obstacle, as does {@link #heal}.
+     * Drops the traffic that {@code obstacle} matches, and runs {@code stopped} for each dropped
+     * message. To remove the obstacle, run the returned action or call {@link #heal}.
      */
     Runnable addObstacle(Obstacle obstacle, Runnable stopped) {
         ActiveObstacle raised = new ActiveObstacle(obstacle, stopped);
@@ -249,7 +257,7 @@ final class SimNetwork {
         return lost;
     }
 
-    /** Delivers up to {@code most} old messages again. Returns whether there were any. */
+    /** Delivers up to {@code most} old messages again. Returns whether any message is replayed. */
     boolean replay(int most, SeededRandom by) {
         return replay(past, most, by);
     }

@@ -42,7 +42,9 @@ final class SimNode {
     /** The frozen clock reading while the machine is suspended, or null. */
     private @Nullable Long asleepAt;
 
-    /** The files as they were before injected damage, or null if they need no restoring. */
+    /**
+     * A copy of the files from before damage was injected, or null if there is nothing to restore.
+     */
     private @Nullable SortedMap<String, byte[]> good;
 
     /** Whether the log was dropped and has not been rebuilt yet. */
@@ -60,7 +62,7 @@ final class SimNode {
     private Runnable whenLost = () -> {};
     private int starts;
 
-    /** The feature level that the installed release supports. */
+    /** The installed raftd release, identified by the highest feature level that it supports. */
     private int release = MixedReleases.NEW;
 
     private Runnable died = () -> {};
@@ -163,7 +165,9 @@ final class SimNode {
         return process != null;
     }
 
-    /** Returns the node's status, or null if the process is down or has not had a turn yet. */
+    /**
+     * Returns the node's status, or null if the process is down or its event loop has not run yet.
+     */
     @Nullable
     NodeStatus status() {
         return process == null ? null : process.status();
@@ -210,8 +214,9 @@ final class SimNode {
     }
 
     /**
-     * Starts the process, which recovers the data directory. The process exits at once if the disk
-     * fails or a file is damaged. After damage, it stays down until the files are restored.
+     * Starts the process, which recovers its state from the data directory. The process exits at
+     * once if the disk fails or a file is damaged. After finding damage, the process stays down
+     * until the files are restored.
      */
     void start() {
         Violation.unless(process == null, "%s runs already", id());
@@ -237,7 +242,7 @@ final class SimNode {
         process.scheduleTurn();
     }
 
-    /** Returns whether the directory's format is too new for the first release. */
+    /** Returns whether the directory's format is too new for the old raftd release. */
     private boolean mustBeNew() {
         Identity identity = Identity.read(files);
         return identity != null && identity.format() > MixedReleases.OLD;
@@ -253,8 +258,8 @@ final class SimNode {
     }
 
     /**
-     * Switches to another release. Returns false if the node was down, already had that release, or
-     * cannot use it.
+     * Switches to another raftd release. Returns false if the node was down, if that release was
+     * already installed, or if that release cannot read the data directory.
      */
     boolean install(int next) {
         boolean running = isUp();
@@ -276,7 +281,10 @@ final class SimNode {
         }
     }
 
-    /** Starts the process, unless it is running, was removed, or has found its files damaged. */
+    /**
+     * Starts the process if it is down, unless the node was removed from the cluster or has found
+     * damaged files.
+     */
     void startIfDown() {
         if (process == null && !refused && !retired) {
             start();
@@ -291,8 +299,8 @@ final class SimNode {
     }
 
     /**
-     * Restores the undamaged files and restarts the process, but only once the process has refused
-     * to start on the damaged files. Until then, the restore is deferred.
+     * Restores the undamaged files and restarts the process. Both steps wait until the process has
+     * refused to start on the damaged files.
      */
     void restore(SortedMap<String, byte[]> before) {
         if (good == before) {
@@ -413,7 +421,8 @@ final class SimNode {
     }
 
     /**
-     * Reconnects to a peer after a closed connection. The attempt is refused if the peer is down.
+     * Reconnects to a peer after a connection has closed. If the peer is down, tells this node that
+     * the peer is gone.
      */
     private void reconnect(SimNode peer, ReplicaId replica) {
         if (!peer.isUp()) {
@@ -432,7 +441,10 @@ final class SimNode {
         pause(() -> {});
     }
 
-    /** Simulates SIGSTOP. Inputs queue up, and each of them runs {@code onEffect}. */
+    /**
+     * Simulates SIGSTOP. Inputs are queued during the pause, and {@code onEffect} runs for each
+     * queued input.
+     */
     void pause(Runnable onEffect) {
         if (process != null) {
             note("is halted");
@@ -493,7 +505,10 @@ final class SimNode {
                 && s.membership().configuration().removed().contains(replica);
     }
 
-    /** Delivers a peer's notice of removal, unless this node has since become another replica. */
+    /**
+     * Delivers a peer's notice that {@code replica} was removed from the cluster. Drops the notice
+     * if this node has since become another replica.
+     */
     void notifyRemoved(ReplicaId replica, SimNode by) {
         NodeStatus s = status();
         if (s != null && s.self().equals(replica)) {
@@ -501,7 +516,10 @@ final class SimNode {
         }
     }
 
-    /** Wraps a client's reply so that it is delivered at the end of the turn. */
+    /**
+     * Wraps a reply to a client, so that delivery waits until the current turn of the event loop
+     * ends.
+     */
     <T> Reply<T> atEndOfTurn(Reply<T> reply) {
         List<Runnable> answers = process == null ? new ArrayList<>() : process.answers();
         return new Reply<>() {

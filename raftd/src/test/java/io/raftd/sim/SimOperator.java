@@ -55,7 +55,8 @@ final class SimOperator {
     }
 
     /**
-     * Prepares to replace a wiped node's old replica. {@link #bringBack} starts the replacement.
+     * Prepares to replace the replica that was lost when the node's disk was wiped.
+     * {@link #bringBack} starts the replacement.
      */
     boolean replace(SimNode node) {
         return begin(new Task(node, Phase.OUT));

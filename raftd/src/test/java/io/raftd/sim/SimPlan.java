@@ -102,7 +102,10 @@ public record SimPlan(
                 duration);
     }
 
-    /** Returns a copy that takes a snapshot every five entries and discards the covered entries. */
+    /**
+     * Returns a copy of this plan in which nodes take a snapshot every five entries and discard the
+     * covered entries.
+     */
     SimPlan withEagerSnapshots() {
         Settings compacting = new Settings(
                 settings.electionTimeout(),
@@ -146,8 +149,8 @@ public record SimPlan(
     }
 
     /**
-     * Returns a copy with raftd's default election timeout (1 s) and heartbeat (100 ms). It has
-     * three clients, which pause for half a second between requests.
+     * Returns a copy with raftd's default election timeout (1 s) and heartbeat (100 ms). The copy
+     * has three clients, which pause for half a second on average between requests.
      */
     public SimPlan atEverydayPace() {
         Settings shipped = new Settings(
@@ -174,7 +177,7 @@ public record SimPlan(
                 duration);
     }
 
-    /** Returns a random read lease whose drift bound holds for all clocks of the run. */
+    /** Returns a random read lease that tolerates the drift of every clock in the run. */
     ReadLease lease(SeededRandom random) {
         double off = clocks.drift + MAX_RATE_ERROR;
         long drift = (long) Math.ceil(1e6 * ((1 + off) / (1 - off) - 1)) + 1;

@@ -17,9 +17,11 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * The transport of one simulated process. It encodes messages for known peers and hands them to the
- * simulated network after each turn of the event loop. If the receiver's committed configuration
- * lists the sender as removed, the receiver tells the sender so, as in the real handshake.
+ * The transport of one simulated process. It encodes messages to known peers, and passes the
+ * messages to the simulated network after each turn of the event loop.
+ *
+ * <p>A receiver's committed configuration may list the sender as removed from the cluster. The
+ * receiver then notifies the sender of the removal, as the real handshake does.
  */
 final class SimWire implements Transport {
     private final Simulator world;
@@ -30,7 +32,10 @@ final class SimWire implements Transport {
      */
     private final Set<ReplicaId> met = new HashSet<>();
 
-    /** For each peer, how often it had been started when the connection was made. */
+    /**
+     * Each peer's start count at the time of connecting. A different count means that the peer has
+     * restarted.
+     */
     private final Map<SimNode, Integer> connected = new HashMap<>();
 
     private Set<ReplicaId> peers = Set.of();
@@ -46,8 +51,8 @@ final class SimWire implements Transport {
 
     /**
      * Returns whether the peer is connected, and starts a handshake if not. Handshakes are
-     * simulated only if the cluster mixes releases. A connection closes when either process exits,
-     * and messages sent without a connection are lost.
+     * simulated only if nodes may run different versions of raftd. A connection closes when either
+     * process exits. Without a connection, messages are lost.
      */
     private boolean isConnected(SimNode to) {
         int process = to.starts();
@@ -82,7 +87,8 @@ final class SimWire implements Transport {
         for (Member m : members) {
             peers.add(m.replica());
             if (!before.contains(m.replica())) {
-                // A new member gets a new connection, so it announces its feature level again.
+                // Force a new handshake, in which the new member announces the features that it
+                // supports.
                 connected.remove(world.node(m.replica().node()));
             }
         }

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the simulator itself: determinism, detection of data loss, and regression seeds. */
+/**
+ * Tests that the simulator itself is deterministic and detects data loss. Also replays a seed that
+ * once failed.
+ */
 class SimulatorTest {
     @Test
     void sameSeedProducesSameRun() {
@@ -58,7 +61,10 @@ class SimulatorTest {
                 .hasMessageContaining("n1 ");
     }
 
-    /** If duplicates outlived the faults, late appends could make a dead leader appear alive. */
+    /**
+     * If duplicated messages kept arriving after the faults end, a late AppendEntries could make a
+     * dead leader appear alive.
+     */
     @Test
     void endingFaultsCancelsPendingDuplicates() {
         Simulator world = new Simulator(SimPlan.calm(1, 3));
@@ -83,9 +89,10 @@ class SimulatorTest {
     }
 
     /**
-     * With this seed, the leader is the only voter and its disk is stalled. The leader withholds
-     * entries from a learner until it knows which features the learner supports. So when it first
-     * sends an entry, the preceding entry has been neither sent nor stored.
+     * With this seed, the leader is the only voter. Its disk is stalled, so new entries are not
+     * stored. They are not sent either, because the leader does not yet know which features the
+     * learner supports. When the leader finally sends an entry, the simulator has never seen the
+     * preceding entry on a disk or on the network.
      */
     @Test
     void leaderMaySendEntryWithUnseenPredecessor() {

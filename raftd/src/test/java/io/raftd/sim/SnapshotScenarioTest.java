@@ -35,7 +35,10 @@ class SnapshotScenarioTest {
         return waiting;
     }
 
-    /** Elects a new leader, and writes until it has compacted past the old leader's last index. */
+    /**
+     * Elects a new leader, and writes until the new leader has compacted its log past the old
+     * leader's last index.
+     */
     private void electAndCompact() {
         cluster.await(
                 "another leads",
@@ -99,7 +102,10 @@ class SnapshotScenarioTest {
         assertThat(status(lagging).snapshots().newest()).isNotNull();
     }
 
-    /** A transfer blocks log compaction until the leader notices that the follower is dead. */
+    /**
+     * A snapshot transfer delays log compaction only until the leader notices that the follower is
+     * dead.
+     */
     @Case("S47")
     @Test
     void followerCrashDuringTransferDoesNotBlockCompaction() {

@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * Wraps the real key-value store in the simulator. After each entry, it reports the result and the
- * state's digest, so that they can be compared across nodes.
+ * Wraps the real key-value store in the simulator. After applying an entry, the wrapper reports the
+ * result and the state's digest. The simulator compares both values across nodes.
  */
 final class WatchedStore implements StateMachine {
     private final KeyValueStore store;

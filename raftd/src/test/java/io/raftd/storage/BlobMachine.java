@@ -24,7 +24,10 @@ record BlobMachine(byte[] bytes) implements StateMachine, StateMachine.View {
         return new BlobMachine(bytes);
     }
 
-    /** Returns a stand-in for the state after the entry: about 300 bytes derived from its CRC. */
+    /**
+     * Returns a fake state that represents the result of applying the entry. The state is about 300
+     * bytes, derived from the entry's CRC.
+     */
     static BlobMachine after(Entry entry) {
         return of(entry.crc(), 300 + entry.crc() % 7);
     }

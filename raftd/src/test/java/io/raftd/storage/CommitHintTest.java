@@ -15,8 +15,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the commit hint, the file that gives a restarted node its last known commit index. A stale
- * or corrupt hint must be harmless, and a valid hint must reveal a log that has lost entries.
+ * Tests the commit hint, a file from which a restarted node learns its last known commit index. A
+ * stale or corrupt hint must be harmless. With a valid hint, the node must notice if its log has
+ * lost committed entries.
  */
 class CommitHintTest {
     private final TestDirectory d = new TestDirectory();

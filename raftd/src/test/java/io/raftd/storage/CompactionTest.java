@@ -28,9 +28,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests log compaction and log reset. Compaction deletes the segments that a snapshot covers. A
- * reset replaces the log with an empty log that starts after a snapshot. Further tests cover the
- * storage of a node that joins a cluster or was removed from one.
+ * Tests log compaction and log reset. Compaction deletes the log files (segments) that a snapshot
+ * covers. A reset replaces the log with an empty log that starts after a snapshot. Further tests
+ * check the storage of a joining node and of a removed node.
  */
 class CompactionTest {
     private final TestDirectory d = new TestDirectory();
@@ -167,8 +167,8 @@ class CompactionTest {
     }
 
     /**
-     * Tries snapshots past the end of the log, at its end, inside a segment, at a segment boundary
-     * and at the start of the log.
+     * Varies the snapshot's index: past the end of the log, at the end, inside a segment, at a
+     * segment boundary, and at the start of the log.
      */
     @Test
     void resetStartsEmptyLogAfterSnapshot() throws IOException {

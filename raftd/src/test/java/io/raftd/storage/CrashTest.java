@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Crashes a fixed log workload at each of its disk operations, and checks that recovery finds every
- * acknowledged write.
+ * Runs a fixed sequence of log writes many times, crashing at a different disk operation each time.
+ * Recovery must find every acknowledged write.
  */
 class CrashTest {
     private static final Options SMALL = new Options(64 << 10);
@@ -40,7 +40,10 @@ class CrashTest {
         HardState nextHardState = HardState.NONE;
         List<Entry> log = List.of();
 
-        /** The pending entries. They replace the log from their first index on. */
+        /**
+         * The entries being written. They replace all existing entries at or after their first
+         * index.
+         */
         List<Entry> next = List.of();
 
         private @Nullable DataDirectory open;

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 
 /**
  * An in-memory {@link Files} for crash tests. It tracks the changes that have not been fsynced.
- * {@link #killed} and {@link #powerLost} return a copy of the files as a new process would find
- * them after a crash at this moment.
+ * {@link #killed} and {@link #powerLost} each simulate a crash. They return a copy that holds what
+ * a restarted process would find.
  */
 public final class CrashableFiles implements Files {
     static final int SECTOR = 512;
@@ -23,7 +23,10 @@ public final class CrashableFiles implements Files {
     /** Marks a name as deleted. */
     private static final Content GONE = new Content();
 
-    /** The files as a process sees them. {@link #durableNames} holds the fsynced names. */
+    /**
+     * The files that a running process sees, by name. {@link #durableNames} is the same map as of
+     * the last fsync of each directory.
+     */
     private final Map<String, Content> visible = new TreeMap<>();
 
     private final Map<String, Content> durableNames = new TreeMap<>();
@@ -37,7 +40,10 @@ public final class CrashableFiles implements Files {
     private int operations;
     private Watch watch = (operation, file) -> {};
 
-    /** Observes each modifying operation, after its effect is visible and before it is durable. */
+    /**
+     * A callback for each modifying operation. It runs when the change is visible but not yet
+     * durable.
+     */
     public interface Watch {
         void on(String operation, String file) throws IOException;
     }
@@ -72,18 +78,23 @@ public final class CrashableFiles implements Files {
     private interface SurvivalPolicy {
         boolean survives();
 
-        /** Returns how many of the bytes written to one sector survive. */
+        /**
+         * Given a write of {@code bytes} bytes within one sector, returns how many bytes survive.
+         */
         default int survive(int bytes) {
             return survives() ? bytes : 0;
         }
     }
 
-    /** Sets the watch that observes all later changes. */
+    /** Sets the callback for all later modifying operations. */
     public void watch(Watch newWatch) {
         watch = newWatch;
     }
 
-    /** Crashes at the n-th change from now, counting from 1. */
+    /**
+     * Makes the n-th modifying operation from now throw {@link Crash}. The next operation is number
+     * 1.
+     */
     public void crashAt(int n) {
         int last = operations + n;
         watch = (operation, file) -> {
@@ -112,7 +123,10 @@ public final class CrashableFiles implements Files {
         return visible.values().stream().mapToLong(c -> c.now.length).sum();
     }
 
-    /** Returns the file's backing array. Its contents, and any edits to it, count as fsynced. */
+    /**
+     * Returns the file's backing array. The file's current contents become durable, and so does any
+     * later edit to the array.
+     */
     public byte[] bytes(String file) {
         Content content = visible.get(file);
         if (content == null) {
@@ -137,7 +151,10 @@ public final class CrashableFiles implements Files {
         durableNames.remove(file);
     }
 
-    /** Returns the files after a process kill. Unsynced changes stay visible and stay unsynced. */
+    /**
+     * Returns the files after the process is killed. Unsynced changes remain visible, but are still
+     * not durable.
+     */
     public CrashableFiles killed() {
         CrashableFiles files = new CrashableFiles();
         Map<Content, Content> copies = new HashMap<>();
@@ -178,8 +195,8 @@ public final class CrashableFiles implements Files {
     }
 
     /**
-     * Returns the files after a power loss that drops a random subset of the unsynced sector
-     * writes, size changes and directory changes.
+     * Returns the files after a power loss that drops unsynced changes at random. Each written
+     * sector, size change and directory change survives or is lost independently.
      */
     public CrashableFiles powerLost(Random random) {
         return crashed(new SurvivalPolicy() {
@@ -198,8 +215,8 @@ public final class CrashableFiles implements Files {
     }
 
     /**
-     * Returns the files after a power loss that keeps all directory changes. Of all unsynced writes
-     * together, only the first {@code bytes} bytes survive.
+     * Returns the files after a power loss that keeps all directory changes. The unsynced writes
+     * survive in order, up to a total of {@code bytes} bytes.
      */
     public CrashableFiles powerLostAfter(int bytes) {
         int[] left = {bytes};

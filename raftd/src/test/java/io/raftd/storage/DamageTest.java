@@ -22,17 +22,18 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Corrupts durable data in a data directory. Opening the directory must then fail with a message
- * that names the file, and must never silently drop the damaged data.
+ * Tests the handling of corrupted data in a data directory. Opening the directory must fail with a
+ * message that names the file, and must never silently drop the damaged data.
  *
- * <p>An fsync mark in the log proves that all earlier bytes were fsynced. An invalid record before
- * a mark is therefore damage, not a torn write.
+ * <p>The log is a series of files called segments. Between its batches of records are markers
+ * ({@link FsyncMark}). Each marker proves that all earlier bytes were fsynced. An invalid record
+ * before a marker is therefore damage, not a torn write.
  */
 class DamageTest {
     private final TestDirectory d = new TestDirectory();
     private String middle = "";
 
-    /** Writes three segments. An fsync mark follows every batch in the newest segment. */
+    /** Writes three segments. In the newest segment, every batch is followed by a marker. */
     @BeforeEach
     void fill() {
         d.append(3, 40).append(2, 100).idle().append(2, 29_000).append(1, 20_000);
@@ -59,9 +60,9 @@ class DamageTest {
     }
 
     /**
-     * Returns the recovery advice expected for a file. Restoring a copy is advised only for sealed
-     * segments, which are no longer appended to. A copy of any other file may lack acknowledged
-     * data.
+     * Returns the advice that the error message should give for a damaged file. Restoring a backup
+     * is advised only for sealed segments (all but the newest), because they no longer change. A
+     * backup of any other file may lack acknowledged data.
      */
     private String expectedAdvice(String file) {
         String others = "while the other voters are a quorum, ";
@@ -110,8 +111,8 @@ class DamageTest {
     }
 
     /**
-     * Truncation removes the mark that covered the surviving records, so the next batch must write
-     * a new mark.
+     * Truncation removes the marker that followed the remaining records, so the next batch must
+     * write a new marker.
      */
     @Test
     void detectsDamageBeforeTruncationPoint() {
@@ -122,7 +123,10 @@ class DamageTest {
                 file, from, d.position(file, d.log.get(14)) + d.log.get(14).length(), 1);
     }
 
-    /** The log ends with a mark. Reopening it and appending puts a second mark after the first. */
+    /**
+     * The log ends with a marker. The first append after reopening writes a second marker directly
+     * after it.
+     */
     @Test
     void detectsBitFlipInMarkFollowedByAnotherMark() {
         Opened again = open(d.files);
@@ -133,7 +137,7 @@ class DamageTest {
         refusedAtEveryByte(file, from, from + FsyncMark.BYTES, 1);
     }
 
-    /** If closing wrote no mark, later damage to the last batch would look like a torn write. */
+    /** Without a final marker, later damage to the last batch would look like a torn write. */
     @Test
     void closeWritesMarkAfterLastBatch() {
         d.append(1, 80);
@@ -174,8 +178,8 @@ class DamageTest {
     }
 
     /**
-     * The file holds two equal copies of the term and vote. Repairing one copy from the other
-     * therefore never restores an older or empty vote.
+     * The hard state file holds two identical copies of the term and vote. Repairing one copy from
+     * the other therefore never loses the latest vote.
      */
     @Case("S43")
     @Test
@@ -337,8 +341,8 @@ class DamageTest {
     }
 
     /**
-     * The substituted record has a valid checksum and index. The next record exposes it, because
-     * each record stores the checksum of its predecessor.
+     * The substituted record has a valid checksum and index. The substitution is detected at the
+     * next record, because each record stores the checksum of its predecessor.
      */
     @Test
     void aRecordOfAnotherHistoryIsDamage() {

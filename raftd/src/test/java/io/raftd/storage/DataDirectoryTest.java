@@ -33,7 +33,10 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Tests opening, writing, reading and inspecting a data directory, and its invariant checks. */
+/**
+ * Tests opening, writing, reading and inspecting a data directory. Also tests that writes are
+ * rejected if they violate an invariant.
+ */
 class DataDirectoryTest {
     private final TestDirectory d = new TestDirectory();
 
@@ -218,7 +221,10 @@ class DataDirectoryTest {
         assertThat(stats.full()).isFalse();
     }
 
-    /** Repeated idle calls only preallocate space, and stop writing once there is enough. */
+    /**
+     * Further calls of {@code idle()} only preallocate space. Once enough space is preallocated,
+     * they write nothing.
+     */
     @Test
     void repeatedIdleCallsStopWriting() {
         d.append(1, 10).idle().idle().idle().idle().idle();

@@ -243,7 +243,7 @@ class DiskFilesTest {
         assertThat(fromAnotherProcess()).isEqualTo("opened");
     }
 
-    /** An earlier release locks only one of the two lock files. */
+    /** This version of raftd locks two files. Older versions lock only {@link DiskFiles#LOCK}. */
     @Test
     void respectsLockOfEarlierRelease() throws IOException {
         try (FileChannel earlier = FileChannel.open(temp.resolve(DiskFiles.LOCK), CREATE, WRITE);
@@ -277,7 +277,7 @@ class DiskFilesTest {
         assertThat(permissions(lostAndFound)).containsOnly("rwxr-xr-x");
     }
 
-    /** The log directory may be a mount point, and network file systems leave hidden files. */
+    /** The log directory contains lost+found if it is a mount point. NFS creates hidden files. */
     @Test
     void ignoresHiddenFilesAndLostAndFound() throws IOException {
         for (String directory : List.of("", "log", "snapshots")) {
@@ -369,7 +369,10 @@ class DiskFilesTest {
         assertThatThrownBy(() -> open(temp.resolve("file"))).isInstanceOf(IOException.class);
     }
 
-    /** An interrupt closes the file channel, which counts as an ordinary I/O failure. */
+    /**
+     * Interrupting a thread closes the file channel. The storage treats that like any other I/O
+     * failure.
+     */
     @Test
     void interruptFailsStoragePermanently() throws IOException {
         DiskFiles files = open(temp);
@@ -410,7 +413,7 @@ class DiskFilesTest {
         assertThat(fsyncs).isNotEmpty();
     }
 
-    /** The second half checks that closing the storage aborts a snapshot in progress. */
+    /** Also checks that closing the storage aborts a snapshot that is being written. */
     @Test
     void writesSnapshotConcurrentlyWithAppends() throws Exception {
         DataDirectory storage = directory().storage();

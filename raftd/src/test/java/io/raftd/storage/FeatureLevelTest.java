@@ -20,8 +20,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that a data directory's format number is raised durably before the directory stores data
- * that an older release cannot read.
+ * Tests the format number of a data directory. Data of a higher feature level is unreadable for
+ * older versions of raftd. Before such data is stored, the format number must be raised durably.
  */
 class FeatureLevelTest {
     private static final Configuration FIRST = ConfigurationCodec.decode(GENESIS.payload());
@@ -29,12 +29,14 @@ class FeatureLevelTest {
 
     private final TestDirectory d = new TestDirectory().append(10, 100);
 
-    /** The files that a power loss would leave after each disk operation. */
+    /**
+     * One copy of the directory per disk operation, as a power loss at that point would leave it.
+     */
     private final List<CrashableFiles> images = new ArrayList<>();
 
     /**
-     * Watches the files whose names start with {@code prefix}. Each change to such a file adds the
-     * directory's durable format number to the returned list.
+     * Watches the files whose names start with {@code prefix}. The returned list gains one element
+     * whenever such a file changes. That element is the format number that was durable at the time.
      */
     private List<Integer> formatsAt(String prefix) {
         List<Integer> formats = new ArrayList<>();

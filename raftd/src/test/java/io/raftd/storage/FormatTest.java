@@ -14,8 +14,9 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
 /**
- * Pins the exact bytes of the identity, the hard state, the segment header and the fsync mark.
- * Changing these formats would make existing data directories unreadable.
+ * Checks the exact bytes of four on-disk formats: the identity file, the hard state, the header of
+ * a log segment, and the {@link FsyncMark}. Changing these formats would make existing data
+ * directories unreadable.
  */
 class FormatTest {
     private static final UUID DISK = UUID.fromString("7c9e6679-7425-40de-944b-e07fc1f90ae7");
@@ -61,7 +62,11 @@ class FormatTest {
         assertThat(Identity.decode(member.encode())).isEqualTo(member);
     }
 
-    /** The first release reads only format 1, so it refuses a directory at feature level 2. */
+    /**
+     * The format number equals the feature level, which says what kinds of entry the log may
+     * contain. The first version of raftd reads only format 1, so it rejects a directory at level
+     * 2.
+     */
     @Test
     void theFormatIsTheFeatureLevel() {
         Identity raised = new Identity("n1", DISK, CLUSTER).ofFormat(2);

@@ -63,7 +63,10 @@ class FullDiskTest {
         assertThat(all(open(d.files.powerLost()))).isEqualTo(d.log);
     }
 
-    /** Large batches skip preallocation, so the log must check the free space instead. */
+    /**
+     * The log normally notices a full disk when it preallocates space. It does not preallocate for
+     * large batches, so it must check the free space instead.
+     */
     @Case("S42")
     @Test
     void reportsFullWhileLargeBatchStillFits() {
@@ -169,8 +172,8 @@ class FullDiskTest {
     }
 
     /**
-     * After a failed fsync, the page cache may hold clean pages that never reached the disk.
-     * Recovery must make such data durable before it relies on the data.
+     * After a failed fsync, the kernel may treat cached pages as clean although they never reached
+     * the disk. Recovery can read such data, but must write it again before relying on it.
      */
     @Case("S41")
     @Test
@@ -183,8 +186,9 @@ class FullDiskTest {
     }
 
     /**
-     * A batch that directly follows another starts with an fsync mark, which records that the
-     * earlier batch is durable. Recovery must rewrite the mark as well as the entries.
+     * When two batches are written back to back, the second starts with an {@link FsyncMark}. This
+     * marker records that the first batch is durable. Recovery must rewrite the marker as well as
+     * the entries.
      */
     @Case("S41")
     @Test
@@ -215,8 +219,8 @@ class FullDiskTest {
     }
 
     /**
-     * Checks that a restart finds {@code more} at the end of the log, and that these entries
-     * survive further writes and a power loss.
+     * Checks that the log ends with the given entries after a restart, and that they survive
+     * further writes and a power loss.
      */
     private void recoversDurably(List<Entry> more) {
         d.log.addAll(more);

@@ -6,7 +6,10 @@ import io.raftd.storage.DataDirectory.Inspected;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A test helper that collects a data directory's segments, fsync marks, entries and defects. */
+/**
+ * A test helper that scans a data directory and collects what it finds: log segments, entries,
+ * {@link FsyncMark} records and defects.
+ */
 final class Inspection implements LogVisitor {
     final List<String> seen = new ArrayList<>();
     final List<Long> indexes = new ArrayList<>();

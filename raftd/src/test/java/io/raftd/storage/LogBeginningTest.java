@@ -30,8 +30,9 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests how recovery compares the log with the newest snapshot. Recovery must keep a matching log
- * and reject a damaged log. If a crash left an obsolete log, recovery must reset it, which means
- * starting an empty log after the snapshot.
+ * and reject a damaged log. A crash can also leave a log that the snapshot has made obsolete.
+ * Recovery must then reset the log: it discards all entries and continues after the snapshot's
+ * index.
  */
 class LogBeginningTest {
     private static final String SEVENTH = "log/00000000000000000007.log";
@@ -176,7 +177,10 @@ class LogBeginningTest {
                 .hasMessageStartingWith("log: offset 0: the log has no segment");
     }
 
-    /** A log can be empty only on a node that joined later or installed a snapshot. */
+    /**
+     * A founding member starts with entry 1 in its log. A log can be empty only if the node joined
+     * an existing cluster or installed a snapshot.
+     */
     @Case("S43")
     @Test
     void aLogWithoutTheFirstEntryIsDamaged() {
@@ -188,8 +192,9 @@ class LogBeginningTest {
     }
 
     /**
-     * The log can end before the snapshot after a crash in two cases: the snapshot was being
-     * installed, or it was fsynced before the entries that it covers.
+     * A crash can leave a log that ends before the snapshot's index. This happens if the node was
+     * installing the snapshot, or if the snapshot was fsynced earlier than the entries that it
+     * covers.
      */
     @Case("S25")
     @Test
@@ -221,8 +226,8 @@ class LogBeginningTest {
     }
 
     /**
-     * The snapshot became durable before its term reached the hard state, so the node cannot have
-     * voted in that term.
+     * The node crashed after storing the snapshot, but before storing the snapshot's term as its
+     * current term. It therefore cannot have voted in that term.
      */
     @Case("S25")
     @Test
@@ -264,8 +269,9 @@ class LogBeginningTest {
     }
 
     /**
-     * The header holds the checksum of the preceding entry, which cannot be verified because that
-     * entry is gone. The header's cluster id must still match.
+     * A segment header holds the checksum of the preceding entry. For the oldest segment, that
+     * entry has been deleted, so the checksum cannot be verified. The cluster id in the header must
+     * still be checked.
      */
     @Test
     void rejectsOldestSegmentFromAnotherCluster() {
@@ -296,7 +302,10 @@ class LogBeginningTest {
         }
     }
 
-    /** Simulates a crash after a reset created its segment but before it deleted the old ones. */
+    /**
+     * Simulates a crash in the middle of a log reset. The new segment exists, but some old segments
+     * have not been deleted yet.
+     */
     @Case("S25")
     @Test
     void removesSegmentsLeftByInterruptedReset() {
@@ -330,8 +339,8 @@ class LogBeginningTest {
     }
 
     /**
-     * The reset flag in a segment header says that the log restarts with that segment. Earlier
-     * segments may be missing only if the flag is in the newest segment.
+     * The reset flag in a segment header says that the log restarts with that segment. A gap before
+     * such a segment is tolerated only if it is the newest segment.
      */
     @Case("S43")
     @Test

@@ -35,8 +35,9 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests {@link LogRebuild}, which deletes a damaged log so that the node can fetch it again. The
- * replica must stay marked as rebuilding until it has caught up.
+ * Tests {@link LogRebuild}, which deletes a damaged log so that the node can fetch the entries from
+ * the leader. Until the node has caught up, it must stay marked as rebuilding, which stops it from
+ * voting.
  */
 class LogRebuildTest {
     private static final HardState VOTED = new HardState(1, N1);
@@ -44,7 +45,7 @@ class LogRebuildTest {
 
     private final TestDirectory d = new TestDirectory();
 
-    /** Returns a log of three segments with damage in the first. */
+    /** Returns a directory with three log segments. The first segment is damaged. */
     private CrashableFiles damaged() {
         d.append(3, 40).append(2, 29_000).append(1, 20_000);
         d.append(3, 30_000).append(2, 60).idle();
@@ -195,7 +196,10 @@ class LogRebuildTest {
         verdict(withoutIdentity, Verdict.TOO_MUCH_LOST, "identity", "member replace");
     }
 
-    /** An old hard state counts as lost, because it lacks later votes. */
+    /**
+     * An outdated hard state file is treated like a lost file, because the node may have voted
+     * since it was written.
+     */
     @Test
     void nodeWithStaleHardStateMustBeReplaced() {
         byte[] old = d.files.bytes(HardStateFile.NAME).clone();
@@ -246,7 +250,10 @@ class LogRebuildTest {
         rebuild(damagedMember(2));
     }
 
-    /** Returns the damaged directory of a voter whose cluster has {@code others} more voters. */
+    /**
+     * Returns the damaged directory of a voter. {@code others} is the number of other voters in the
+     * cluster.
+     */
     private static CrashableFiles damagedMember(int others) {
         CrashableFiles files = new CrashableFiles();
         Opened opened = open(files);

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Test;
 class LogRepairTest {
     private final TestDirectory d = new TestDirectory();
 
-    /** Returns a log whose last batch is torn in its second entry. */
+    /**
+     * Returns a directory whose log ends in a torn write. The last batch has two entries, and only
+     * the first is intact.
+     */
     private CrashableFiles torn() {
         d.append(3, 40).append(2, 100).append(2, 60);
         CrashableFiles image = d.files.powerLost();

@@ -85,7 +85,10 @@ class OfflineReplicaTest {
         assertThat(replayed(image)).isEqualTo(ChecksumMachine.of(longer.subList(0, 7)));
     }
 
-    /** The log has a different entry at the snapshot's index, so that entry was never committed. */
+    /**
+     * The log and the snapshot disagree about the entry at the snapshot's index. The log's version
+     * of that entry was therefore never committed.
+     */
     @Test
     void ignoresLogThatConflictsWithSnapshot() {
         d.append(9, 200).idle();

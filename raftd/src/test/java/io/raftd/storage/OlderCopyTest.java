@@ -30,8 +30,8 @@ class OlderCopyTest {
     private final TestDirectory d = new TestDirectory();
 
     /**
-     * Copies the segment when it ends at index 5, then appends and commits more entries. Returns
-     * the copy.
+     * Returns an outdated copy of the log segment. The copy ends at index 5, while the real log
+     * goes on and is committed up to index 9.
      */
     private byte[] copy() {
         d.append(4, 100).idle();
@@ -62,8 +62,9 @@ class OlderCopyTest {
     }
 
     /**
-     * The commit hint is soon overwritten with a lower index, and then no longer reveals the loss.
-     * The rebuilding flag is therefore stored in the identity file.
+     * After the restart, the commit hint is soon overwritten with a lower index and no longer
+     * reveals the loss. The node therefore records in its identity file that it is still rebuilding
+     * its log.
      */
     @Case("S45")
     @Test
@@ -108,7 +109,10 @@ class OlderCopyTest {
                 .hasMessageContaining("raftctl member replace");
     }
 
-    /** A sole voter cannot rebuild, because no leader can be elected without its vote. */
+    /**
+     * Rebuilding the log requires a leader, and a rebuilding node does not vote. A cluster's only
+     * voter can therefore never rebuild its log.
+     */
     @Case("S45")
     @Test
     void soleVoterRefusesToStartUntilHintIsDeleted() {

@@ -15,7 +15,10 @@ import java.util.UUID;
 
 /** A test fixture that holds a snapshot as a peer would send it: metadata and file contents. */
 record PeerSnapshot(Snapshot snapshot, byte[] bytes) {
-    /** Returns a snapshot at the entry, with the state from {@link BlobMachine#after}. */
+    /**
+     * Returns a snapshot that ends at {@code entry}. Its state comes from
+     * {@link BlobMachine#after}.
+     */
     static PeerSnapshot after(Entry entry) {
         return of(CLUSTER, point(entry), BlobMachine.after(entry));
     }
@@ -31,7 +34,10 @@ record PeerSnapshot(Snapshot snapshot, byte[] bytes) {
         }
     }
 
-    /** Returns the position of a snapshot at the entry, with the cluster's first configuration. */
+    /**
+     * Returns the metadata for a snapshot that ends at {@code entry}. It holds the cluster's first
+     * configuration.
+     */
     static SnapshotPoint point(Entry entry) {
         return new SnapshotPoint(
                 entry.index(),

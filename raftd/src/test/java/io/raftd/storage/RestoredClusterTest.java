@@ -29,8 +29,9 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that {@link RestoredCluster} creates a one-voter cluster from an existing state, and that a
- * crash or a full disk never leaves a partial directory that a node would start from.
+ * Tests that {@link RestoredCluster} creates the data directory of a one-voter cluster from an
+ * existing state. If a crash or a full disk interrupts this work, no node may start with the
+ * partial data.
  */
 class RestoredClusterTest {
     private static final UUID FRESH = new UUID(0xAAAA, 0xBBBB);
@@ -103,7 +104,10 @@ class RestoredClusterTest {
                 .isEqualTo(new Parent(CLUSTER, 13, 4));
     }
 
-    /** After a crash, the directory must count as empty, be rejected, or be complete. */
+    /**
+     * After a crash, a starting node must find the directory complete, treat it as empty, or reject
+     * it.
+     */
     @Case("S40")
     @Test
     void crashNeverLeavesPartialNode() throws IOException {

@@ -30,8 +30,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Crashes a workload at each of its disk operations and checks recovery. The workload writes and
- * installs snapshots, and resets and compacts the log.
+ * Simulates a crash at each disk operation of a workload, and checks that the storage recovers. The
+ * workload takes snapshots, installs snapshots from a peer, and compacts the log. It also resets
+ * the log, which means replacing it with an empty log that follows a snapshot.
  */
 class SnapshotCrashTest {
     private static final BlobMachine NOTHING = new BlobMachine(new byte[0]);
@@ -50,15 +51,17 @@ class SnapshotCrashTest {
 
         List<Entry> log = List.of();
 
-        /** The pending entries. They replace the log from their first index on. */
+        /**
+         * The entries being written. They replace all stored entries at or after their first index.
+         */
         List<Entry> next = List.of();
 
         /** The highest index at which the log may start. */
         long compactedTo = 1;
 
         /**
-         * The last entry of the newest complete snapshot. {@link #pending} is the last entry of the
-         * snapshot being written or installed.
+         * The last entry of the newest complete snapshot. For a snapshot that is still being
+         * written or installed, the last entry is in {@link #pending}.
          */
         @Nullable
         Entry newest;
@@ -66,7 +69,7 @@ class SnapshotCrashTest {
         @Nullable
         Entry pending;
 
-        /** While the log is being reset to a snapshot, that snapshot's last entry; else null. */
+        /** The last entry of the snapshot to which the log is being reset. Null outside a reset. */
         @Nullable
         Entry resettingTo;
 
@@ -107,7 +110,7 @@ class SnapshotCrashTest {
             return List.of(new Write(1, nextHardState, null, List.of()));
         }
 
-        /** Appends entries, replacing any stored entries from their first index on. */
+        /** Writes the entries. They replace all stored entries at or after their first index. */
         void append(List<Entry> entries) {
             List<Write> writes = new ArrayList<>(raise(last(entries).term()));
             writes.add(new Write(2, null, null, entries));
@@ -156,7 +159,7 @@ class SnapshotCrashTest {
             pending = null;
         }
 
-        /** Resets the log. {@code obsolete} holds entries written earlier in the same batch. */
+        /** In one batch, writes {@code obsolete}, resets the log, and appends {@code entries}. */
         void reset(Entry lastIncluded, List<Entry> obsolete, List<Entry> entries) {
             List<Write> writes = new ArrayList<>(raise(lastIncluded.term()));
             Snapshot snapshot = PeerSnapshot.after(lastIncluded).snapshot();
@@ -225,7 +228,10 @@ class SnapshotCrashTest {
         scenario.storage().retire();
     }
 
-    /** Makes the log diverge at {@code index}, installs a conflicting snapshot and appends more. */
+    /**
+     * Makes the log differ from a peer's log from {@code index} on. Then installs the peer's
+     * snapshot and appends the peer's later entries.
+     */
     private static void conflict(Scenario scenario, long index, List<Entry> obsolete)
             throws IOException {
         long term = last(scenario.log).term() + 1;
@@ -242,8 +248,7 @@ class SnapshotCrashTest {
     }
 
     /**
-     * Returns whether the acknowledged log contains the snapshot's last entry or starts directly
-     * after it.
+     * Returns whether the acknowledged log contains the given entry, or starts directly after it.
      */
     private static boolean holds(Scenario scenario, Entry snapshot) {
         return scenario.previous.equals(snapshot) || scenario.log.contains(snapshot);
@@ -284,7 +289,10 @@ class SnapshotCrashTest {
                 opened, image, found.isEmpty() ? requireNonNull(snapshot) : last(found), when);
     }
 
-    /** Expects the acknowledged state, the pending state, or a newer term from the snapshot. */
+    /**
+     * Checks the recovered term and vote. They must be the acknowledged or the pending values. If
+     * the snapshot has a newer term, that term without a vote is valid too.
+     */
     private static void checkHardState(
             HardState found, @Nullable Entry snapshot, Scenario scenario, String when) {
         Set<HardState> possible = new HashSet<>(Set.of(scenario.hardState));
@@ -434,8 +442,8 @@ class SnapshotCrashTest {
     }
 
     /**
-     * Crashes the recovery, then recovers again. A recovery that resets the log is crashed at each
-     * of its disk operations. Any other recovery is crashed at every 40th operation.
+     * Simulates a second crash during recovery, and then recovers again. If recovery resets the
+     * log, the test tries a crash at every disk operation. Otherwise it tries every 40th operation.
      */
     private static void recoverTwice(Scenario scenario, CrashableFiles image, int n) {
         CrashableFiles whole = image.killed();
@@ -457,7 +465,10 @@ class SnapshotCrashTest {
         }
     }
 
-    /** An interrupted reset may shorten the log, but never to before the snapshot's index. */
+    /**
+     * A crash during a reset may shorten the log, but the last index never falls below the
+     * snapshot's.
+     */
     @Case("S25")
     @Test
     void resetOfLogThatContainsSnapshotSurvivesCrash() throws IOException {
@@ -514,7 +525,9 @@ class SnapshotCrashTest {
         }
     }
 
-    /** The workload must include every kind of disk operation that the crash tests should cover. */
+    /**
+     * This test also checks that the workload performs every kind of disk operation of interest.
+     */
     @Test
     void workloadWithoutCrashNeedsNoRepair() throws IOException {
         Scenario scenario = new Scenario(new CrashableFiles());

@@ -163,7 +163,7 @@ class SnapshotDirectoryTest {
         assertThat(again.install(taken.snapshot(), NOTHING)).isEqualTo(BlobMachine.after(entry(9)));
     }
 
-    /** A power loss can keep a file's size and still lose its contents. */
+    /** After a power loss, a file can have the right size but the wrong contents. */
     @Test
     void detectsTransferCorruptedByPowerLoss() throws IOException {
         PeerSnapshot taken = taken(9);
@@ -315,7 +315,9 @@ class SnapshotDirectoryTest {
         assertThat(open(d.files.powerLost()).recovered().snapshot()).isEqualTo(after);
     }
 
-    /** The remaining space goes to the log instead of to a snapshot that does not fit. */
+    /**
+     * If an incoming snapshot does not fit, its partial file is deleted to free space for the log.
+     */
     @Case("S42/snapshot")
     @Test
     void fullDiskDropsStagedFile() throws IOException {
@@ -338,7 +340,7 @@ class SnapshotDirectoryTest {
         d.append(2, 100).idle();
     }
 
-    /** Makes an operation fail from now on. A failed fsync also drops the unsynced data. */
+    /** Makes every future operation with this name fail. A failed fsync drops the unsynced data. */
     private void fail(String failing) {
         d.files.watch((operation, file) -> {
             if (operation.equals(failing)) {
@@ -371,8 +373,9 @@ class SnapshotDirectoryTest {
     }
 
     /**
-     * After a failed fsync, a second fsync may succeed even though the data is lost. The snapshot
-     * must therefore be transferred again, even if the process dies before it can delete the file.
+     * After a failed fsync, a second fsync may succeed even though the data is lost. The node must
+     * therefore discard the received file and get the snapshot again. This holds even if the
+     * process dies before deleting the file.
      */
     @Case("S41")
     @Test

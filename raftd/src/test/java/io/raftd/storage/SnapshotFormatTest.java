@@ -31,7 +31,9 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Pins the exact bytes of the snapshot format, and tests that the reader detects invalid files. */
+/**
+ * Checks the exact bytes of the snapshot format, and tests that the reader detects invalid files.
+ */
 class SnapshotFormatTest {
     private static final UUID OTHER = UUID.fromString("00112233-4455-6677-8899-aabbccddeeff");
     private static final int BLOCK = SnapshotWriter.BLOCK;

@@ -14,7 +14,10 @@ import io.raftd.storage.DataDirectory.Options;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An in-memory data directory with small segments, for tests. It tracks the appended entries. */
+/**
+ * An in-memory data directory for tests. Its log files (segments) are small. The appended entries
+ * are kept in {@link #log}, so that tests can compare them with what was stored.
+ */
 final class TestDirectory {
     static final Options SMALL = new Options(64 << 10);
     static final String FIRST = "log/00000000000000000001.log";

@@ -17,8 +17,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds log entries and writes for storage tests. It encodes entries directly from the format's
- * specification, without the production encoder.
+ * Builds log entries and {@link Write} requests for storage tests. Entries are encoded by hand
+ * according to the format's specification, without the production encoder.
  */
 final class TestRecords {
     static final UUID CLUSTER = new UUID(0x1111222233334444L, 0x8555666677778888L);

@@ -19,8 +19,8 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * Simulates every way in which a crash can tear the last, unsynced write. Recovery must keep all
- * fsynced entries and truncate the torn part.
+ * Tests recovery from a torn write: a write that a crash interrupted before its fsync, so that only
+ * parts reached the disk. Recovery must keep all fsynced entries and truncate the torn part.
  */
 class TornWriteTest {
     /** Returns a directory whose last batch (entries 6 to 10, about 2 KiB) was never fsynced. */
@@ -102,7 +102,9 @@ class TornWriteTest {
         }
     }
 
-    /** For each byte of the batch in turn, zeroes everything from there to the sector's end. */
+    /**
+     * Tries every offset in the batch, zeroing the bytes from that offset to the end of its sector.
+     */
     @Case("S38")
     @Test
     void recoversFromPartlyZeroedSector() {
@@ -150,8 +152,9 @@ class TornWriteTest {
     }
 
     /**
-     * An fsync mark proves that the bytes before it were durable. The mark at the start of the torn
-     * batch therefore says nothing about that batch.
+     * An {@link FsyncMark} is a record which proves that all earlier bytes were durable. A mark at
+     * the start of a batch proves nothing about the batch itself, so recovery may truncate the
+     * batch.
      */
     @Test
     void tornBatchWithIntactLeadingMarkIsNotDamage() {
@@ -167,8 +170,9 @@ class TornWriteTest {
     }
 
     /**
-     * A client could put a forged fsync mark into a value. The client may know the format and guess
-     * the offset, but cannot know the segment's random nonce.
+     * A client could embed a forged {@link FsyncMark} in a value. The client may know the format
+     * and guess the offset. But a valid mark needs the log file's random nonce, which clients never
+     * see.
      */
     @Test
     void ignoresMarkForgedInsideValue() {

@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Tests a leader that must read old entries from disk for a lagging follower. If the read fails,
- * the leader must stop without sending entries.
+ * the leader must shut down without sending entries.
  */
 class UnreadableLogTest {
     private static final long ELECTION_TIMEOUT = 1_000_000_000;
@@ -58,7 +58,8 @@ class UnreadableLogTest {
     private final Node node = start();
 
     /**
-     * Stores a three-node cluster with entries 2 to 21 in term 1, and returns this replica's id.
+     * Initializes the data directory with a three-node configuration and entries 2 to 21 in term 1.
+     * Returns this replica's id.
      */
     private ReplicaId bootstrap() {
         Opened initial = TestDirectory.open(files);
@@ -132,7 +133,7 @@ class UnreadableLogTest {
         assertThat(node.status().role()).isEqualTo(RoleName.LEADER);
     }
 
-    /** The follower's log ends at entry 5, and the leader's segment is missing or corrupt. */
+    /** The follower's log ends at entry 5, and the leader's log file is missing or corrupt. */
     @Case("S21")
     @ParameterizedTest
     @EnumSource(names = {"FAILED", "CORRUPT"})
@@ -154,7 +155,9 @@ class UnreadableLogTest {
                 .allMatch(m -> ((AppendEntries) m).entries().isEmpty());
     }
 
-    /** The control for the test above. With a readable log, the leader does send the entries. */
+    /**
+     * Repeats the test above with a readable log, to show that the leader then sends the entries.
+     */
     @Test
     void leaderReadsLogForLaggingFollower() {
         lead();

@@ -14,9 +14,10 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests when {@link AddressClaim} makes a one-node cluster refuse clients. A claim arises when
- * another cluster still counts the node as a member, under an old disk id. The node must refuse
- * clients only if that other cluster keeps connecting.
+ * Tests {@link AddressClaim}, which protects against this mistake: a node loses its data directory
+ * and is restarted as a new one-node cluster. The old cluster still connects to the node and asks
+ * for its old disk id. Such a connection is a "claim". The node must stop serving clients only if
+ * the claims persist.
  */
 class AddressClaimTest {
     private static final UUID OTHER = new UUID(8, 8);
@@ -89,7 +90,7 @@ class AddressClaimTest {
         assertThat(claim.refusal()).isNull();
     }
 
-    /** Returns the HELLO that n2 of the other cluster sends to n1, naming n1's old disk. */
+    /** Returns a handshake from n2 of the old cluster. It is addressed to n1's old disk id. */
     private static Hello claimingHello() {
         return Hello.newBuilder()
                 .setPurpose(Hello.Purpose.PEER)

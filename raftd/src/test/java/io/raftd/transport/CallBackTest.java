@@ -18,7 +18,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests that an incoming connection from a peer cuts short the retry backoff to that peer. */
+/**
+ * Tests that a node cuts its reconnect backoff short when the unreachable peer connects to the
+ * node.
+ */
 class CallBackTest {
     private static final Duration SOON = Duration.ofSeconds(20);
 
@@ -110,8 +113,8 @@ class CallBackTest {
     }
 
     /**
-     * Without a minimum delay, two nodes with failing connections would trigger each other's
-     * reconnects in a busy loop.
+     * Without a minimum delay, two nodes with failing connections would spin: each attempt by one
+     * node would immediately trigger an attempt by the other.
      */
     @Test
     void keepsMinimumDelayBetweenAttempts() throws IOException {

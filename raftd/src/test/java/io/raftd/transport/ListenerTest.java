@@ -36,7 +36,10 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests how the port of cluster member n2 handles clients, peers and invalid input. */
+/**
+ * Tests how a node's {@link Listener} handles clients, peers and invalid input. The node under test
+ * is n2.
+ */
 class ListenerTest {
     private final List<AutoCloseable> open = new ArrayList<>();
     private final TestNode node = new TestNode(SampleMessages.N2, SampleMessages.CLUSTER, 0);

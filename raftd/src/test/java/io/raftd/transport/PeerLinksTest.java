@@ -106,8 +106,8 @@ class PeerLinksTest {
     }
 
     /**
-     * A node with too old a release would be unable to read the cluster's data. Both nodes report
-     * that it needs an upgrade.
+     * The raftd release on n2 is too old to read the cluster's data. Both nodes must report that n2
+     * needs an upgrade.
      */
     @Case("S33/level")
     @Test
@@ -149,7 +149,7 @@ class PeerLinksTest {
         assertThat(n1.gone).containsExactly(SampleMessages.N2);
     }
 
-    /** Returns an address that refuses connections, because it is bound but not listening. */
+    /** Returns the address of a socket that is bound but not listening, so connections fail. */
     private String refusingAddress() throws IOException {
         Socket socket = new Socket();
         open.add(socket);
@@ -159,7 +159,7 @@ class PeerLinksTest {
 
     /**
      * Without a leader, a peer's new address cannot be committed. Each node is therefore told the
-     * new address directly, which overrides the address in its configuration.
+     * new address directly, and uses it instead of the configured address.
      */
     @Test
     void addressOverrideLastsUntilConfiguredAddressChanges() throws IOException {
@@ -263,7 +263,7 @@ class PeerLinksTest {
         assertThat(n1.removed).isNotEmpty().allSatisfy(by -> assertThat(by).contains("n2"));
     }
 
-    /** A removed peer may still need the entry that removes it, and the new commit index. */
+    /** A removed peer may still need to receive its removal entry and the new commit index. */
     @Test
     void stillDeliversToJustRemovedPeer() {
         TestNode sender = nodeWithLongTimeout(SampleMessages.N1);

@@ -14,8 +14,8 @@ import io.raftd.protocol.FrameLimits;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that the REFUSED frame from {@link RejectHandler} passes through the channel's byte-level
- * handlers, such as TLS.
+ * Tests that {@link RejectHandler} does not bypass the channel's byte-level handlers, such as TLS,
+ * when it sends a REFUSED frame.
  */
 class RejectHandlerTest {
     /** Stands in for TLS by inverting every outgoing byte. */

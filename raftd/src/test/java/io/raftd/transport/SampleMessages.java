@@ -64,8 +64,8 @@ final class SampleMessages {
     }
 
     /**
-     * Returns a status with commit index 1. Its configuration is therefore committed only if
-     * {@code configurationIndex} is 1.
+     * Returns a status with commit index 1. Pass a {@code configurationIndex} of 1 for a committed
+     * configuration, or a higher index for an uncommitted configuration.
      */
     static NodeStatus status(
             ReplicaId self,

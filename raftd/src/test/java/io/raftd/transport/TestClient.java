@@ -73,7 +73,7 @@ final class TestClient implements AutoCloseable {
         return frame;
     }
 
-    /** Reads a REFUSED frame and checks that the connection closes after it. */
+    /** Reads a REFUSED frame and checks that the node then closes the connection. */
     Refused refused() throws IOException {
         Frame frame = frame();
         if (frame.kind() != FrameKind.REFUSED) {

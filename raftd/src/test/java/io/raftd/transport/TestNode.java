@@ -31,8 +31,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a node's real listener and peer links on a loopback port, without a Raft core. It records
- * all inputs and link events for tests to check.
+ * A node with real networking but no Raft core. It listens on a loopback port and connects to its
+ * peers. It records all inputs and connection events, so that tests can check them.
  */
 final class TestNode implements AutoCloseable {
     static final int MAX_CLIENTS = 3;
@@ -42,7 +42,7 @@ final class TestNode implements AutoCloseable {
     private static final long ELECTION_TIMEOUT_MS = 200;
 
     final List<Input> received = new CopyOnWriteArrayList<>();
-    /** The senders of messages that were reported as partly received. */
+    /** For each report of a partly received message, the sender of that message. */
     final List<ReplicaId> receiving = new CopyOnWriteArrayList<>();
 
     /** The peers that have reported this node's removal. */
@@ -164,12 +164,12 @@ final class TestNode implements AutoCloseable {
         cluster.set(id);
     }
 
-    /** Makes the current configuration list {@code replica} as removed. */
+    /** Marks {@code replica} as removed in the current configuration. */
     void remove(ReplicaId replica, boolean committed) {
         removal = new Removal(committed ? 1 : 2, List.of(replica));
     }
 
-    /** Sets the cluster's committed feature level. */
+    /** Sets the cluster's committed feature level, which every peer's release must support. */
     void raise(int level) {
         featureLevel = level;
     }
@@ -199,8 +199,8 @@ final class TestNode implements AutoCloseable {
     }
 
     /**
-     * Overrides a peer's configured address. Returns null on success, or else the reason why
-     * {@link PeerLinks#moved} refused.
+     * Overrides a peer's configured address. Returns null on success. Otherwise returns the reason
+     * why {@link PeerLinks#moved} rejected the new address.
      */
     @Nullable
     String moved(ReplicaId replica, String address) {

@@ -9,10 +9,11 @@ import org.jspecify.annotations.Nullable;
  * The state and health of a cluster, derived from one status poll of its nodes.
  *
  * @param leader the leader that a quorum of voters confirms, or null
- * @param term the leader's term, or without a leader the highest reported term. It is null if no
- *     member answered.
- * @param lease the read lease, or null if every linearizable read asks a quorum
- * @param quorum the voter counts, or null if no configuration is known
+ * @param term the leader's term. If there is no leader, this is the highest reported term. If no
+ *     member answered, it is null.
+ * @param lease the settings of the read lease, or null if the leader contacts a quorum for every
+ *     linearizable read
+ * @param quorum the number of voters and of reachable voters, or null if no configuration is known
  * @param nodes the members in configuration order, followed by other nodes that answered
  * @param removed the replicas removed from the cluster, oldest first
  */
@@ -63,15 +64,15 @@ public record ClusterView(
 
     /**
      * Builds a view of the given cluster. If {@code cluster} is null or none of its nodes answered,
-     * the view shows the cluster with the most answers.
+     * the view shows the cluster that has the most answering nodes.
      */
     public static ClusterView of(@Nullable UUID cluster, List<Sighting> sightings, long maxLag) {
         return new ClusterViewBuilder(cluster, sightings, maxLag).view();
     }
 
     /**
-     * Builds a view of a single node that answered. Its health reflects whether the node is a
-     * member and knows a leader.
+     * Builds a view from the status of a single node. The view's health depends on that node alone,
+     * for example on whether the node belongs to a cluster and knows a leader.
      */
     public static ClusterView ofNode(Sighting sighting, long maxLag) {
         return ClusterViewBuilder.alone(sighting, maxLag);
@@ -86,7 +87,7 @@ public record ClusterView(
                 : Health.DEGRADED;
     }
 
-    /** Returns a copy with one more reason. */
+    /** Returns a copy with one more reason why the cluster is unhealthy. */
     public ClusterView with(Reason reason) {
         List<Reason> more = new ArrayList<>(reasons);
         more.add(reason);
@@ -122,8 +123,8 @@ public record ClusterView(
 
     /**
      * Returns the member with this name (see {@link NodeView#isCalled}), or null. Two members can
-     * share a name while a learner replaces a voter that lost its disk. In that case the reachable
-     * member wins. If both or neither are reachable, the voter wins.
+     * share a name while a learner replaces a voter that lost its disk. In that case, returns the
+     * reachable member. If both or neither are reachable, returns the voter.
      */
     public @Nullable NodeView member(String name) {
         NodeView found = null;
@@ -147,9 +148,9 @@ public record ClusterView(
     }
 
     /**
-     * Returns the quorum that would remain if the given node stopped. A voter counts if it answers,
-     * is in contact with the leader, is able to vote and write, and lags by at most {@code maxLag}
-     * entries.
+     * Returns the quorum that would remain if the given node stopped. Each remaining voter is
+     * counted as reachable only if it answered the poll, is in contact with the leader, and can
+     * vote and write. It must also lag by at most {@code maxLag} entries.
      */
     public Quorum without(NodeView stopped, long maxLag) {
         int voters = 0;
@@ -169,8 +170,9 @@ public record ClusterView(
     }
 
     /**
-     * Returns how many more voters may fail before writes stop. Unlike {@link Quorum#canLose}, this
-     * does not count on voters that are rebuilding or have a full disk.
+     * Returns how many more voters may fail before the cluster stops accepting writes. Unlike
+     * {@link Quorum#canLose}, this treats a voter as failed if it is rebuilding a lost log or has a
+     * full disk.
      */
     public int canLose() {
         int usable = 0;

@@ -47,8 +47,8 @@ final class ClusterViewBuilder {
     private final List<Reason> reasons = new ArrayList<>();
 
     /**
-     * Selects the cluster {@code preferred} if one of its nodes answered, otherwise the cluster
-     * with the most answers.
+     * Selects the {@code preferred} cluster if one of its nodes answered. Otherwise selects the
+     * cluster that has the most answering nodes.
      */
     ClusterViewBuilder(@Nullable UUID preferred, List<Sighting> sightings, long maxLag) {
         this.sightings = sightings;
@@ -190,7 +190,10 @@ final class ClusterViewBuilder {
         }
     }
 
-    /** Returns the member's snapshot transfer. Prefers the member's own report to the leader's. */
+    /**
+     * Returns the progress of the snapshot transfer to the member, or null. Uses the leader's
+     * report only if the member reports no transfer.
+     */
     private @Nullable Transfer transfer(MemberInfo member, @Nullable Status status) {
         if (status != null && status.hasTransfer()) {
             return transfer(status.getTransfer());
@@ -362,7 +365,7 @@ final class ClusterViewBuilder {
         checkDigests();
     }
 
-    /** Checks that the leader and a quorum of voters have disk space, because writes need both. */
+    /** Checks for full disks. A write needs space on the leader and on a quorum of voters. */
     private void checkDiskSpace(Quorum quorum, String leading, List<ClusterView.Alarm> alarms) {
         List<String> full = alarms.stream()
                 .filter(ClusterView.Alarm::isFull)

@@ -16,8 +16,8 @@ public record Lease(long durationMs, long maxDriftPpm) {
     }
 
     /**
-     * Returns how long the leader relies on a quorum's answer. This is the duration reduced by the
-     * maximum drift.
+     * Returns how long the leader may answer reads alone after a quorum confirms its leadership.
+     * This is {@code durationMs}, shortened to allow for the maximum clock drift.
      */
     public long trustedMs() {
         return durationMs * MILLION / (MILLION + maxDriftPpm);

@@ -5,12 +5,12 @@ import io.raftd.protocol.wire.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node in a {@link ClusterView}. It is a member of the cluster or another node that was polled.
+ * One node in a {@link ClusterView}: either a cluster member, or a non-member that was polled.
  * Unknown values are null.
  *
- * @param id the node id, or null if the address neither answered nor appears in a configuration
- * @param status the status that the node reported, or null if it is unreachable
- * @param error the reason why the node is unreachable, or another problem with it
+ * @param id the node id, or null if the node did not answer and no configuration lists its address
+ * @param status the status that the node reported, or null if the node is unreachable
+ * @param error the reason why the node is unreachable, or another problem with the node
  * @param progress the replication progress, or null if no leader answered
  * @param transfer the snapshot transfer to the node, or null if none is in progress
  */
@@ -70,7 +70,10 @@ public record NodeView(
         return membership == Membership.LEARNER;
     }
 
-    /** Returns whether the node has lost its log. It does not vote until it has caught up. */
+    /**
+     * Returns whether the node is rebuilding a lost log. Such a node does not vote until it has
+     * caught up.
+     */
     public boolean isRebuilding() {
         return status != null && status.getState().equals("rebuilding");
     }

@@ -8,12 +8,15 @@ import org.jspecify.annotations.Nullable;
  * @param node the affected node, or null if the whole cluster is affected
  */
 public record Reason(Code code, @Nullable String node, String message) {
-    /** The kind of problem. NOT_SERVING and all codes before it make the cluster unavailable. */
+    /**
+     * The kind of problem. The order matters: the codes up to and including NOT_SERVING mean that
+     * the cluster is unavailable.
+     */
     public enum Code {
         NOT_FORMED,
         NO_QUORUM,
         NO_LEADER,
-        /** The leader's disk or too many other disks are full. Reads are still served. */
+        /** The disk is full on the leader or on too many other voters. Reads are still served. */
         WRITES_REFUSED,
         NOT_SERVING,
         UNREACHABLE,

@@ -5,7 +5,7 @@ import io.raftd.protocol.wire.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of asking one address for its status. It holds either the status or an error.
+ * The result of sending a status request to one address: either a node's status or an error.
  *
  * @param clockOffsetMs the node's clock minus the local clock, or null if there is no status
  */

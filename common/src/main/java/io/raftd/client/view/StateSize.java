@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The memory that the replicated state uses, and its limit. Both are in bytes.
+ * How much memory the replicated state uses and how much it may use, in bytes.
  *
  * @param limit the smallest limit that any member reports
  */
@@ -47,7 +47,7 @@ public record StateSize(long bytes, long limit) {
         return (long) (100.0 * bytes / limit);
     }
 
-    /** Returns early warnings that writes may be refused or that a node may run out of memory. */
+    /** Returns warnings if the state is close to its limit or a node may run out of memory. */
     static List<Reason> reasons(List<Status> nodes) {
         List<Reason> reasons = new ArrayList<>();
         StateSize size = of(nodes);

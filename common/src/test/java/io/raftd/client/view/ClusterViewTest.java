@@ -76,7 +76,10 @@ class ClusterViewTest {
         assertThat(new Lease(10, 1).trustedMs()).isEqualTo(9);
     }
 
-    /** A rebuilding voter acknowledges entries but cannot help to elect a new leader. */
+    /**
+     * A voter that is rebuilding its lost log acknowledges entries, but cannot help to elect a new
+     * leader.
+     */
     @Test
     void aVoterWithoutItsLogDegradesTheCluster() {
         Status.Builder n3 = status("n3", 3).setRole("follower").setLeader("n1");

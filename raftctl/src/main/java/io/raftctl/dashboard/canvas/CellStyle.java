@@ -5,8 +5,8 @@ import com.googlecode.lanterna.TextCharacter;
 import com.googlecode.lanterna.TextColor.ANSI;
 
 /**
- * The colour and emphasis of text on the dashboard, named by meaning. A style only reinforces the
- * text: the words must convey the same meaning without it.
+ * The colour and emphasis of text on the dashboard. Styles are named after their meaning. A style
+ * only reinforces the text, which must be understandable on its own.
  */
 public enum CellStyle {
     PLAIN(ANSI.DEFAULT),
@@ -17,7 +17,7 @@ public enum CellStyle {
     GOOD(ANSI.GREEN),
     WARNING(ANSI.YELLOW),
     BAD(ANSI.RED),
-    /** The item that the next key acts on. */
+    /** The item that the next key press acts on. */
     SELECTED(ANSI.DEFAULT);
 
     private final ANSI color;

@@ -75,7 +75,10 @@ public final class Grid<T> {
         return Math.max(0, Math.min(selected - space / 2, rows - space));
     }
 
-    /** Removes columns from {@code shown} until the rest fit, and returns their widths. */
+    /**
+     * Removes columns from {@code shown} until the table fits. Returns the widths of the remaining
+     * columns.
+     */
     private List<Integer> fit(
             Canvas canvas, List<GridColumn<T>> shown, List<T> rows, int maxWidth) {
         List<Integer> widths = new ArrayList<>();

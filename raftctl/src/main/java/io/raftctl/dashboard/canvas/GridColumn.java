@@ -6,8 +6,8 @@ import java.util.function.Function;
  * A column of a dashboard table: its header, its alignment, and how to get each row's text and
  * style.
  *
- * @param rank the drop order on a narrow screen. The highest rank is dropped first, and rank 0 is
- *     never dropped.
+ * @param rank decides which columns are hidden on a narrow screen. The column with the highest rank
+ *     is hidden first. A column of rank 0 is never hidden.
  */
 public record GridColumn<T>(
         String header,

@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Measures, truncates and wraps text by terminal columns. Pass text through {@link #clean} before
- * calling the other methods.
+ * Measures, truncates and wraps text. Widths are in terminal columns. Pass text through
+ * {@link #clean} before calling the other methods.
  */
 final class TextWidth {
     private static final int FIRST_EMOJI = 0x1f300;
@@ -20,9 +20,9 @@ final class TextWidth {
     private TextWidth() {}
 
     /**
-     * Makes text safe to draw on one line. Control and format characters are escaped as
-     * {@code \xNN}. Characters of unpredictable width become {@code ?}. If {@code ascii} is set,
-     * other non-ASCII characters also become {@code ?}.
+     * Makes text safe to draw on one line. Invisible characters (Unicode categories Control and
+     * Format) are escaped as {@code \xNN}. Characters of unpredictable width become {@code ?}. If
+     * {@code ascii} is set, all remaining non-ASCII characters become {@code ?}.
      */
     static String clean(String text, boolean ascii) {
         if (isPlain(text)) {
@@ -87,7 +87,7 @@ final class TextWidth {
                 : 1;
     }
 
-    /** Truncates text to {@code columns}. Truncated text ends with {@code dots} if they fit. */
+    /** Truncates text to {@code columns}. If there is room, {@code dots} marks the cut. */
     static String fit(String text, int columns, String dots) {
         if (text.length() * 2 <= columns || width(text) <= columns) {
             return text;
@@ -97,7 +97,8 @@ final class TextWidth {
     }
 
     /**
-     * Returns the end index of the longest substring at {@code from} that fits in {@code columns}.
+     * Returns the end index of the longest substring that starts at {@code from} and fits in
+     * {@code columns}.
      */
     private static int end(String text, int from, int columns) {
         int left = columns;

@@ -19,14 +19,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nowMs the current time
  * @param polledMs the time of the latest poll, or null before the first poll
- * @param answeredMs when a node last answered, or the time of the first poll if none ever has
+ * @param answeredMs when a node last answered. Until a node answers, this is the time of the first
+ *     poll.
  * @param polled the view from the latest poll, or null before the first poll
- * @param answered the view from the latest poll that any node answered, or null if none ever has
+ * @param answered the view from the last poll that got an answer, or null if no node has answered
+ *     yet
  * @param nodes the nodes, in the order of the latest poll
- * @param events the last {@link #EVENTS} journal events, oldest first
- * @param changes the leader changes derived from those events, oldest first
+ * @param events the last {@link #EVENTS} events that the nodes reported, oldest first
+ * @param changes the changes of leader that {@code events} shows, oldest first
  * @param samples the last {@link #SAMPLES} performance samples, oldest first
- * @param logs the log tails, by node id
+ * @param logs each node's last log entries, by node id
  */
 public record DashboardState(
         long nowMs,

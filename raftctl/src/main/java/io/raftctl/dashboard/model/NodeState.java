@@ -9,8 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node in the dashboard state. It keeps the node's last status, so that the dashboard can still
- * show values after the node stops answering.
+ * What the dashboard knows about one node. The node's last status is kept, so that the dashboard
+ * can still show values after the node stops answering.
  *
  * @param view the node according to the latest poll
  * @param status the last status received, or null if the node has never answered
@@ -27,7 +27,10 @@ public record NodeState(
         return view.name();
     }
 
-    /** Returns a key that distinguishes nodes, even two with the same id on different disks. */
+    /**
+     * Returns a unique key for the node. The key includes the disk id, because two nodes may have
+     * the same node id.
+     */
     public String key() {
         return key(view);
     }

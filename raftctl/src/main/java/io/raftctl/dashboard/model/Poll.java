@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
  * The result of polling every node of a cluster once.
  *
  * @param timeMs the time of the poll, in ms since the epoch
- * @param sightings each node's status as received; a dashboard recording stores these instead of
- *     {@code cluster}
+ * @param sightings each node's status as received. When a poll is saved for replay, the sightings
+ *     are stored and {@code cluster} is not.
  * @param cluster the cluster's leader, quorum and health, derived from {@code sightings} and
  *     {@code readError}
- * @param events the journal events of all nodes since the previous poll, in order; the first poll
- *     has each journal's most recent events
- * @param logs the log tail of each node that answered, by node id
+ * @param events the events that the nodes have recorded since the previous poll, in order. The
+ *     first poll has each node's most recent events.
+ * @param logs the last log entries of each node that answered, by node id
  * @param readUs the latency of a linearizable read, or null if no read was served
  * @param readError why the read failed, or null if it succeeded or was not tried
  */
@@ -41,7 +41,7 @@ public record Poll(
     /**
      * Creates a poll and derives its cluster view.
      *
-     * @param clusterId the cluster to show, or null for the one that most nodes belong to
+     * @param clusterId the cluster to show, or null to show the cluster that most nodes belong to
      */
     public static Poll of(
             @Nullable UUID clusterId,

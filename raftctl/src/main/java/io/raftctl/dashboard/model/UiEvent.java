@@ -10,7 +10,7 @@ public sealed interface UiEvent {
     /** A poll of the cluster has completed. */
     record Polled(Poll poll) implements UiEvent {}
 
-    /** The clock has advanced, so the ages on the screen need updating. */
+    /** The clock has advanced, so the elapsed times on the screen need updating. */
     record Ticked(long timeMs) implements UiEvent {}
 
     /** An action or its dry run has finished. */

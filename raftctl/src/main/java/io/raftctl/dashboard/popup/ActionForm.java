@@ -34,8 +34,8 @@ public final class ActionForm {
     }
 
     /**
-     * Creates the leadership transfer form. It offers the best-suited follower as the target, and
-     * also {@code node} if that is not null.
+     * Creates the leadership transfer form. The operator chooses the target: the best-suited
+     * follower, or {@code node} if a node is given.
      */
     public static ActionForm transfer(@Nullable String node) {
         Choice target = choice("To", "the one that suits best", node);
@@ -48,8 +48,8 @@ public final class ActionForm {
     }
 
     /**
-     * Creates the snapshot form. It offers all nodes, and also {@code node} alone if that is not
-     * null.
+     * Creates the snapshot form. The operator chooses where to take a snapshot: on all nodes, or
+     * only on {@code node} if a node is given.
      */
     public static ActionForm snapshot(@Nullable String node) {
         Choice nodes = choice("On", "every node", node);

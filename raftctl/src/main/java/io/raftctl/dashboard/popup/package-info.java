@@ -1,7 +1,7 @@
 /**
- * The dashboard's popups: help, the details of an item, and
- * {@link io.raftctl.dashboard.popup.ActionDialog}, which shows a dry run before it changes the
- * cluster. A popup covers the current view and receives the key presses until it closes.
+ * The dashboard's popups: the help, the details of an item, and
+ * {@link io.raftctl.dashboard.popup.ActionDialog}. That dialog shows a dry run of an action before
+ * changing the cluster. An open popup covers the current view and receives the keyboard input.
  */
 @NullMarked
 package io.raftctl.dashboard.popup;

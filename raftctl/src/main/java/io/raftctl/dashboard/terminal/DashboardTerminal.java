@@ -25,11 +25,11 @@ import org.jline.terminal.Terminal;
 import org.jline.terminal.Terminal.Signal;
 
 /**
- * Takes over the terminal and runs the dashboard's event loop on it. While this object is open, the
+ * Takes over the terminal and runs the dashboard's event loop. While this object is open, the
  * terminal shows the alternate screen, hides the cursor and delivers every key, including Ctrl-C.
  *
- * <p>Closing restores the terminal. A shutdown hook does the same if the process exits on a signal
- * other than SIGKILL.
+ * <p>{@link #close} restores the terminal. If the process exits on a signal other than SIGKILL, a
+ * shutdown hook restores the terminal instead.
  */
 public final class DashboardTerminal implements Closeable {
     /** The reason why the event loop stopped. */
@@ -74,7 +74,7 @@ public final class DashboardTerminal implements Closeable {
     /**
      * Takes over the terminal of this process.
      *
-     * @param queue receives the key presses
+     * @param queue receives an event for each keystroke
      * @throws IOException if the process has no usable terminal
      */
     public static DashboardTerminal open(InputStream in, OutputStream out, UiEventQueue queue)
@@ -102,9 +102,9 @@ public final class DashboardTerminal implements Closeable {
     }
 
     /**
-     * Switches to raw mode, where each key arrives at once and control keys have no special
-     * meaning. ICRNL stays on because lanterna recognizes a line feed as Enter, but not a lone
-     * carriage return.
+     * Switches to raw mode, in which keystrokes arrive immediately and control keys have no special
+     * meaning. The ICRNL flag stays on, so that a carriage return arrives as a line feed. The
+     * Lanterna library would not recognize a lone carriage return as Enter.
      */
     private void enterRawMode() {
         Attributes raw = new Attributes(before);
@@ -149,7 +149,7 @@ public final class DashboardTerminal implements Closeable {
         try {
             terminal.resized();
         } catch (IOException e) {
-            // The terminal is gone. Drawing the next frame will report that.
+            // The terminal is gone. The error will surface when the next frame is drawn.
             return;
         } finally {
             queue.wake();
@@ -157,7 +157,8 @@ public final class DashboardTerminal implements Closeable {
     }
 
     /**
-     * Handles SIGCONT. The shell may have changed the mode and the screen while we were stopped.
+     * Handles SIGCONT. While this process was suspended, the shell may have changed the terminal's
+     * mode and overwritten the screen.
      */
     private void resume() {
         enterRawMode();

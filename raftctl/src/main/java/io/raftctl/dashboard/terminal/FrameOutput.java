@@ -7,8 +7,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Buffers terminal output and writes one whole frame on each flush. Another thread can thus restore
- * the terminal through {@link #end} without splitting a frame. Only one thread may write and flush.
+ * Buffers terminal output, so that each flush writes one whole frame (screen update). Only one
+ * thread may write and flush. Any other thread can call {@link #end} to restore the terminal, and
+ * its bytes never land in the middle of a frame.
  */
 final class FrameOutput extends OutputStream {
     private final OutputStream out;
@@ -45,9 +46,10 @@ final class FrameOutput extends OutputStream {
     }
 
     /**
-     * Writes the final bytes and discards all later output. Any thread may call this. It gives up
-     * if a flush in progress takes longer than {@code timeoutMs}, because the terminal may be
-     * blocked.
+     * Writes the final bytes and discards all later output. Any thread may call this method.
+     *
+     * <p>A blocked terminal can stall a flush. If a running flush does not finish within
+     * {@code timeoutMs}, this method does nothing.
      */
     void end(byte[] last, long timeoutMs) throws IOException, InterruptedException {
         if (lock.tryLock(timeoutMs, TimeUnit.MILLISECONDS)) {

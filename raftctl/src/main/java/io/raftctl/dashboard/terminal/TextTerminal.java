@@ -9,7 +9,10 @@ import java.nio.charset.StandardCharsets;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 
-/** A lanterna terminal that reads and writes plain streams and gets its size from JLine. */
+/**
+ * A terminal for the Lanterna UI library. It reads and writes plain streams, and gets its size from
+ * JLine.
+ */
 final class TextTerminal extends ANSITerminal {
     /** The size to assume if the terminal reports none. */
     private static final TerminalSize DEFAULT_SIZE = new TerminalSize(80, 24);
@@ -24,7 +27,8 @@ final class TextTerminal extends ANSITerminal {
     }
 
     /**
-     * Asks JLine for the size. The result is cached because JLine may start a subprocess for this.
+     * Asks JLine for the size. Callers cache the result, because JLine may start a subprocess for
+     * each query.
      */
     private static TerminalSize measure(Terminal system) {
         Size size = system.getSize();
@@ -33,7 +37,7 @@ final class TextTerminal extends ANSITerminal {
                 : new TerminalSize(size.getColumns(), size.getRows());
     }
 
-    /** Measures the terminal again and notifies lanterna's resize listeners. */
+    /** Measures the terminal again and notifies Lanterna's resize listeners. */
     void resized() throws IOException {
         size = measure(system);
         getTerminalSize();

@@ -1,6 +1,6 @@
 /**
- * Connects the dashboard to a terminal. Key presses and resizes become UI events, and lanterna
- * writes the drawn screen to the terminal.
+ * Connects the dashboard to a terminal. Keystrokes and changes of the window size become UI events.
+ * The Lanterna library writes the dashboard's screen to the terminal.
  */
 @NullMarked
 package io.raftctl.dashboard.terminal;

@@ -26,8 +26,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The dashboard's user interface. It handles key presses and poll results, tracks the current view
- * and popup, and draws the screen. It is not thread-safe.
+ * The dashboard's user interface. It handles keystrokes and the results of polling the cluster. It
+ * also keeps track of the current view and popup, and draws the screen. This class is not
+ * thread-safe.
  */
 public final class Dashboard {
     private static final int PAGE = ScreenFrame.ROWS - 10;
@@ -37,9 +38,11 @@ public final class Dashboard {
     private final DashboardOptions options;
     private final ActionRunner actions;
     private final List<Pane<?>> panes = Pane.all();
-    /** The state including the latest poll. */
+    /** The cluster's state as of the latest poll. */
     private DashboardState latest = DashboardState.EMPTY;
-    /** The state on the screen. It differs from {@link #latest} only while paused. */
+    /**
+     * The state on the screen. It differs from {@link #latest} only while the display is paused.
+     */
     private DashboardState shown = DashboardState.EMPTY;
 
     private int current;
@@ -180,7 +183,7 @@ public final class Dashboard {
         return !options.readonly() && !options.replayed();
     }
 
-    /** Switches to a view, counting from 0. */
+    /** Switches to the view with the given zero-based index. */
     public void show(int view) {
         current = view;
     }
@@ -276,8 +279,9 @@ public final class Dashboard {
     }
 
     /**
-     * Returns the selected member's name as a command argument, or null if no member is selected.
-     * If two members share an id, the name includes the start of the disk id.
+     * Returns the name by which a command can refer to the selected cluster member, or null if no
+     * member is selected. The name is the node id. If two members share that id, the first
+     * characters of the disk id are appended.
      */
     private @Nullable String selectedNode() {
         ViewItem selection = pane().selected(shown, columns);

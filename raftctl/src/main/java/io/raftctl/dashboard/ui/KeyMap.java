@@ -30,7 +30,8 @@ final class KeyMap {
     static final String QUIT = "q quit";
 
     /**
-     * The bindings in help order. On a narrow screen, earlier hints take priority over later ones.
+     * The bindings, in the order in which the help popup lists them. If the bottom line is too
+     * narrow for all hints, the earlier bindings take priority.
      */
     static final List<Binding> ALL = List.of(
             view(1, "overview: nodes, health"),

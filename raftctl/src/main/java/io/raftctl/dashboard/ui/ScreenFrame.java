@@ -24,7 +24,7 @@ final class ScreenFrame {
     /** Below this width, the first two lines are abbreviated. */
     private static final int NORMAL_WIDTH = 80;
 
-    /** From this width on, the first line shows extra details. */
+    /** At this width or more, the first line shows extra details. */
     private static final int WIDE = 110;
 
     private static final int SHORT_ID_LENGTH = 8;
@@ -182,7 +182,9 @@ final class ScreenFrame {
         canvas.put(0, canvas.rows() - 1, text, style);
     }
 
-    /** Returns as many key hints as fit on a line, always including the hint for quitting. */
+    /**
+     * Returns a line with as many keyboard hints as fit. The hint for quitting is always included.
+     */
     String keys(boolean changes) {
         StringBuilder line = new StringBuilder();
         int space = canvas.columns() - KeyMap.QUIT.length() - 2;

@@ -90,8 +90,8 @@ final class ConnectivityMatrix implements View<NodeItem> {
     }
 
     /**
-     * Returns text that names the leader according to this node. For an unreachable node, the text
-     * gives the age of its last answer.
+     * Returns text that says which leader the node reports. If the node is unreachable, the text
+     * says how long ago it last answered.
      */
     private static String claim(NodeItem item) {
         Status status = item.nodeState().status();

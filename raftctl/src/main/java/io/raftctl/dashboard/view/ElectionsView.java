@@ -24,7 +24,9 @@ import java.util.Set;
 final class ElectionsView implements View<EventLine> {
     private static final Set<String> TYPES = Set.copyOf(EventTypes.ELECTIONS);
 
-    /** The screen width that is reserved for everything except the explanation. */
+    /**
+     * The number of screen columns that the explanation must leave free for the rest of its row.
+     */
     private static final int RESERVED_COLUMNS = 34;
 
     /**
@@ -80,7 +82,7 @@ final class ElectionsView implements View<EventLine> {
         new Grid<>(columns).draw(canvas, input.items(), input.selected());
     }
 
-    /** Returns the text, or an empty string on a continuation line. */
+    /** Returns {@code text}, or an empty string if the line continues a wrapped explanation. */
     private static String first(EventLine line, String text) {
         return line.timeMs() == null ? "" : text;
     }

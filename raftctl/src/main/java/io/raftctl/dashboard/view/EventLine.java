@@ -10,13 +10,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row in the dashboard's Events or Elections view. It shows either a journal event or one line of
- * the explanation of a leader change.
+ * A row in the dashboard's Events or Elections view. Most rows show an event that a node recorded.
+ * The other rows show the explanation of a leader change, which may be wrapped over several rows.
  *
- * @param timeMs the time in ms since the epoch, or null on a continuation line
+ * @param timeMs the time in ms since the epoch, or null if the row continues an explanation
  * @param type the event type, or empty for an explanation
- * @param words the text on this line
- * @param fullText the text before wrapping, which the filter searches
+ * @param words the text in this row
+ * @param fullText the whole, unwrapped text. The view's filter searches this text.
  * @param all builds the content of the details popup on demand
  */
 record EventLine(
@@ -89,7 +89,10 @@ record EventLine(
         return all.build();
     }
 
-    /** Creates line {@code number} of an explanation. Only line 0 shows the time. */
+    /**
+     * Creates the row for one line of a wrapped explanation. {@code number} counts the lines from
+     * 0. Only the first line shows the time.
+     */
     static EventLine of(LeaderChange change, int number, String part) {
         return new EventLine(
                 "term " + change.term() + "/" + number,

@@ -8,7 +8,7 @@ import io.raftctl.dashboard.model.DashboardState;
 
 import java.util.List;
 
-/** The dashboard's Events view: a table of the recent journal events of all nodes. */
+/** The dashboard's Events view: a table of the events that the nodes have recently recorded. */
 final class EventsView implements View<EventLine> {
     @Override
     public List<EventLine> items(DashboardState state, int columns) {

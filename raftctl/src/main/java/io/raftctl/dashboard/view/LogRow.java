@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A row in the dashboard's Log view. It compares the entries that the nodes hold at one log index.
- * Two entries match if their terms and checksums are equal.
+ * Two entries match if they have the same term and the same checksum.
  *
- * @param entry the entry to compare against. In order of preference, this is a committed entry, the
- *     leader's entry or the most common entry.
- * @param cells each node's entry, by node id in display order
+ * @param entry the reference against which each node's entry is compared. A committed entry is the
+ *     first choice, then the leader's entry, then the most common entry.
+ * @param cells each node's entry, keyed by node id. The map iterates in display order.
  */
 record LogRow(long index, LogTail.Line entry, State state, Map<String, NodeEntry> cells)
         implements ViewItem {
@@ -85,7 +85,9 @@ record LogRow(long index, LogTail.Line entry, State state, Map<String, NodeEntry
         return rows;
     }
 
-    /** Returns the log tails in the display order of their nodes. */
+    /**
+     * Returns the fetched part of each node's log, in the order in which the nodes are displayed.
+     */
     static List<NodeLog> logs(DashboardState dashboard) {
         Map<String, NodeLog> logs = new LinkedHashMap<>();
         for (NodeState node : dashboard.nodes()) {

@@ -66,7 +66,8 @@ final class LogsView implements View<LogRow> {
     }
 
     /**
-     * Returns the node's name, plus the age of its log tail if the latest poll did not refresh it.
+     * Returns the header of a node's column, which is the node's name. If the latest poll did not
+     * fetch the node's log, the header also says how old the displayed data is.
      */
     private static String header(NodeLog log, DashboardState state) {
         Long polled = state.polledMs();

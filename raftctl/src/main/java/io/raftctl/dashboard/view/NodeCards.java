@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Draws each node as a boxed card. On wide screens, the dashboard's Overview uses these cards
- * instead of a table because they hold more detail.
+ * Draws each node as a boxed card. Cards hold more detail than table rows, so the dashboard's
+ * Overview uses cards on wide screens.
  */
 final class NodeCards {
     private static final int MIN_WIDTH = 38;

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Formats one node of the dashboard state for table cells, cards and the details popup. */
+/**
+ * One cluster node as the dashboard shows it. The methods format the node's data for table cells,
+ * for the Overview's cards and for the details popup.
+ */
 record NodeItem(NodeState nodeState, DashboardState dashboard) implements ViewItem {
     static List<NodeItem> all(DashboardState dashboard) {
         return dashboard.nodes().stream()
@@ -53,7 +56,10 @@ record NodeItem(NodeState nodeState, DashboardState dashboard) implements ViewIt
         return nodeState.name();
     }
 
-    /** Formats a field of the node's last status, or returns {@code -} if there is none. */
+    /**
+     * Formats a field of the node's last status. Returns {@code -} if the status or the field is
+     * missing.
+     */
     String field(Function<Status, @Nullable Object> field) {
         return nodeState.status() == null ? "-" : ShortText.orNone(field.apply(nodeState.status()));
     }
@@ -66,7 +72,7 @@ record NodeItem(NodeState nodeState, DashboardState dashboard) implements ViewIt
         return nodeState.isLive() && role().equals("leader");
     }
 
-    /** Returns true if the node answers us, but the leader does not hear from it. */
+    /** Returns true if the dashboard can reach the node but the leader cannot. */
     boolean isCutOff() {
         Progress progress = nodeState.view().progress();
         return nodeState.isLive() && progress != null && !progress.reachable();

@@ -21,7 +21,7 @@ import java.util.function.Function;
  * latest events.
  */
 final class Overview implements View<NodeItem> {
-    /** From this width on, nodes are drawn as cards. */
+    /** At this width or more, each node is drawn as a boxed card, provided that all cards fit. */
     private static final int MIN_WIDTH_FOR_CARDS = 120;
 
     /** The rows reserved for the sections below the nodes. */

@@ -15,15 +15,21 @@ public final class Pane<T extends ViewItem> {
 
     private final View<T> view;
 
-    /** Whether the selection tracks the newest item until the operator moves it. */
+    /** Whether the newest item stays selected until the operator selects another item. */
     private final boolean followsEnd;
 
     private String filter = "";
 
-    /** The selected item's key. Null selects the first item, or the last if {@link #followsEnd}. */
+    /**
+     * The key of the selected item. Null means the last item if {@link #followsEnd} is true, and
+     * the first item otherwise.
+     */
     private @Nullable String selectedKey;
 
-    /** The position at which the item was selected. Used when the item disappears. */
+    /**
+     * The position that the item had when it was selected. If the item disappears, the selection
+     * falls back to this position.
+     */
     private int selectedIndex;
 
     private List<T> cachedItems = List.of();
@@ -37,7 +43,7 @@ public final class Pane<T extends ViewItem> {
         this.followsEnd = followsEnd;
     }
 
-    /** Creates a pane for each view, in the order of the number keys. */
+    /** Creates a pane for each view, ordered by the keyboard shortcuts 1 to 6. */
     public static List<Pane<?>> all() {
         return List.of(
                 new Pane<>("Overview", "nodes", new Overview(), false),

@@ -17,8 +17,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The dashboard's Performance view. It charts read latency, and each node's throughput and fsync
- * latency. Each bar is one poll, with the newest on the right.
+ * The dashboard's Performance view. It shows bar charts of the cluster's read latency and of each
+ * node's throughput and fsync latency. Each bar is one poll, with the newest on the right.
  */
 final class PerformanceView implements View<NodeItem> {
     /** The table width used by everything except the bars and the node names. */

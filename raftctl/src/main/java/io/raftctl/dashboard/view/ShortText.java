@@ -15,7 +15,7 @@ final class ShortText {
         return text.isEmpty() ? NONE : text;
     }
 
-    /** Formats a UTC time, such as {@code 12:03:04.123}. Includes the date if it is not today's. */
+    /** Formats a UTC time, such as {@code 12:03:04.123}. Adds the date for any day but today. */
     static String clock(long epochMs, long nowMs) {
         String time = Text.time(epochMs);
         int t = time.indexOf('T');
@@ -25,7 +25,9 @@ final class ShortText {
                 : time.substring(Math.max(0, t - 5), t) + " " + clock.substring(0, 8);
     }
 
-    /** Formats a line's time. Returns an empty string for a continuation line. */
+    /**
+     * Formats an event's time. If the event spans several lines, returns "" for all but the first.
+     */
     static String clock(EventLine line, long nowMs) {
         Long timeMs = line.timeMs();
         return timeMs == null ? "" : clock((long) timeMs, nowMs);

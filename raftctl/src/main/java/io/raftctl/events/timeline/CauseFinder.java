@@ -22,17 +22,18 @@ final class CauseFinder {
     private final @Nullable NodeEvent campaign;
 
     /**
-     * The winner's report of its election, or null if missing. The report is replicated in the Raft
-     * log, so it can come from any node's journal.
+     * The event in which the winner reports its election, or null if that event is missing. The
+     * report is replicated in the Raft log, so it can come from any node's journal.
      */
     private final @Nullable NodeEvent result;
 
     /**
-     * A node's last contact with a leader, taken from the node's timeout, campaign or vote event.
+     * A node's last contact with a leader, as recorded in an event of that node: an election
+     * timeout, a vote request or a vote.
      *
      * @param seq the position of that event in the node's journal
-     * @param leader the last leader that the node heard from. Null if it has heard from none since
-     *     it started or since its own leadership.
+     * @param leader the last leader that the node heard from. Null if the node has heard from no
+     *     leader since it started, or since it was the leader itself.
      * @param gone whether that leader's process was known to have exited
      */
     private record LeaderContact(
@@ -70,9 +71,11 @@ final class CauseFinder {
     /**
      * Returns true if the event happened before this election.
      *
-     * <p>If the campaign's start time is known, timestamps decide. Otherwise the event must precede
-     * every known vote for the winner. One vote is not enough, because a paused node may vote late.
-     * An event and a vote from the same node are compared by sequence number.
+     * <p>If the campaign's start time is known, the event's timestamp is compared with that time.
+     * Otherwise the event must precede every known vote for the winner. Preceding just one vote
+     * proves nothing, because a paused node may vote after the election is over. If the event and a
+     * vote come from the same node, their sequence numbers are compared instead of their
+     * timestamps.
      */
     private boolean precedes(@Nullable NodeEvent e) {
         if (e == null) {
@@ -114,7 +117,9 @@ final class CauseFinder {
                 : new ElectionCause(Cause.UNKNOWN, "for a reason that is not known");
     }
 
-    /** Returns the former leader's last event of this type in the term that it led, or null. */
+    /**
+     * Returns the last event of this type that the former leader recorded during its term, or null.
+     */
     private @Nullable NodeEvent former(String type) {
         return before == null || former == null
                 ? null
@@ -189,7 +194,8 @@ final class CauseFinder {
     }
 
     /**
-     * Returns a phrase for how long the winner had not heard from this leader, or an empty string.
+     * Returns a phrase that says how long the winner had heard nothing from this leader. Returns an
+     * empty string if the duration is unknown.
      */
     private String heard(@Nullable String leader) {
         LeaderContact winnerContact = winnerContact();
@@ -258,7 +264,10 @@ final class CauseFinder {
         return null;
     }
 
-    /** Returns a remark if the former leader's own journal shows that it restarted. */
+    /**
+     * Returns a remark if {@code leader} is the former leader and its journal records a restart.
+     * Otherwise returns an empty string.
+     */
     private String sinceRestarted(String leader) {
         boolean again = leader.equals(former) && former(EventTypes.STARTED) != null;
         return again ? " (it was started again later)" : "";
@@ -278,8 +287,9 @@ final class CauseFinder {
     }
 
     /**
-     * Falls back on the former leader's journal alone. That node learned of the winner only after
-     * the election, so the order of events is uncertain.
+     * The last rule, which uses only the former leader's journal. The former leader learned of the
+     * winner only after the election, so its journal does not show which events preceded the
+     * election.
      */
     private @Nullable ElectionCause fromFormerLeaderAlone() {
         NodeEvent met = term.last(e -> e.is(EventTypes.LEADER_CHANGED)
@@ -310,7 +320,7 @@ final class CauseFinder {
         return new ElectionCause(Cause.FIRST_ELECTION, "in the first election of the cluster");
     }
 
-    /** Applies if the winner or one of its voters knew of no leader. */
+    /** Applies if the winner, or a node that voted for the winner, knew of no leader. */
     private @Nullable ElectionCause noLeaderKnown() {
         LeaderContact winnerContact = winnerContact();
         if (winnerContact != null) {

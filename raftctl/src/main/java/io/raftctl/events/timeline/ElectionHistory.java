@@ -67,7 +67,7 @@ public final class ElectionHistory {
 
     /**
      * Returns the nodes known to have voted for the leader, including the leader itself. Used when
-     * the winner's own report is missing.
+     * the leader's own report of the election is missing.
      */
     private static List<String> votes(TermEvents term, String leader) {
         Set<String> voters = new TreeSet<>();
@@ -88,8 +88,8 @@ public final class ElectionHistory {
      *
      * <p>For each node, this method uses the vote event, or else the last pre-vote event. It
      * ignores a pre-vote that was refused for a stale term, because that request came too late to
-     * matter. If a node has neither event, the winner's report of the election is used. The report
-     * lists refusals in the form {@code n4 log_behind}.
+     * matter. If a node has neither event, the leader's own report of the election is used. The
+     * report lists each refusal as a node id and a reason, such as {@code n4 log_behind}.
      */
     private static List<Refusal> refusals(TermEvents term, String leader) {
         Map<String, NodeEvent> last = new LinkedHashMap<>();

@@ -52,8 +52,11 @@ public final class EventOrder {
     }
 
     /**
-     * Sorts one term topologically. Missing events can create a cycle, which is broken at the
-     * oldest event.
+     * Sorts the events of one term topologically.
+     *
+     * <p>If an event's real cause is missing from the journals, the event may be linked to a
+     * similar but later event. That wrong edge can create a cycle. Whenever a cycle blocks the
+     * sort, the oldest remaining event is emitted next.
      */
     private static void order(List<Vertex> vertices, List<NodeEvent> into) {
         vertices.sort(BY_TIME);
@@ -120,7 +123,7 @@ public final class EventOrder {
 
     /**
      * Returns the key that identifies this event as a cause of events on other nodes. The key is
-     * empty if this kind of event causes none.
+     * empty if this kind of event has no effects on other nodes.
      */
     private static List<@Nullable Object> ownKey(NodeEvent e) {
         return switch (e.type()) {
@@ -135,7 +138,10 @@ public final class EventOrder {
         };
     }
 
-    /** Returns the {@link #ownKey} of the event on another node that must precede this event. */
+    /**
+     * Returns the {@link #ownKey} of this event's cause, which is an event on another node. The key
+     * is empty if this kind of event has no such cause.
+     */
     private static List<@Nullable Object> causeKey(NodeEvent e) {
         return switch (e.type()) {
             case EventTypes.PREVOTE, EventTypes.VOTE -> {

@@ -21,7 +21,7 @@ public final class EventTypes {
     static final String SNAPSHOT_SENT = "snapshot_sent";
     static final String SNAPSHOT_INSTALLED = "snapshot_installed";
 
-    /** The events that are part of an election or can cause one. */
+    /** The types of the events that are part of an election or can cause an election. */
     public static final List<String> ELECTIONS = List.of(
             TIMEOUT,
             PREVOTE_REQUESTED,
@@ -41,7 +41,7 @@ public final class EventTypes {
             "removed",
             "events_dropped");
 
-    /** All other events. */
+    /** All other event types. */
     public static final List<String> OTHERS = List.of(
             LEARNED,
             "config_changed",

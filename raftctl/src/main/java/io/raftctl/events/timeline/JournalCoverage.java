@@ -16,9 +16,9 @@ final class JournalCoverage {
     }
 
     /**
-     * Returns true if the term certainly had no leader. This requires that no event names a leader
-     * of the term, and that every voter's journal covers the term. To cover a term, a journal needs
-     * one event in or before that term and one event in a later term.
+     * Returns true if the term certainly had no leader. Two conditions must hold: no event mentions
+     * a leader of the term, and every voter's journal covers the term. A journal covers term T if
+     * it has an event of term T or earlier, and an event of a term after T.
      */
     boolean nobodyLed(long number) {
         TermEvents term = terms.get(number);

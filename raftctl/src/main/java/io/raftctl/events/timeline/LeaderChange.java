@@ -25,11 +25,17 @@ public record LeaderChange(
     /** A refused vote, with the reason code from the journal event. */
     public record Refusal(String voter, String reason) {}
 
-    /** The reason for an election. "The leader" below is the previous leader. */
+    /**
+     * The reason for an election. In the comments below, "the leader" is the previous leader, and
+     * "the winner" is the new leader.
+     */
     public enum Cause {
         /** The cluster never had a leader before. */
         FIRST_ELECTION,
-        /** The leader's process exited: its connections were reset and new ones were refused. */
+        /**
+         * The leader's process exited: its connections were reset, and attempts to reconnect were
+         * refused.
+         */
         LEADER_GONE,
         /** The leader was silent for an election timeout. */
         LEADER_SILENT,

@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
  * votes of n2 and n3, after n1 was silent for 1.4 s".
  */
 public final class LeaderChangeText {
-    /** Up to this many leaderless terms are listed one by one. More are summarized as a range. */
+    /**
+     * The maximum number of leaderless terms that are listed one by one. A longer run of such terms
+     * is summarized as a range.
+     */
     private static final int MAX_LISTED_TERMS = 3;
 
     private final TermEvents term;
@@ -34,8 +37,9 @@ public final class LeaderChangeText {
     }
 
     /**
-     * Appends the voters. {@code all} is true if the list comes from the winner and is thus
-     * complete.
+     * Appends the nodes that voted for the leader.
+     *
+     * @param all whether the list is complete, which it is if the leader itself reported it
      */
     LeaderChangeText votes(List<String> votes, boolean all) {
         if (votes.equals(List.of(leader))) {
@@ -93,7 +97,10 @@ public final class LeaderChangeText {
         return heard == null ? "a leader" : heard;
     }
 
-    /** Appends the leaderless terms from {@code first} on, with their candidates. */
+    /**
+     * Appends the terms without a known leader, and their candidates. These terms start at
+     * {@code first} and end just before the new leader's term.
+     */
     LeaderChangeText between(long first, NavigableMap<Long, TermEvents> known) {
         JournalCoverage coverage = new JournalCoverage(known);
         if (term.number - first > MAX_LISTED_TERMS) {

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Delays live journal events by one poll so that they can be printed in order. Nodes are not polled
- * at exactly the same moment, so an event can arrive one poll before its cause.
+ * Puts journal events in order while raftctl keeps polling the nodes for new events. Nodes are not
+ * polled at exactly the same moment, so an event can arrive one poll before its cause. This buffer
+ * therefore holds each event back for up to one poll.
  */
 public final class ReorderBuffer {
     private List<NodeEvent> held = new ArrayList<>();

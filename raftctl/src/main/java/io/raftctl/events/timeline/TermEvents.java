@@ -8,8 +8,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The journal events of all nodes for one Raft term, in timeline order, with queries about that
- * term's election.
+ * Holds the journal events of all nodes for one Raft term, in timeline order. Its methods answer
+ * questions about that term's election.
  */
 final class TermEvents {
     final long number;
@@ -46,8 +46,8 @@ final class TermEvents {
     }
 
     /**
-     * Returns the winner's report of its election, or null if the report is missing. The report is
-     * replicated in the Raft log, so it can come from any node's journal.
+     * Returns the event in which the winner reports its election, or null if that event is missing.
+     * The report is replicated in the Raft log, so it can come from any node's journal.
      */
     @Nullable
     NodeEvent result() {

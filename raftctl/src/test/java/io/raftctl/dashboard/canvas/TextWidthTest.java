@@ -8,9 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the dashboard's drawing primitives: text measuring and wrapping, sparklines and clipping.
- */
+/** Tests the dashboard's drawing primitives: text width, line wrapping, sparklines and clipping. */
 class TextWidthTest {
     @Test
     void replacesUnprintableCharacters() {
@@ -21,7 +19,10 @@ class TextWidthTest {
         assertThat(TextWidth.clean("é 日 😀 ~", true)).isEqualTo("? ? ? ~");
     }
 
-    /** The layout would break if lanterna and {@link TextWidth} disagreed on a width. */
+    /**
+     * The layout would break if {@link TextWidth} and the terminal library Lanterna disagreed on
+     * the width of a string.
+     */
     @Test
     void widthMatchesLanterna() {
         for (String text : List.of("abc", "日本", "é→…", "😀x", "한글", "\u0e01\u0e33", "\u202e\t")) {

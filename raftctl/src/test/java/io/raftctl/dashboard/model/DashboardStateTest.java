@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Tests which data {@link DashboardState} keeps and which it drops from one poll to the next. */
+/** Tests what {@link DashboardState} keeps and drops when a new poll of the cluster arrives. */
 class DashboardStateTest {
     private static Sighting answered(int node) {
         Status.Builder status = Status.newBuilder()

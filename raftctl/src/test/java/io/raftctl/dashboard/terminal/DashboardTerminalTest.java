@@ -25,8 +25,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs the dashboard on a fake terminal to test key and signal handling. Every test also checks
- * that the terminal is restored afterwards.
+ * Runs the dashboard on a fake terminal to test how keystrokes and signals are handled. Every test
+ * also checks that the terminal's settings are restored afterwards.
  */
 class DashboardTerminalTest {
     private static final String ENTERED = "\033[?1049h";

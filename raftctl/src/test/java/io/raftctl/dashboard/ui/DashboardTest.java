@@ -15,8 +15,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests navigation, filtering, popups and pausing in the dashboard by pressing keys and reading the
- * screen.
+ * Tests the dashboard's navigation, filters, popups and pause mode. The tests press keys and read
+ * the screen.
  */
 class DashboardTest {
     private final FakeActionRunner actions = new FakeActionRunner();

@@ -11,8 +11,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the dashboard's action dialogs. An action may run only after its dry run (the plan) has
- * succeeded and the operator has confirmed it.
+ * Tests the dashboard's action dialogs. A dialog first makes a dry run of its action, called the
+ * plan. The action may run only after the plan has succeeded and the operator has confirmed.
  */
 class DialogTest {
     private static final Action REMOVE = new Action.Remove("n3");

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * Feeds malformed and extreme data to the dashboard, and draws every view at many sizes. Drawing
- * must never throw or put a control character on the screen.
+ * must never throw an exception, and must never put a control character on the screen.
  */
 class GarbageTest {
     private static final String NASTY = "\u001b[2J\u0007日本語\u0301\u202e\t\n\ud800\u0000😀\\";
@@ -66,7 +66,10 @@ class GarbageTest {
         }
     }
 
-    /** Opens and draws the help, the details and each dialog over the current view. */
+    /**
+     * Opens and draws each popup on top of the current view: the help, the details and the action
+     * dialogs.
+     */
     private static void popups(Dashboard dashboard) {
         for (char key : "?\nTSAR".toCharArray()) {
             dashboard.on(new UiEvent.Resized(200, 50));

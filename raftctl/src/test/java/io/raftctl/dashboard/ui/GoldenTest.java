@@ -88,7 +88,10 @@ class GoldenTest {
         }
     }
 
-    /** Feeds the screen 40 polls of a healthy three-node cluster under varying load. */
+    /**
+     * Gives the screen the results of 40 polls. They show a healthy three-node cluster under
+     * varying load.
+     */
     private static TestScreen busy(TestScreen screen) {
         PollFixture cluster = new PollFixture(3).elect().logs();
         for (int i = 0; i < 40; i++) {

@@ -21,8 +21,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds polls of an imaginary cluster for dashboard tests. The nodes are n1, n2 and so on, and n1
- * is the initial leader.
+ * Builds polls of an imaginary cluster for dashboard tests. A poll holds the data that the
+ * dashboard collects from all nodes for one refresh. The nodes are n1, n2 and so on, and n1 is the
+ * initial leader.
  */
 final class PollFixture {
     /** 12:03:04 on 2026-11-30, in UTC. */
@@ -186,7 +187,8 @@ final class PollFixture {
     }
 
     /**
-     * Adds an election: n2 leads term 2 and falls silent, n3 and n1 campaign, and n1 wins term 3.
+     * Adds the events of an election. First n2 leads term 2 and falls silent. Then n3 and n1
+     * campaign, and n1 wins term 3.
      */
     PollFixture elect() {
         event("n2", "config_changed", 1, "voters", List.of("n1", "n2", "n3"));
@@ -277,7 +279,10 @@ final class PollFixture {
         return sightings;
     }
 
-    /** Returns a poll of the current state, with the events added since the previous poll. */
+    /**
+     * Returns a poll of the current state. It includes only the events that were added since the
+     * previous poll.
+     */
     UiEvent.Polled poll() {
         List<NodeEvent> news = List.copyOf(events);
         events.clear();

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests how {@link ElectionHistory} explains each kind of leader change with a cause and a
- * sentence. The input is the nodes' event journals, which may be incomplete.
+ * Tests the cause and the explanatory sentence that {@link ElectionHistory} gives for each kind of
+ * leader change. The input is the nodes' event journals, which may be incomplete.
  */
 class ElectionHistoryTest {
     private static LeaderChange last(List<NodeEvent> events) {
@@ -23,8 +23,8 @@ class ElectionHistoryTest {
     }
 
     /**
-     * Builds journals in which n1 falls silent and n2 wins term 2. n3 denies its vote, because its
-     * log is newer than n2's.
+     * Builds journals in which n1 falls silent and n2 wins term 2. Node n3 does not vote for n2,
+     * because n3 has the newer log.
      */
     private static JournalFixture killed() {
         return new JournalFixture()
@@ -55,8 +55,8 @@ class ElectionHistoryTest {
     }
 
     /**
-     * The journal omits repeated election timeouts. The later vote request therefore shows more
-     * accurately how long the leader was silent.
+     * The journal omits repeated election timeouts, so the recorded timeout may understate how long
+     * the leader was silent. The vote request is recorded later and has the full duration.
      */
     @Test
     void takesSilenceDurationFromVoteRequest() {
@@ -110,7 +110,7 @@ class ElectionHistoryTest {
         assertThat(change.sentence()).contains("after n1 was restarted, silent for 1.1 s");
     }
 
-    /** n1 was down during the election, and only its journal is available. */
+    /** n1 was down during the election, and only n1's journal is available. */
     @Test
     void explainsRestartFromFormerLeadersJournalAlone() {
         JournalFixture journals = killed().event("n1", "started", 1).follows("n1", "n2", 2);
@@ -121,7 +121,7 @@ class ElectionHistoryTest {
                         + " before, was restarted");
     }
 
-    /** Adds an event for n1, which missed an election and learns the result from the Raft log. */
+    /** Records that n1 learns from the Raft log about an election that n1 missed. */
     private static JournalFixture learned(
             JournalFixture until, boolean transfer, @Nullable Object... heard) {
         List<@Nullable Object> more = new ArrayList<>(Arrays.asList(heard));
@@ -366,7 +366,10 @@ class ElectionHistoryTest {
         assertThat(byVoter.electionMs()).isNull();
     }
 
-    /** The paused leader answers the queued vote request long after the election was decided. */
+    /**
+     * The paused leader resumes long after the election, and only then answers the queued vote
+     * request.
+     */
     @Test
     void lateVoteOfPausedLeaderDoesNotHideSilence() {
         JournalFixture journals = new JournalFixture()
@@ -509,7 +512,10 @@ class ElectionHistoryTest {
         }
     }
 
-    /** Drops random events. The history must not fail or name a wrong leader. */
+    /**
+     * Drops random events. Building the history must still succeed, and must never name a wrong
+     * leader.
+     */
     @Test
     void toleratesMissingEvents() {
         List<NodeEvent> events = new ArrayList<>(killed().all());

@@ -9,8 +9,9 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that the events of several nodes are merged by term, then causality, then time. Also covers
- * the reordering of live events and the event summaries.
+ * Tests how the events of several nodes are ordered: first by term, then causes before effects,
+ * then by time. Other tests cover the reordering of events as they arrive, and the one-line summary
+ * of each event.
  */
 class EventOrderTest {
     private static List<String> labels(List<NodeEvent> events) {
@@ -68,7 +69,10 @@ class EventOrderTest {
                 .containsExactly("n2 started", "n1 started", "n3 started");
     }
 
-    /** Dropped events can make an effect appear to precede its cause. */
+    /**
+     * When events are missing, a vote can appear to answer a later request. The vote then comes
+     * both before and after that request, which is a cycle.
+     */
     @Test
     void breaksCausalCycles() {
         List<NodeEvent> all = new JournalFixture()

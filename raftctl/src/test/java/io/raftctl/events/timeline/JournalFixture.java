@@ -116,7 +116,8 @@ final class JournalFixture {
     }
 
     /**
-     * Records that a node learned from the log about an election that took place {@code agoMs} ago.
+     * Records that a node finds an election result in its Raft log, {@code agoMs} after the
+     * election.
      */
     JournalFixture learns(
             String node, String leader, long term, long agoMs, @Nullable Object... more) {
@@ -145,7 +146,7 @@ final class JournalFixture {
         return this;
     }
 
-    /** Records that n1 wins term 1 and that all nodes follow it. */
+    /** Records that n1 wins term 1 and that all nodes accept n1 as leader. */
     JournalFixture firstTerm() {
         bootstrap().silence("n1", 0, null, 1200);
         return campaigns("n1", 1, false)

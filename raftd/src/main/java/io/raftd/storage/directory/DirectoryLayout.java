@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /** Distinguishes a node's own files from other files in its data directory. */
 public final class DirectoryLayout {
-    /** This file exists from the node's first start on. */
+    /** A node creates this file when it first starts. */
     private static final String IDENTITY = "identity";
 
     private static final Set<String> OWN = Set.of(
@@ -46,8 +46,8 @@ public final class DirectoryLayout {
     }
 
     /**
-     * Returns the files that raftd did not create, which suggest that the directory was chosen by
-     * mistake. Returns an empty list once the directory has an identity file.
+     * Returns the files that raftd did not create. Such files suggest that the directory was chosen
+     * by mistake. Returns an empty list once the directory has an identity file.
      */
     public static List<String> foreign(Path directory) throws IOException {
         if (!Files.exists(directory)) {

@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Locks a data directory against other processes. It locks two files, because people tend to delete
- * a file named {@code lock} when they see a lock error. A lock on a deleted file protects nothing.
- * Each file contains the owner's process id.
+ * Locks a data directory against other processes.
+ *
+ * <p>People who see a lock error tend to delete the file named {@code lock}, and a lock on a
+ * deleted file protects nothing. This class therefore locks a second, hidden file as well. Both
+ * files contain the id of the process that holds the exclusive lock.
  */
 public final class DirectoryLock implements Closeable {
     public static final String FILE = "lock";

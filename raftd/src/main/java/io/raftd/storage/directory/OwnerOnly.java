@@ -33,8 +33,8 @@ public final class OwnerOnly {
     private OwnerOnly() {}
 
     /**
-     * Removes the group and other permissions from an existing data directory and from the node's
-     * files in it. Returns the paths that could not be changed because another user owns them.
+     * Makes an existing data directory, and the node's files in it, accessible only to their owner.
+     * Returns the paths that could not be changed because another user owns them.
      */
     public static List<Path> tighten(Path directory) throws IOException {
         List<Path> refused = new ArrayList<>();

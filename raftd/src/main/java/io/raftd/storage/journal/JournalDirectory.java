@@ -11,8 +11,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores a node's event journal as rotating files in its data directory. It reads the newest file
- * on first use and after every failure, so appends continue from the actual end of the file.
+ * Stores a node's event journal as rotating files in the node's data directory. The first append
+ * reads the newest file to find where the events end. After a failure, the next append reads the
+ * file again.
  */
 public final class JournalDirectory implements Journal {
     private final Files files;
@@ -89,7 +90,7 @@ public final class JournalDirectory implements Journal {
         return new Tail(file, contents.end());
     }
 
-    /** Starts a new file, after deleting the oldest file if the limit is reached. */
+    /** Starts a new file. If the number of files is at the limit, deletes the oldest file first. */
     private Tail begin() throws IOException {
         List<Long> all = reader.firstSeqs();
         for (int i = 0; i <= all.size() - limits.files; i++) {

@@ -43,15 +43,18 @@ final class JournalFormat {
     /**
      * The decoded contents of a file.
      *
-     * @param lastSeq the sequence number of the last valid record, or the file's first number minus
-     *     one if no record is valid
+     * @param lastSeq the sequence number of the last valid record. If no record is valid, this is
+     *     one less than the file's first sequence number.
      * @param end the offset at which the valid data ends, or 0 if the header is invalid
      * @param size the file size
      * @param skipped the number of invalid bytes before {@code end}
      * @param unknown the number of valid records with an unknown version
      */
     record Contents(List<Item> items, long lastSeq, int end, int size, int skipped, int unknown) {
-        /** Returns an upper bound for the file's sequence numbers, including unreadable records. */
+        /**
+         * Returns the highest sequence number that the file could hold, assuming that the
+         * unreadable bytes at its end were records.
+         */
         long highestSeq() {
             return lastSeq + (size - end + RECORD_HEADER - 1) / RECORD_HEADER;
         }
@@ -61,7 +64,10 @@ final class JournalFormat {
         return String.format(Locale.ROOT, "%0" + DIGITS + "d%s", firstSeq, SUFFIX);
     }
 
-    /** Parses the first sequence number from a file name. Returns null for other files. */
+    /**
+     * Parses the first sequence number from a file name. Returns null if the name is not that of a
+     * journal file.
+     */
     static @Nullable Long firstSeq(String name) {
         if (name.length() != DIGITS + SUFFIX.length() || !name.endsWith(SUFFIX)) {
             return null;
@@ -112,7 +118,10 @@ final class JournalFormat {
         return (int) crc.getValue();
     }
 
-    /** Decodes the first {@code size} bytes of a file. {@code firstSeq} comes from its name. */
+    /**
+     * Decodes the first {@code size} bytes of a file. {@code firstSeq} is the number in the file
+     * name.
+     */
     static Contents read(byte[] file, int size, long firstSeq) {
         List<Item> items = new ArrayList<>();
         long last = firstSeq - 1;

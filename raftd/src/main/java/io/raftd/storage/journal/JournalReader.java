@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Reads a node's event journal in pages. It skips damaged records, and works while the node is
+ * Reads a node's event journal, one page of events at a time. The journal records the node's
+ * decisions for operators. The reader skips damaged records, and can be used while the node is
  * appending.
  */
 public final class JournalReader {
@@ -31,8 +32,9 @@ public final class JournalReader {
 
     /**
      * Returns one page of the events with sequence numbers above {@code after}. Damage in a file is
-     * reported by the page that reaches the start of that file. An incomplete record at the end of
-     * the newest file is not reported, because its write may be in progress.
+     * reported only if {@code after} is below the file's first sequence number, so that later pages
+     * do not repeat the report. An incomplete record at the end of the newest file is not reported,
+     * because the node may still be writing it.
      */
     public JournalPage page(long after, int maxBytes) throws IOException {
         List<Long> all = firstSeqs();
@@ -93,7 +95,7 @@ public final class JournalReader {
         return DIRECTORY + "/" + JournalFormat.name(firstSeq);
     }
 
-    /** Reads one file. A file that has been deleted reads as empty. */
+    /** Reads one file. Returns empty contents if the file has been deleted. */
     Contents contents(long firstSeq) throws IOException {
         String file = name(firstSeq);
         try {

@@ -1,7 +1,7 @@
 /**
  * The event journal, which records a node's decisions and their reasons on disk for operators. The
- * node does not depend on the journal. It never fsyncs the journal, and it reports journal errors
- * and keeps running.
+ * node does not depend on the journal. The journal is never fsynced. After a journal error, the
+ * node reports the error and keeps running.
  *
  * <pre>
  *   DIR/events/00000000000000000001.events     at most eight files of 1 MiB, each named after the
@@ -14,12 +14,12 @@
  * full, the writer starts a new file, and deletes the oldest if there are already eight.
  *
  * <ul>
- *   <li>Sequence numbers only grow, even across restarts. Numbers that unreadable records may have
- *       had are skipped. Numbers can be reused only after a power loss, which may lose the end of a
- *       file or a whole file.
+ *   <li>Sequence numbers only grow, even across restarts. The writer skips any number that an
+ *       unreadable record might have used. Numbers can be reused only after a power loss, which may
+ *       lose the end of a file or a whole file.
  *   <li>Killing the process loses no written record.
- *   <li>The next writer truncates a torn record that a crash left at the end. Damage in the middle
- *       of a file stays and is skipped.
+ *   <li>A crash may leave a partial record at the end, which is removed on restart. Damage in the
+ *       middle of a file stays and is skipped.
  *   <li>If a write fails, for example on a full disk, the partial record is truncated before the
  *       next write.
  * </ul>

@@ -27,8 +27,9 @@ final class Campaign {
     }
 
     /**
-     * Runs seeds until the totals satisfy {@code enough} or the seeds run out. The first violation
-     * stops the campaign, and is minimized and reported by {@link Reproduction}.
+     * Simulates one seed after another, until the totals satisfy {@code enough} or no seeds are
+     * left. The first violation of an invariant stops all workers. {@link Reproduction} then
+     * minimizes and reports the failing run.
      */
     static RunStatistics run(
             PrimitiveIterator.OfLong seeds, int threads, Predicate<RunStatistics> enough) {

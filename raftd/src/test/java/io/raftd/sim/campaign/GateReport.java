@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Collects the results of the release gate in {@code target/gate/summary.md}. The gate is the set
- * of long tests that every release must pass.
+ * Writes the results of the release gate to {@code target/gate/summary.md}. The release gate is the
+ * set of long tests that every release must pass.
  */
 public final class GateReport {
     private static final Path DIRECTORY = Path.of("target", "gate");

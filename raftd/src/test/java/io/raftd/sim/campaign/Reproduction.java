@@ -18,22 +18,22 @@ import org.jspecify.annotations.Nullable;
  * Minimizes a failing simulator run, and reports how to reproduce it.
  *
  * @param drawn the seed's original plan
- * @param plan the minimized plan, which passes if any one kind of fault is removed
+ * @param plan the minimized plan. Every kind of fault in this plan is needed for the failure.
  * @param violation the failure of the minimized plan
  */
 record Reproduction(SimPlan drawn, SimPlan plan, Violation violation) {
     private static final Path REPORTS = Path.of("target", "simulation");
     private static final int LINES = 20_000;
 
-    /** Runs a plan and returns its violation, or null if it passes. */
+    /** Runs a plan and returns the violation, or null if the run passes. */
     interface Runner {
         @Nullable
         Violation run(SimPlan plan);
     }
 
     /**
-     * Removes kinds of faults from a failing plan, one at a time, while the plan still fails. The
-     * final violation may differ from the original one.
+     * Removes one kind of fault after another from a failing plan, as long as the plan keeps
+     * failing. The final violation may differ from the original violation.
      */
     static Reproduction of(SimPlan drawn, Runner runner) {
         SimPlan plan = drawn;
@@ -89,8 +89,8 @@ record Reproduction(SimPlan drawn, SimPlan plan, Violation violation) {
     }
 
     /**
-     * Writes the report of the run to a file in {@code directory}. Returns an error that names the
-     * file and the command, for the test to throw.
+     * Writes the report of the run to a file in {@code directory}. Returns an error for the test to
+     * throw. The error names the file and the command that reproduces the failure.
      */
     AssertionError write(Path directory) {
         Path file = directory.resolve("seed-" + plan.seed() + ".txt");

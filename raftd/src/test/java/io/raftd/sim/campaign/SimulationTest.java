@@ -11,8 +11,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs the simulator with fixed and then random seeds for a limited time. With {@code -Dsim.seed},
- * it replays that one seed.
+ * Runs the simulator for a limited time, first with fixed seeds and then with random seeds. If
+ * {@code -Dsim.seed} is set, runs only that seed.
  */
 class SimulationTest {
     static final int SECONDS = 110;

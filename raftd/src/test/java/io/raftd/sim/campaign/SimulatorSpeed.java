@@ -9,15 +9,18 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Measures the speed of the simulator. The arguments are a node count and a duration in seconds.
+ * Measures the speed of the cluster simulator. The arguments are a node count and a duration in
+ * seconds.
  *
- * <p>The program runs the random plans that have this node count, with the timing of
- * {@link SimPlan#atEverydayPace}. It warms up for the duration, then measures for the same
- * duration. The measurement is split into equal time slices, and each slice starts at seed 1.
+ * <p>The program generates one random scenario ({@link SimPlan}) per seed, and skips scenarios with
+ * a different node count. The others run with the timing of {@link SimPlan#atEverydayPace}. The
+ * warm-up and the measurement each take the given duration. The measurement is split into equal
+ * time slices, and each slice starts at seed 1.
  *
- * <p>The output is three rates, each per real second: virtual seconds in the fastest slice, events
- * in the fastest slice, and virtual seconds in the median slice. The fastest slice is the best
- * estimate, because other load on the machine can only slow a slice down.
+ * <p>The program prints three rates, all per second of real time. The first two are the simulated
+ * seconds and the events of the fastest slice. The third is the simulated seconds of the median
+ * slice. The fastest slice is the best estimate, because other load on the machine can only slow a
+ * slice down.
  */
 final class SimulatorSpeed {
     private static final int SLICES = 7;
@@ -41,7 +44,7 @@ final class SimulatorSpeed {
                 fastest.virtualSeconds, fastest.events, slices.get(SLICES / 2).virtualSeconds);
     }
 
-    /** Simulates for the given time, and returns the rates per real second. */
+    /** Runs simulations for {@code seconds} of real time, and returns the rates per real second. */
     private static Slice slice(int nodes, double seconds) {
         long start = System.nanoTime();
         long end = start + (long) (seconds * 1e9);

@@ -8,7 +8,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Runs the simulator with random seeds for {@code -Dsim.hours}, printing totals every minute. */
+/**
+ * Runs the simulator with random seeds and prints totals every minute. {@code -Dsim.hours} sets the
+ * duration.
+ */
 @Tag("soak")
 @Timeout(value = 365, unit = TimeUnit.DAYS)
 class SoakTest {

@@ -3,7 +3,10 @@ package io.raftd.sim.campaign;
 import io.raftd.sim.SimPlan;
 import io.raftd.sim.Simulator;
 
-/** Simulates seeds 1 to N and prints the hash of each run, for comparison across JVMs. */
+/**
+ * Runs the simulator with seeds 1 to N, where N is the argument, and prints a hash of each run.
+ * Comparing the output of different JVMs shows whether the simulator is deterministic.
+ */
 final class TracePrinter {
     private TracePrinter() {}
 

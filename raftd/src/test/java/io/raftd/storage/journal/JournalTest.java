@@ -185,8 +185,8 @@ class JournalTest {
     }
 
     /**
-     * A bit flip in an event loses that event. A bit flip in a file header loses the whole file.
-     * Reading never fails.
+     * A flipped bit in an event makes the reader skip that event. A flipped bit in a file header
+     * makes the reader skip the whole file. Reading never fails.
      */
     @Test
     void skipsAndReportsDamage() throws IOException {
