@@ -174,7 +174,7 @@ public final class Globals {
         return reported;
     }
 
-    /** Returns whether another verb, such as the shell, runs this command line. */
+    /** Returns whether another verb, such as {@code raftctl shell}, runs this command line. */
     public boolean isNested() {
         return nested;
     }

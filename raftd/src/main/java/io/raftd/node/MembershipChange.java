@@ -17,8 +17,8 @@ public sealed interface MembershipChange {
      * Identifies a member.
      *
      * @param disk the id of the member's data directory, which distinguishes two members with the
-     *     same node id. If {@code disk} is null, each kind of change has its own rule for that
-     *     case.
+     *     same node id. If {@code disk} is null, the kind of change decides which of the two
+     *     members is meant.
      */
     record Name(String node, @Nullable UUID disk) {
         @Override
