@@ -126,6 +126,7 @@ class DaemonProcessIT {
         assertThat(entries(directory.resolve("n1")))
                 .containsExactly(
                         ".raftd",
+                        ".state-limited",
                         "commit",
                         "events",
                         "hardstate",
