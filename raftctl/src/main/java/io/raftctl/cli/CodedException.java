@@ -1,6 +1,7 @@
 package io.raftctl.cli;
 
 import io.raftd.protocol.ErrorCode;
+import java.util.List;
 
 /**
  * An expected error that carries its {@link ErrorCode}. When a command throws this exception,
@@ -11,10 +12,29 @@ import io.raftd.protocol.ErrorCode;
  */
 public abstract class CodedException extends RuntimeException {
     private final ErrorCode code;
+    private final transient List<String> details;
+    private final transient List<String> next;
 
     protected CodedException(ErrorCode code, String message) {
+        this(code, message, List.of(), List.of());
+    }
+
+    protected CodedException(
+            ErrorCode code, String message, List<String> details, List<String> next) {
         super(message);
         this.code = code;
+        this.details = List.copyOf(details);
+        this.next = List.copyOf(next);
+    }
+
+    /** Returns the lines that are printed between the message and the advice. */
+    public final List<String> details() {
+        return details;
+    }
+
+    /** Returns the lines of advice that are printed after {@code next:}. */
+    public final List<String> next() {
+        return next;
     }
 
     public final ErrorCode code() {

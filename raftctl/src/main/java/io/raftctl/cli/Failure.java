@@ -2,10 +2,13 @@ package io.raftctl.cli;
 
 import io.raftctl.output.Json;
 import io.raftctl.output.OutputException;
+import io.raftctl.output.TextPage;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
-
+import io.raftd.text.InvalidInputException;
+import io.raftd.text.TerminalText;
 import java.nio.file.InvalidPathException;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -23,8 +26,33 @@ public final class Failure extends CodedException {
     }
 
     public Failure(ErrorCode code, String message, List<Endpoint> endpoints) {
-        super(code, message);
+        this(code, message, endpoints, List.of(), List.of());
+    }
+
+    private Failure(
+            ErrorCode code,
+            String message,
+            List<Endpoint> endpoints,
+            List<String> details,
+            List<String> next) {
+        super(code, message, details, next);
         this.endpoints = List.copyOf(endpoints);
+    }
+
+    /** Returns a copy of this failure with another message. */
+    public Failure withMessage(String message) {
+        return new Failure(code(), message, endpoints, details(), next());
+    }
+
+    /** Returns a copy of this failure with lines that explain the message. */
+    public Failure withDetails(List<String> lines) {
+        return new Failure(code(), String.valueOf(getMessage()), endpoints, lines, next());
+    }
+
+    /** Returns a copy of this failure that advises the user to take these steps. */
+    public Failure withNext(String... steps) {
+        return new Failure(
+                code(), String.valueOf(getMessage()), endpoints, details(), List.of(steps));
     }
 
     /** Converts the outcome of a failed request. */
@@ -70,7 +98,15 @@ public final class Failure extends CodedException {
             return failure;
         }
         if (e instanceof CodedException coded) {
-            return new Failure(coded.code(), String.valueOf(e.getMessage()));
+            return new Failure(
+                    coded.code(),
+                    String.valueOf(e.getMessage()),
+                    List.of(),
+                    coded.details(),
+                    coded.next());
+        }
+        if (e instanceof InvalidInputException input) {
+            return usage(String.valueOf(input.getMessage())).withNext(input.next());
         }
         if (e instanceof InvalidPathException path) {
             return usage(path.getMessage() + ": file names beyond ASCII need a UTF-8 locale");
@@ -96,24 +132,26 @@ public final class Failure extends CodedException {
 
     /** Returns this failure with its message prefixed by a location, such as {@code script:3}. */
     Failure at(String origin) {
-        return origin.isEmpty()
-                ? this
-                : new Failure(code(), origin + ": " + getMessage(), endpoints);
+        return origin.isEmpty() ? this : withMessage(origin + ": " + getMessage());
     }
 
-    /** Formats the failure as text: the message, then one line for each endpoint. */
+    /** Formats the failure as text: the message, the endpoints, the details and the advice. */
     String text() {
-        StringBuilder text = new StringBuilder("raftctl: ").append(getMessage());
-        for (Endpoint e : endpoints) {
-            text.append("\n  ").append(e.endpoint()).append(": ").append(e.cause());
-        }
-        return text.toString();
+        List<String> lines = new ArrayList<>();
+        lines.add("raftctl: " + getMessage());
+        endpoints.forEach(e -> lines.add("  " + e.endpoint() + "  " + e.cause()));
+        details().forEach(detail -> lines.add("  " + detail));
+        lines.addAll(TextPage.advice(next()));
+        lines.replaceAll(TerminalText::escape);
+        return String.join("\n", lines);
     }
 
     /** Formats the failure as one JSON object. */
     String json() {
         return Json.object(json -> json.put("error", code().name())
                 .put("message", getMessage())
+                .strings("details", details())
+                .put("next", next().isEmpty() ? null : String.join("\n", next()))
                 .put("exitCode", code().exit())
                 .array(
                         "endpoints",

@@ -8,6 +8,7 @@ import io.raftd.client.ClusterClient;
 import io.raftd.client.ClusterMemory;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.text.TerminalText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -314,7 +315,7 @@ public final class Globals {
     /** Prints an informational message to standard error, unless {@code --quiet} is set. */
     public void say(String message) {
         if (!quiet) {
-            console.err().println(message);
+            console.err().println(TerminalText.escape(message));
         }
     }
 
@@ -334,22 +335,25 @@ public final class Globals {
      * Asks the user to confirm an action, unless {@code --yes} was given. Throws a failure if the
      * user declines or standard input is not a terminal.
      *
+     * @param question the whole question, such as "Remove n2? Its data can never join again."
      * @param details lines to print before the question
      */
-    public void confirm(String action, String... details) {
+    public void confirm(String question, String... details) {
         if (yes) {
             return;
         }
         if (!console.isTerminal("STDIN")) {
-            throw Failure.usage(action + " needs --yes where nobody can be asked");
+            throw Failure.usage("no terminal to ask for confirmation; nothing changed")
+                    .withDetails(List.of(question))
+                    .withNext("add --yes to confirm");
         }
         for (String line : details) {
-            console.err().println(line);
+            console.err().println(TerminalText.escape(line));
         }
-        console.err().print(action + "? [y/N] ");
+        console.err().print(TerminalText.escape(question) + " [y/N] ");
         console.err().flush();
         if (!answer().strip().toLowerCase(Locale.ROOT).matches("y|yes")) {
-            throw new Failure(ErrorCode.FAILED, "not confirmed: nothing done");
+            throw new Failure(ErrorCode.FAILED, "not confirmed; nothing changed");
         }
     }
 
@@ -359,7 +363,7 @@ public final class Globals {
             String line = new BufferedReader(in).readLine();
             return line == null ? "" : line;
         } catch (InterruptedIOException e) {
-            throw new Failure(ErrorCode.INTERRUPTED, "interrupted: nothing done");
+            throw new Failure(ErrorCode.INTERRUPTED, "interrupted; nothing changed");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,7 +1,7 @@
 package io.raftctl.cli;
 
 import io.raftctl.output.ProgressBar;
-
+import io.raftd.text.TerminalText;
 import java.io.Closeable;
 import java.io.PrintStream;
 import java.util.concurrent.TimeUnit;
@@ -34,10 +34,11 @@ public final class ProgressReporter implements Closeable {
         }
         long now = System.nanoTime();
         if (terminal) {
-            err.print(BACK + ProgressBar.of(done, total) + "  " + text + CLEAR_REST);
+            err.print(BACK + ProgressBar.of(done, total) + "  " + TerminalText.escape(text)
+                    + CLEAR_REST);
             err.flush();
         } else if (!begun || now - nextLineAt >= 0) {
-            err.println(text + " (" + ProgressBar.percent(done, total) + "%)");
+            err.println(TerminalText.escape(text));
             nextLineAt = now + INTERVAL;
         }
         begun = true;

@@ -1,5 +1,6 @@
 package io.raftctl.output;
 
+import io.raftd.text.TerminalText;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,6 @@ public record Column<T>(
     String text(T row) {
         Object value = cell.apply(row);
         String text = value == null ? "" : value.toString();
-        return text.isEmpty() ? "-" : text;
+        return text.isEmpty() ? "-" : TerminalText.escape(text);
     }
 }

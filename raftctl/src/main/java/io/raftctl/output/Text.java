@@ -1,5 +1,6 @@
 package io.raftctl.output;
 
+import io.raftd.text.Phrases;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -12,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 /** Formats bytes, sizes, durations and times for display. */
 public final class Text {
     private static final int MAX_CELL_LENGTH = 40;
-    private static final String[] SIZES = {"B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"};
 
     private Text() {}
 
@@ -68,34 +68,35 @@ public final class Text {
         return "\\x" + Character.forDigit(b >> 4 & 0xf, 16) + Character.forDigit(b & 0xf, 16);
     }
 
-    /** Formats a size, such as {@code 1.5MiB}. */
+    /** Formats a size for a table cell, such as {@code 1.5MiB}. */
     public static String size(long bytes) {
-        double size = bytes;
-        int unit = 0;
-        while (size >= 1024 && unit < SIZES.length - 1) {
-            size /= 1024;
-            unit++;
-        }
-        return unit == 0
-                ? bytes + "B"
-                : String.format(Locale.ROOT, size < 10 ? "%.1f%s" : "%.0f%s", size, SIZES[unit]);
+        return Phrases.cell(Phrases.size(bytes));
+    }
+
+    /** Formats a duration for a table cell, such as {@code 250ms} or {@code 4m12s}. */
+    public static String duration(long ms) {
+        return Phrases.cell(Phrases.duration(ms));
     }
 
     /**
-     * Formats a duration in a single unit, rounding down: {@code 250ms}, {@code 12s} or {@code 8d}.
+     * Formats a time in UTC as {@code 03:20:07Z}. The result starts with the month and day unless
+     * the time is on the same day as {@code nowMs}. It includes the year if that differs too.
      */
-    public static String duration(long ms) {
-        if (ms < 1000) {
-            return ms + "ms";
-        }
-        long s = ms / 1000;
-        if (s < 120) {
-            return s + "s";
-        }
-        if (s < 7200) {
-            return s / 60 + "m";
-        }
-        return s < 172_800 ? s / 3600 + "h" : s / 86_400 + "d";
+    public static String clock(long epochMs, long nowMs) {
+        String time = clockWithMillis(epochMs, nowMs);
+        return time.substring(0, time.lastIndexOf('.')) + "Z";
+    }
+
+    /** Formats a time like {@link #clock}, but with milliseconds: {@code 03:20:07.404Z}. */
+    public static String clockWithMillis(long epochMs, long nowMs) {
+        String time = time(epochMs);
+        String now = time(nowMs);
+        int clockStart = time.indexOf('T') + 1;
+        int monthStart = clockStart - "MM-DDT".length();
+        int start = time.regionMatches(0, now, 0, clockStart)
+                ? clockStart
+                : time.regionMatches(0, now, 0, monthStart) ? monthStart : 0;
+        return time.substring(start).replace('T', ' ');
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.raftctl.output;
 
+import io.raftd.text.TerminalText;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Builds the text output of a command from lines and tables. */
@@ -11,9 +13,31 @@ public final class TextPage {
         this.style = style;
     }
 
+    /** Adds one line. Control characters are escaped, including line ends. */
     public TextPage line(String line) {
-        text.append(line).append('\n');
+        text.append(TerminalText.escape(line)).append('\n');
         return this;
+    }
+
+    /** Adds a line that starts with a coloured word. */
+    public TextPage line(Tone tone, String word, String rest) {
+        text.append(toned(tone, TerminalText.escape(word)));
+        return line(rest);
+    }
+
+    /** Adds the steps that the user should take next. */
+    public TextPage next(String... steps) {
+        advice(List.of(steps)).forEach(this::line);
+        return this;
+    }
+
+    /** Returns one indented line per step. The first line starts with {@code next:}. */
+    public static List<String> advice(List<String> steps) {
+        List<String> lines = new ArrayList<>();
+        for (String step : steps) {
+            lines.add((lines.isEmpty() ? "  next: " : "        ") + step);
+        }
+        return lines;
     }
 
     /** Adds a heading line, unless headers are disabled. */

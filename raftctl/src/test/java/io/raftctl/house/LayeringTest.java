@@ -74,6 +74,7 @@ class LayeringTest {
     private static final String PROTOCOL = "io.raftd.protocol";
     private static final String CLIENT = "io.raftd.client";
     private static final String UNITS = "io.raftd.units";
+    private static final String TEXT = "io.raftd.text";
     private static final String SIGNALS = "io.raftd.signals";
     private static final String RAFTCTL = "io.raftctl";
     private static final String CLI = "io.raftctl.cli";
@@ -98,6 +99,7 @@ class LayeringTest {
 
     /**
      * Maps each layer to the layers it may use. Verb packages are covered by the next two fields.
+     * Every layer except the Raft core may also use {@link #TEXT}.
      */
     private static final Map<String, Set<String>> LAYERS = Map.ofEntries(
             Map.entry(RAFT, Set.of()),
@@ -112,6 +114,7 @@ class LayeringTest {
                     Set.of(
                             RAFT, NODE, STORAGE, TRANSPORT, KV, SERVER, METRICS, FILES, PROTOCOL,
                             UNITS, SIGNALS)),
+            Map.entry(TEXT, Set.of()),
             Map.entry(UNITS, Set.of()),
             Map.entry(SIGNALS, Set.of()),
             Map.entry(FILES, Set.of()),
@@ -184,7 +187,7 @@ class LayeringTest {
                                 .should()
                                 .dependOnClassesThat(in(layers())
                                         .as("are in this project")
-                                        .and(not(in(layer).or(allowedFor(layer)))))));
+                                        .and(not(in(layer).or(in(TEXT)).or(allowedFor(layer)))))));
     }
 
     @TestFactory

@@ -1,0 +1,151 @@
+package io.raftd.files;
+
+import io.raftd.text.InvalidInputException;
+import io.raftd.text.Phrases;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a text file that a person may have saved with any editor. The file may be UTF-8 or UTF-16,
+ * with or without a byte-order mark. Lines may end with LF, CRLF or CR.
+ *
+ * <p>A line in any other encoding causes an {@link InvalidInputException}. The reader does not
+ * guess a code page, because a wrong guess would silently change a path or a value.
+ */
+public final class TextFile implements Closeable {
+    private static final int MAX_BYTES = 64 << 20;
+    private static final String BYTE_ORDER_MARK = "\ufeff";
+
+    private final BufferedInputStream in;
+    private final String name;
+    private Charset charset = StandardCharsets.UTF_8;
+    private int lineNumber;
+    private String lineEnd = "";
+
+    /** Reads from a stream. Error messages call the stream {@code name}. */
+    public TextFile(InputStream in, String name) {
+        this.in = new BufferedInputStream(in);
+        this.name = name;
+    }
+
+    public static TextFile open(Path file) throws IOException {
+        return new TextFile(Files.newInputStream(file), file.toString());
+    }
+
+    /** Returns the content of a file, with LF at the end of every line. */
+    public static String read(Path file) throws IOException {
+        try (TextFile text = open(file)) {
+            return text.readAll();
+        }
+    }
+
+    /** Returns the remaining lines, with LF at the end of every line. */
+    public String readAll() throws IOException {
+        StringBuilder text = new StringBuilder();
+        for (String line = readLine(); line != null; line = readLine()) {
+            checkSize(text.append(line).append('\n').length());
+        }
+        return text.toString();
+    }
+
+    /** Returns the next line without its line end, or null at the end of the file. */
+    public @Nullable String readLine() throws IOException {
+        if (lineNumber == 0) {
+            detectCharset();
+        }
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        int unit;
+        while ((unit = readUnit(bytes)) >= 0 && unit != '\n' && unit != '\r') {
+            checkSize(bytes.size());
+        }
+        if (bytes.size() == 0) {
+            return null;
+        }
+        lineNumber++;
+        lineEnd = unit < 0 ? "" : unit == '\n' ? "\n" : skipLineFeed() ? "\r\n" : "\r";
+        String line = decode(bytes.toByteArray());
+        int start = lineNumber == 1 && line.startsWith(BYTE_ORDER_MARK) ? 1 : 0;
+        return line.substring(start, line.length() - (unit < 0 ? 0 : 1));
+    }
+
+    /** Returns the number of the line that was read last. The first line is 1. */
+    public int lineNumber() {
+        return lineNumber;
+    }
+
+    /** Returns the characters that ended the last line. They are empty if the file just ended. */
+    public String lineEnd() {
+        return lineEnd;
+    }
+
+    /** Recognizes UTF-16 by its byte-order mark, or by the zero byte in an ASCII character. */
+    private void detectCharset() throws IOException {
+        in.mark(2);
+        int first = in.read();
+        int second = first < 0 ? -1 : in.read();
+        in.reset();
+        if (first == 0xff && second == 0xfe || first > 0 && second == 0) {
+            charset = StandardCharsets.UTF_16LE;
+        } else if (first == 0xfe && second == 0xff || first == 0 && second > 0) {
+            charset = StandardCharsets.UTF_16BE;
+        }
+    }
+
+    /** Copies one code unit and returns its value. Returns -1 at the end of the file. */
+    private int readUnit(ByteArrayOutputStream copy) throws IOException {
+        int unit = 0;
+        for (int left = charset.equals(StandardCharsets.UTF_8) ? 1 : 2; left > 0; left--) {
+            int b = in.read();
+            if (b < 0) {
+                return -1;
+            }
+            copy.write(b);
+            unit = unit << 8 | b;
+        }
+        return charset.equals(StandardCharsets.UTF_16LE)
+                ? Character.reverseBytes((char) unit)
+                : unit;
+    }
+
+    private boolean skipLineFeed() throws IOException {
+        in.mark(2);
+        boolean found = readUnit(new ByteArrayOutputStream()) == '\n';
+        if (!found) {
+            in.reset();
+        }
+        return found;
+    }
+
+    private String decode(byte[] line) {
+        try {
+            return charset.newDecoder().decode(ByteBuffer.wrap(line)).toString();
+        } catch (CharacterCodingException e) {
+            throw new InvalidInputException(
+                    name + ":" + lineNumber + ": the line is not " + charset + " text",
+                    "save the file as UTF-8");
+        }
+    }
+
+    private void checkSize(int size) {
+        if (size > MAX_BYTES) {
+            throw new InvalidInputException(
+                    name + " is larger than " + Phrases.size(MAX_BYTES),
+                    "check that this is the right file");
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        in.close();
+    }
+}

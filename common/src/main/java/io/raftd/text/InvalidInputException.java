@@ -1,0 +1,24 @@
+package io.raftd.text;
+
+/**
+ * Reports input that a person typed or saved and that cannot be used. The message names the value
+ * and the problem.
+ */
+public final class InvalidInputException extends IllegalArgumentException {
+    private final String next;
+
+    public InvalidInputException(String message, String next) {
+        super(message);
+        this.next = next;
+    }
+
+    /** Returns the advice that is printed after {@code next:}, such as a corrected value. */
+    public String next() {
+        return next;
+    }
+
+    /** Returns this error with a prefix that locates the input, such as an option's name. */
+    public InvalidInputException at(String origin) {
+        return new InvalidInputException(origin + ": " + getMessage(), next);
+    }
+}
