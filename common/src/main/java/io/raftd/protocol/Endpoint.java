@@ -1,5 +1,7 @@
 package io.raftd.protocol;
 
+import io.raftd.text.TypedText;
+import io.raftd.text.InvalidInputException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -8,44 +10,105 @@ import java.util.List;
  * {@code [::1]:port} for IPv6.
  */
 public record Endpoint(String host, int port) {
+    private static final String NAME_CHARACTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ.-_";
+    private static final String IPV6_CHARACTERS = "abcdefABCDEF:.%";
+    private static final String EXAMPLE = "HOST:PORT, such as 127.0.0.1:7001";
+
     /**
-     * Parses one endpoint.
+     * Parses one endpoint as a person may type it. Blanks, {@code http://} or {@code https://} at
+     * the start, and a slash or comma at the end are ignored.
      *
-     * @throws IllegalArgumentException if the text is not a valid endpoint
+     * @throws InvalidInputException if the text is not a valid endpoint
      */
     public static Endpoint parse(String text) {
-        int colon = text.lastIndexOf(':');
-        if (colon < 0) {
-            throw bad(text, "expected HOST:PORT");
+        List<String> items = TypedText.items(text);
+        if (items.size() > 1) {
+            throw bad(text, "is not a single address", EXAMPLE);
         }
-        String host = text.substring(0, colon);
-        if (host.startsWith("[") && host.endsWith("]")) {
-            host = host.substring(1, host.length() - 1);
-            if (host.indexOf(':') < 0 || !consistsOf(host, "abcdefABCDEF:.%")) {
-                throw bad(text, "no IPv6 address between the brackets");
-            }
-        } else if (host.indexOf(':') >= 0) {
-            throw bad(text, "write IPv6 addresses as [::1]:7001");
-        } else if (host.isEmpty()) {
-            throw bad(text, "the host is empty");
-        } else if (!consistsOf(host, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ.-_")) {
-            throw bad(text, "the host has characters that no host has");
+        String address = items.get(0);
+        int scheme = address.indexOf("://");
+        int start = scheme < 0 ? 0 : scheme + "://".length();
+        int slash = address.indexOf('/', start);
+        int end = slash < 0 ? address.length() : slash;
+        boolean hasPath = end + 1 < address.length();
+        String bare = address.substring(start, end);
+        Endpoint endpoint = split(text, hasPath && scheme < 0 && !bare.contains(":") ? address : bare);
+        if (hasPath || (scheme >= 0 && !isHttp(address.substring(0, scheme)))) {
+            throw bad(text, "is a URL, not HOST:PORT", endpoint.toString());
         }
-        return new Endpoint(host, port(text, text.substring(colon + 1)));
+        return endpoint;
     }
 
-    /** Parses one or more comma-separated endpoints with {@link #parse}, and drops duplicates. */
+    private static boolean isHttp(String scheme) {
+        return scheme.equalsIgnoreCase("http") || scheme.equalsIgnoreCase("https");
+    }
+
+    /**
+     * Parses the address of a member as nodes store and send it. Only the form that every release
+     * can read is valid: plain {@code HOST:PORT}, without the name of a network interface.
+     *
+     * @throws InvalidInputException if the text has any other form
+     */
+    public static Endpoint parseStored(String text) {
+        Endpoint endpoint = split(text, text);
+        if (endpoint.host.contains("%") && !consistsOf(endpoint.host, IPV6_CHARACTERS)) {
+            throw bad(text, "names a local interface, so it cannot be a member's address",
+                    "use a host name, or an address without %");
+        }
+        return endpoint;
+    }
+
+    /** Splits an address into host and port. Error messages quote {@code typed}. */
+    private static Endpoint split(String typed, String address) {
+        if (address.isEmpty()) {
+            throw bad(typed, "is not HOST:PORT", EXAMPLE);
+        }
+        int colon = address.lastIndexOf(':');
+        if (colon <= 0 && consistsOf(address, ":")) {
+            throw bad(typed, "has no host", "127.0.0.1:" + port(typed, address.substring(colon + 1)));
+        }
+        boolean hasColon = colon > address.lastIndexOf(']');
+        String host = host(typed, hasColon ? address.substring(0, colon) : address);
+        if (!hasColon || address.endsWith(":")) {
+            throw bad(typed, "has no port", new Endpoint(host, 7001).toString());
+        }
+        return new Endpoint(host, port(typed, address.substring(colon + 1)));
+    }
+
+    private static String host(String typed, String host) {
+        if (host.startsWith("[") && host.endsWith("]")) {
+            String inner = host.substring(1, host.length() - 1);
+            int zone = inner.contains("%") ? inner.lastIndexOf('%') : inner.length();
+            if (!inner.contains(":")
+                    || !consistsOf(inner.substring(0, zone), IPV6_CHARACTERS)
+                    || !consistsOf(inner.substring(zone), "%" + NAME_CHARACTERS)) {
+                throw bad(typed, "has no IPv6 address in its brackets", "[::1]:7001");
+            }
+            return inner;
+        }
+        if (host.contains(":")) {
+            throw bad(typed, "has more than one colon", "HOST:PORT, or [::1]:7001 for IPv6");
+        }
+        if (host.isEmpty() || !consistsOf(host, NAME_CHARACTERS)) {
+            throw bad(typed, "has an invalid host name", EXAMPLE);
+        }
+        return host;
+    }
+
+    /**
+     * Parses one or more endpoints with {@link #parse}, and drops duplicates. Commas, semicolons or
+     * blanks separate them.
+     */
     public static List<Endpoint> parseList(String text) {
         List<Endpoint> endpoints = new ArrayList<>();
-        int start = 0;
-        while (start <= text.length()) {
-            int comma = text.indexOf(',', start);
-            int end = comma < 0 ? text.length() : comma;
-            Endpoint endpoint = parse(text.substring(start, end).strip());
+        for (String item : TypedText.items(text)) {
+            if (item.isEmpty()) {
+                throw bad(text, "has an empty item instead of HOST:PORT", EXAMPLE);
+            }
+            Endpoint endpoint = parse(item);
             if (!endpoints.contains(endpoint)) {
                 endpoints.add(endpoint);
             }
-            start = end + 1;
         }
         return List.copyOf(endpoints);
     }
@@ -91,12 +154,12 @@ public record Endpoint(String host, int port) {
         for (int i = 0; i < digits.length() && port <= 65535; i++) {
             char c = digits.charAt(i);
             if (c < '0' || c > '9') {
-                throw bad(text, "the port is not a number");
+                throw bad(text, "has a port that is not a number", EXAMPLE);
             }
             port = port * 10 + (c - '0');
         }
         if (port < 1 || port > 65535) {
-            throw bad(text, "the port is not within 1 to 65535");
+            throw bad(text, "has a port outside 1 to 65535", EXAMPLE);
         }
         return port;
     }
@@ -112,7 +175,7 @@ public record Endpoint(String host, int port) {
         return true;
     }
 
-    private static IllegalArgumentException bad(String text, String why) {
-        return new IllegalArgumentException("endpoint '" + text + "': " + why);
+    private static InvalidInputException bad(String text, String problem, String next) {
+return new InvalidInputException("'" + text + "' " + problem, next);
     }
 }

@@ -1,8 +1,10 @@
 package io.raftd.protocol;
 
+import io.raftd.text.InvalidInputException;
+
 /** Validates node ids. */
 public final class NodeId {
-    /** The valid ids as a regular expression, for use in messages. */
+    /** The valid ids as a regular expression. */
     public static final String PATTERN = "[A-Za-z0-9][A-Za-z0-9._-]{0,62}";
 
     private static final int MAX_LENGTH = 63;
@@ -26,11 +28,11 @@ public final class NodeId {
     /**
      * Validates the text and returns it unchanged.
      *
-     * @throws IllegalArgumentException if the text is not a valid node id
+     * @throws InvalidInputException if the text is not a valid node id
      */
     public static String parse(String text) {
         if (!isValid(text)) {
-            throw new IllegalArgumentException("node id '" + text + "' does not match " + PATTERN);
+            throw new InvalidInputException("'" + text + "' is not a valid node id", "use up to 63 of A-Z a-z 0-9 . _ - and start with a letter or digit");
         }
         return text;
     }

@@ -1,31 +1,58 @@
 package io.raftd.units;
 
+import io.raftd.text.InvalidInputException;
+import io.raftd.text.TypedText;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Map;
 
 /**
- * Parses the durations and sizes in options and configuration files: an integer followed by a unit.
- * The parsers throw {@link IllegalArgumentException} with a message for the user.
+ * Parses the durations, sizes and integers in options and configuration files. Letter case and
+ * blanks around a unit do not matter. The parsers throw {@link InvalidInputException}.
  */
 public final class Quantities {
-    /** The units of time, with their values in milliseconds. */
+    /** The units of time that documents name, with their values in milliseconds. */
     public static final Map<String, Long> TIMES =
-            Map.of("ms", 1L, "s", 1000L, "m", 60_000L, "h", 3_600_000L);
+            Map.of("ms", 1L, "s", 1000L, "m", 60_000L, "h", 3_600_000L, "d", 86_400_000L);
 
-    /** The units of size, with their values in bytes. */
+    /** The units of size that documents name, with their values in bytes. */
     public static final Map<String, Long> SIZES =
             Map.of("", 1L, "B", 1L, "KiB", 1L << 10, "MiB", 1L << 20, "GiB", 1L << 30);
 
-    private static final int MAX_DIGITS = 12;
-    private static final int MAX_TIMEOUT_DIGITS = 9;
     private static final long MAX_TIMEOUT_SECONDS = 999_999_999;
+    private static final String SOME_DURATIONS = "500ms, 1.5s, 2m or 1h30m";
+    private static final String SOME_SIZES = "64KiB, 64MiB or 1.5GiB";
 
     private Quantities() {}
 
-    /** Parses a duration such as {@code 500ms}, {@code 2s}, {@code 1m} or {@code 1h}. */
+    /** Parses a duration such as {@code 500ms}, {@code 1.5s}, {@code 1h30m} or {@code 2 days}. */
     public static Duration duration(String text) {
-        return Duration.ofMillis(
-                parse(text, TIMES, MAX_DIGITS, "is not a duration such as 500ms, 2s or 1m"));
+        String rest = normalize(text);
+        if (rest.equals("0")) {
+            return Duration.ZERO;
+        }
+        long ms = 0;
+        long previousUnit = Long.MAX_VALUE;
+        do {
+            Term term = Term.first(rest);
+            if (term.isNumber() && term.number.equals(normalize(text))) {
+                throw invalid(text, "has no unit", term.number + "s");
+            }
+            long unit = timeUnit(term.unit);
+            if (!term.fits(unit) || unit >= previousUnit) {
+                throw invalid(text, "is not a duration", SOME_DURATIONS);
+            }
+            try {
+                ms = Math.addExact(ms, term.times(unit));
+            } catch (ArithmeticException | NumberFormatException e) {
+                throw tooLong(text);
+            }
+            previousUnit = unit;
+            rest = term.rest;
+        } while (!rest.isEmpty());
+        return Duration.ofMillis(ms);
     }
 
     /**
@@ -33,19 +60,51 @@ public final class Quantities {
      * 999,999,999 seconds, so that its nanoseconds fit in a long.
      */
     public static Duration positiveDuration(String text) {
-        long ms = parse(text, TIMES, MAX_TIMEOUT_DIGITS, "is no duration such as 500ms, 2s or 1m");
-        if (ms == 0) {
-            throw invalid(text, "is not more than 0");
+        Duration duration = duration(text);
+        if (duration.isZero()) {
+            throw invalid(text, "is too short", "1ms or more");
         }
-        if (ms > MAX_TIMEOUT_SECONDS * 1000) {
-            throw invalid(text, "is more than " + MAX_TIMEOUT_SECONDS + "s");
+        if (duration.toMillis() > MAX_TIMEOUT_SECONDS * 1000) {
+            throw tooLong(text);
         }
-        return Duration.ofMillis(ms);
+        return duration;
     }
 
-    /** Parses a size such as {@code 65536}, {@code 64KiB} or {@code 1GiB} into bytes. */
+    /**
+     * Parses a size such as {@code 65536}, {@code 64KiB} or {@code 1.5 GB} into bytes. As in GNU
+     * coreutils, {@code KiB} and {@code K} mean 1024 bytes, and {@code KB} means 1000 bytes.
+     */
     public static long bytes(String text) {
-        return parse(text, SIZES, MAX_DIGITS, "is not a size such as 64KiB, 64MiB or 1GiB");
+        Term term = Term.first(normalize(text));
+        long unit = sizeUnit(term.unit);
+        if (!term.fits(unit) || !term.rest.isEmpty()) {
+            throw invalid(text, "is not a size", SOME_SIZES);
+        }
+        try {
+            return term.times(unit);
+        } catch (ArithmeticException | NumberFormatException e) {
+            throw invalid(text, "is too large", SOME_SIZES);
+        }
+    }
+
+    /**
+     * Parses a decimal integer such as {@code -7} or {@code 1_000}. {@code 1,000} and {@code 1.000}
+     * are rejected, because each means 1 in some countries and 1000 in others.
+     */
+    public static long integer(String text) {
+        String number = normalize(text);
+        try {
+            return Long.parseLong(number);
+        } catch (NumberFormatException e) {
+            if (number.matches("[-+]?\\d+")) {
+                throw invalid(text, "is out of range", "an integer of at most 18 digits");
+            }
+            boolean grouped = number.matches("[-+]?[1-9]\\d{0,2}([,.' ]\\d{3}){1,5}");
+            throw invalid(
+                    text,
+                    "is not an integer",
+                    grouped ? number.replaceAll("[,.' ]", "") : "use digits only, such as 10");
+        }
     }
 
     /**
@@ -56,24 +115,88 @@ public final class Quantities {
         return Duration.ofNanos(whole.toNanos() / denominator * numerator);
     }
 
-    private static long parse(
-            String text, Map<String, Long> units, int maxDigits, String syntaxError) {
-        int digits = 0;
-        while (digits < text.length() && Character.isDigit(text.charAt(digits))) {
-            digits++;
-        }
-        Long unit = units.get(text.substring(digits));
-        if (unit == null || digits == 0 || digits > maxDigits) {
-            throw invalid(text, syntaxError);
-        }
-        long number = Long.parseLong(text.substring(0, digits));
-        if (number > Long.MAX_VALUE / unit) {
-            throw invalid(text, "is too large");
-        }
-        return number * unit;
+    private static String normalize(String text) {
+        return TypedText.strip(text).toLowerCase(Locale.ROOT).replace("_", "");
     }
 
-    private static IllegalArgumentException invalid(String text, String problem) {
-        return new IllegalArgumentException("'" + text + "' " + problem);
+    /** Returns the milliseconds of a unit, or 0 if the unit is unknown. */
+    private static long timeUnit(String name) {
+        String symbol =
+                switch (name) {
+                    case "msec", "millisecond", "milliseconds" -> "ms";
+                    case "sec", "secs", "second", "seconds" -> "s";
+                    case "min", "mins", "minute", "minutes" -> "m";
+                    case "hr", "hrs", "hour", "hours" -> "h";
+                    case "day", "days" -> "d";
+                    default -> name;
+                };
+        return TIMES.getOrDefault(symbol, 0L);
+    }
+
+    /** Returns the bytes of a unit, or 0 if the unit is unknown. */
+    private static long sizeUnit(String name) {
+        return switch (name) {
+            case "", "b", "byte", "bytes" -> 1;
+            case "kib", "ki", "k" -> 1L << 10;
+            case "mib", "mi", "m" -> 1L << 20;
+            case "gib", "gi", "g" -> 1L << 30;
+            case "tib", "ti", "t" -> 1L << 40;
+            case "kb" -> 1_000;
+            case "mb" -> 1_000_000;
+            case "gb" -> 1_000_000_000;
+            case "tb" -> 1_000_000_000_000L;
+            default -> 0;
+        };
+    }
+
+    private static InvalidInputException tooLong(String text) {
+        return invalid(text, "is too long", MAX_TIMEOUT_SECONDS + "s or less");
+    }
+
+    private static InvalidInputException invalid(String text, String problem, String next) {
+        return new InvalidInputException("'" + text + "' " + problem, next);
+    }
+
+    /**
+     * A number, its unit, and the text after them. It is scanned by hand, because a regular
+     * expression would slow down the start of raftctl.
+     */
+    private record Term(String number, String unit, String rest) {
+        static Term first(String text) {
+            int at = 0;
+            while (at < text.length()
+                    && (Character.isDigit(text.charAt(at)) || text.charAt(at) == '.')) {
+                at++;
+            }
+            int unitStart = TypedText.skipBlanks(text, at);
+            int unitEnd = unitStart;
+            while (unitEnd < text.length() && Character.isLetter(text.charAt(unitEnd))) {
+                unitEnd++;
+            }
+            return new Term(
+                    text.substring(0, at),
+                    text.substring(unitStart, unitEnd),
+                    text.substring(TypedText.skipBlanks(text, unitEnd)));
+        }
+
+        boolean isNumber() {
+            return !number.isEmpty()
+                    && !number.endsWith(".")
+                    && number.indexOf('.') == number.lastIndexOf('.');
+        }
+
+        /** Returns whether the number suits a unit. Bytes and milliseconds have no fractions. */
+        boolean fits(long unitValue) {
+            return isNumber() && unitValue > (number.contains(".") ? 1 : 0);
+        }
+
+        long times(long unitValue) {
+            return number.contains(".")
+                    ? new BigDecimal(number)
+                            .multiply(BigDecimal.valueOf(unitValue))
+                            .setScale(0, RoundingMode.HALF_UP)
+                            .longValueExact()
+                    : Math.multiplyExact(Long.parseLong(number), unitValue);
+        }
     }
 }

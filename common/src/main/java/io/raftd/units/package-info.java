@@ -1,4 +1,4 @@
-/** Parsing of durations and sizes, shared by raftd and raftctl. */
+/** Parsing of durations, sizes, integers and times, shared by raftd and raftctl. */
 @NullMarked
 package io.raftd.units;
 

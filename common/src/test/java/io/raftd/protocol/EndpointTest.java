@@ -3,6 +3,7 @@ package io.raftd.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.raftd.text.InvalidInputException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,40 +30,38 @@ class EndpointTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "localhost|expected HOST:PORT",
-                "''|expected HOST:PORT",
-                ":7001|the host is empty",
-                "a:|the port is not within 1 to 65535",
-                "a:0|the port is not within 1 to 65535",
-                "a:65536|the port is not within 1 to 65535",
-                "a:99999999999999999999|the port is not within 1 to 65535",
-                "a:-1|the port is not a number",
-                "a:70 01|the port is not a number",
-                "a:http|the port is not a number",
-                "::1:7001|write IPv6 addresses as [::1]:7001",
-                "http://a:7001|write IPv6 addresses as [::1]:7001",
-                "[]:7001|no IPv6 address between the brackets",
-                "[a]:7001|no IPv6 address between the brackets",
-                "[::1:7001|write IPv6 addresses as [::1]:7001",
-                "a b:7001|characters that no host has",
-                "a/b:7001|characters that no host has"
+                "localhost|has no port|localhost:7001",
+"http://a/|has no port|a:7001", "[::1]|has no port|[::1]:7001", "''|is not HOST:PORT|HOST:PORT",
+":7001|has no host|127.0.0.1:7001", "7002|has no host|127.0.0.1:7002", "a:|has no port|a:7001",
+"a:0|outside 1 to 65535|HOST:PORT","a:65536|outside 1 to 65535|HOST:PORT","a:99999999999999999999|outside 1 to 65535|HOST:PORT",
+"a:-1|not a number|HOST:PORT","a:70 01|not a single address|HOST:PORT","a:http|not a number|HOST:PORT",
+"::1:7001|more than one colon|[::1]:7001","ftp://a:7001|is a URL, not HOST:PORT|a:7001","http://a:7001/v3|is a URL, not HOST:PORT|a:7001",
+"[]:7001|no IPv6 address|[::1]:7001","[a]:7001|no IPv6 address|[::1]:7001","[::1:7001|more than one colon|[::1]:7001",
+"a b:7001|not a single address|HOST:PORT","a/b:7001|invalid host name|HOST:PORT"
             })
-    void explainsInvalidEndpoints(String text, String why) {
-        assertThatThrownBy(() -> Endpoint.parse(text))
-                .isInstanceOf(IllegalArgumentException.class)
+    void explainsInvalidEndpoints(String text, String why, String next) {
+assertThatThrownBy(() -> Endpoint.parse(text)).isInstanceOfSatisfying(InvalidInputException.class, e -> assertThat(e.next()).contains(next))
                 .hasMessageContaining("'" + text + "'")
                 .hasMessageContaining(why);
     }
 
-    @Test
-    void readsLists() {
-        assertThat(Endpoint.parseList("a:1, b:2,a:1,[::1]:3"))
+    @ParameterizedTest
+@CsvSource({"http://a:1,a:1", "HTTPS://a:1/,a:1", "' a : 1\u00a0',a:1", "'a:1,',a:1", "[fe80::1%eth0]:1,[fe80::1%eth0]:1"})
+void acceptsTypedFormsButNeverStoresThem(String text, String canonical) {
+assertThat(Endpoint.parse(text)).hasToString(canonical);
+assertThatThrownBy(() -> Endpoint.parseStored(text)).isInstanceOf(InvalidInputException.class);
+}
+
+@ParameterizedTest
+@ValueSource(strings = {"a:1, b:2,a:1,[::1]:3", "a:1 b:2\r\n[::1]:3", "http://a:1/;b:2 , [::1]:3, "})
+void readsLists(String text) {
+assertThat(Endpoint.parseList(text))
                 .containsExactly(
                         new Endpoint("a", 1), new Endpoint("b", 2), new Endpoint("::1", 3));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", ",", "a:1,", ",a:1", "a:1,,b:2"})
+    @ValueSource(strings = {"", ",", ",a:1", "a:1,,b:2"})
     void rejectsEmptyListElements(String text) {
         assertThatThrownBy(() -> Endpoint.parseList(text))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -82,7 +81,7 @@ class EndpointTest {
         assertThat(NodeId.isValid(id)).isFalse();
         assertThatThrownBy(() -> NodeId.parse(id))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("'" + id + "' does not match");
+                .hasMessageContaining("'" + id + "' is not a valid node id");
     }
 
     @Test

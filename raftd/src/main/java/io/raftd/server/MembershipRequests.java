@@ -114,7 +114,7 @@ final class MembershipRequests {
     }
 
     private static String address(String text) {
-        Endpoint.parse(text);
+        Endpoint.parseStored(text);
         if (text.length() > MAX_ADDRESS) {
             throw new IllegalArgumentException(
                     "address of " + text.length() + " characters > " + MAX_ADDRESS);

@@ -91,7 +91,7 @@ public final class AddressClaim {
         try {
             UUID cluster = Uuids.uuid(hello.getCluster());
             ReplicaId target = ReplicaIdCodec.replica(hello.getTargetNode(), hello.getTargetDisk());
-            Endpoint.parse(hello.getAddress());
+            Endpoint.parseStored(hello.getAddress());
             boolean other = !cluster.equals(self.cluster()) && !cluster.equals(parent);
             return other && !target.equals(self.self()) ? cluster : null;
         } catch (IllegalArgumentException malformed) {

@@ -148,7 +148,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
                 throw new IllegalArgumentException(
                         "address of more than " + MAX_ADDRESS + " characters");
             }
-            Endpoint.parse(hello.getAddress());
+            Endpoint.parseStored(hello.getAddress());
         } catch (IllegalArgumentException e) {
             throw new FrameException(ErrorCode.INVALID, "hello of a node: " + e.getMessage());
         }

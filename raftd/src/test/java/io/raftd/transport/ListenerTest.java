@@ -138,7 +138,7 @@ class ListenerTest {
     void refusesIncompleteOrMalformedPeerHello() throws IOException {
         assertRefused(ErrorCode.INVALID, "without cluster", peer(Hello.Builder::clearCluster));
         assertRefused(ErrorCode.INVALID, "target", peer(Hello.Builder::clearTargetDisk));
-        assertRefused(ErrorCode.INVALID, "does not match", peer(h -> h.setNode("../etc")));
+        assertRefused(ErrorCode.INVALID, "is not a valid node id", peer(h -> h.setNode("../etc")));
         assertRefused(
                 ErrorCode.INVALID,
                 "id of 3 bytes",

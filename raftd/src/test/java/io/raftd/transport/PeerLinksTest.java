@@ -239,7 +239,7 @@ class PeerLinksTest {
     @Test
     void reportsMalformedAddress() {
         n1.connect(new Member(SampleMessages.N2, "nowhere"));
-        awaitProblem("expected HOST:PORT");
+        awaitProblem("has no port");
     }
 
     @Case("S33/links")

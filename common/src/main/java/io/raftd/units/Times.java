@@ -1,0 +1,88 @@
+package io.raftd.units;
+
+import static java.time.temporal.ChronoUnit.DAYS;
+
+import io.raftd.text.InvalidInputException;
+import io.raftd.text.TypedText;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parses points in time. It accepts every form that raftctl prints, and these:
+ *
+ * <ul>
+ *   <li>a date, a time of day, or both: {@code 2027-03-13}, {@code 10:00}, {@code yesterday 10:00},
+ *       {@code 2027-03-13T10:00:00+0100}
+ *   <li>an age: {@code now}, {@code 1h30m}, {@code -5m}, {@code 5m ago}
+ *   <li>seconds or milliseconds since the epoch
+ * </ul>
+ *
+ * <p>Omitted parts default to UTC, this year, today and midnight.
+ */
+public final class Times {
+    private static final Pattern CALENDAR = Pattern.compile(
+            "(?<date>TODAY|YESTERDAY|(?:\\d{4}-)?\\d\\d-\\d\\d)?"
+                    + "(?:(?:^|[T ])(?<clock>\\d\\d?:\\d\\d(?::\\d\\d(?:[.,]\\d{0,9})?)?)"
+                    + " ?(?<offset>[-+]\\d\\d(?::?\\d\\d){0,2})?)?"
+                    + "(?: ?(?:Z|UTC|GMT))?");
+
+    private Times() {}
+
+    /** Returns the time that the text means at {@code now}, or throws InvalidInputException. */
+    public static Instant parse(String text, Instant now) {
+        String time = TypedText.strip(text).replaceAll("\\h+", " ").toUpperCase(Locale.ROOT);
+        if (time.matches("\\d{1,4}") && !time.equals("0")) {
+            throw new InvalidInputException("'" + text + "' has no unit", time + "m");
+        }
+        try {
+            return parseNormalized(time, now);
+        } catch (DateTimeException | InvalidInputException e) {
+            throw new InvalidInputException(
+                    "'" + text + "' is not a time", "24h or " + now.truncatedTo(DAYS));
+        }
+    }
+
+    private static Instant parseNormalized(String time, Instant now) {
+        if (time.equals("NOW")) {
+            return now;
+        }
+        if (time.matches("0|\\d{9,10}|@\\d{1,10}")) {
+            return Instant.ofEpochSecond(Long.parseLong(time.replace("@", "")));
+        }
+        if (time.matches("\\d{13}")) {
+            return Instant.ofEpochMilli(Long.parseLong(time));
+        }
+        Matcher parts = CALENDAR.matcher(time);
+        if (parts.matches() && (parts.group("date") != null || parts.group("clock") != null)) {
+            String offset = parts.group("offset");
+            ZoneOffset zone = offset == null ? ZoneOffset.UTC : ZoneOffset.of(offset);
+            return date(parts.group("date"), LocalDate.ofInstant(now, zone))
+                    .atTime(clock(parts.group("clock")))
+                    .toInstant(zone);
+        }
+        return now.minus(Quantities.duration(time.replaceFirst("^-| AGO$", "")));
+    }
+
+    private static LocalDate date(@Nullable String date, LocalDate today) {
+        if (date == null || date.equals("TODAY")) {
+            return today;
+        }
+        if (date.equals("YESTERDAY")) {
+            return today.minusDays(1);
+        }
+        return LocalDate.parse(date.indexOf('-') == 2 ? today.getYear() + "-" + date : date);
+    }
+
+    private static LocalTime clock(@Nullable String clock) {
+        return clock == null
+                ? LocalTime.MIDNIGHT
+                : LocalTime.parse((clock.indexOf(':') == 1 ? "0" : "") + clock.replace(',', '.'));
+    }
+}
