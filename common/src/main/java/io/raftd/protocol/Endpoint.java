@@ -1,7 +1,7 @@
 package io.raftd.protocol;
 
-import io.raftd.text.TypedText;
 import io.raftd.text.InvalidInputException;
+import io.raftd.text.TypedText;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,7 +10,8 @@ import java.util.List;
  * {@code [::1]:port} for IPv6.
  */
 public record Endpoint(String host, int port) {
-    private static final String NAME_CHARACTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ.-_";
+    private static final String NAME_CHARACTERS =
+            "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ.-_";
     private static final String IPV6_CHARACTERS = "abcdefABCDEF:.%";
     private static final String EXAMPLE = "HOST:PORT, such as 127.0.0.1:7001";
 
@@ -32,7 +33,8 @@ public record Endpoint(String host, int port) {
         int end = slash < 0 ? address.length() : slash;
         boolean hasPath = end + 1 < address.length();
         String bare = address.substring(start, end);
-        Endpoint endpoint = split(text, hasPath && scheme < 0 && !bare.contains(":") ? address : bare);
+        Endpoint endpoint =
+                split(text, hasPath && scheme < 0 && !bare.contains(":") ? address : bare);
         if (hasPath || (scheme >= 0 && !isHttp(address.substring(0, scheme)))) {
             throw bad(text, "is a URL, not HOST:PORT", endpoint.toString());
         }
@@ -52,7 +54,9 @@ public record Endpoint(String host, int port) {
     public static Endpoint parseStored(String text) {
         Endpoint endpoint = split(text, text);
         if (endpoint.host.contains("%") && !consistsOf(endpoint.host, IPV6_CHARACTERS)) {
-            throw bad(text, "names a local interface, so it cannot be a member's address",
+            throw bad(
+                    text,
+                    "names a local interface, so it cannot be a member's address",
                     "use a host name, or an address without %");
         }
         return endpoint;
@@ -65,7 +69,8 @@ public record Endpoint(String host, int port) {
         }
         int colon = address.lastIndexOf(':');
         if (colon <= 0 && consistsOf(address, ":")) {
-            throw bad(typed, "has no host", "127.0.0.1:" + port(typed, address.substring(colon + 1)));
+            throw bad(
+                    typed, "has no host", "127.0.0.1:" + port(typed, address.substring(colon + 1)));
         }
         boolean hasColon = colon > address.lastIndexOf(']');
         String host = host(typed, hasColon ? address.substring(0, colon) : address);
@@ -176,6 +181,6 @@ public record Endpoint(String host, int port) {
     }
 
     private static InvalidInputException bad(String text, String problem, String next) {
-return new InvalidInputException("'" + text + "' " + problem, next);
+        return new InvalidInputException("'" + text + "' " + problem, next);
     }
 }

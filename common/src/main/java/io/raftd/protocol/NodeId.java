@@ -32,7 +32,9 @@ public final class NodeId {
      */
     public static String parse(String text) {
         if (!isValid(text)) {
-            throw new InvalidInputException("'" + text + "' is not a valid node id", "use up to 63 of A-Z a-z 0-9 . _ - and start with a letter or digit");
+            throw new InvalidInputException(
+                    "'" + text + "' is not a valid node id",
+                    "use up to 63 of A-Z a-z 0-9 . _ - and start with a letter or digit");
         }
         return text;
     }

@@ -121,15 +121,14 @@ public final class Quantities {
 
     /** Returns the milliseconds of a unit, or 0 if the unit is unknown. */
     private static long timeUnit(String name) {
-        String symbol =
-                switch (name) {
-                    case "msec", "millisecond", "milliseconds" -> "ms";
-                    case "sec", "secs", "second", "seconds" -> "s";
-                    case "min", "mins", "minute", "minutes" -> "m";
-                    case "hr", "hrs", "hour", "hours" -> "h";
-                    case "day", "days" -> "d";
-                    default -> name;
-                };
+        String symbol = switch (name) {
+            case "msec", "millisecond", "milliseconds" -> "ms";
+            case "sec", "secs", "second", "seconds" -> "s";
+            case "min", "mins", "minute", "minutes" -> "m";
+            case "hr", "hrs", "hour", "hours" -> "h";
+            case "day", "days" -> "d";
+            default -> name;
+        };
         return TIMES.getOrDefault(symbol, 0L);
     }
 

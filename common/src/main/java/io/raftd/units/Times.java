@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Omitted parts default to UTC, this year, today and midnight.
  */
 public final class Times {
-    private static final Pattern CALENDAR = Pattern.compile(
-            "(?<date>TODAY|YESTERDAY|(?:\\d{4}-)?\\d\\d-\\d\\d)?"
+    private static final Pattern CALENDAR =
+            Pattern.compile("(?<date>TODAY|YESTERDAY|(?:\\d{4}-)?\\d\\d-\\d\\d)?"
                     + "(?:(?:^|[T ])(?<clock>\\d\\d?:\\d\\d(?::\\d\\d(?:[.,]\\d{0,9})?)?)"
                     + " ?(?<offset>[-+]\\d\\d(?::?\\d\\d){0,2})?)?"
                     + "(?: ?(?:Z|UTC|GMT))?");

@@ -31,31 +31,54 @@ class EndpointTest {
             delimiter = '|',
             value = {
                 "localhost|has no port|localhost:7001",
-"http://a/|has no port|a:7001", "[::1]|has no port|[::1]:7001", "''|is not HOST:PORT|HOST:PORT",
-":7001|has no host|127.0.0.1:7001", "7002|has no host|127.0.0.1:7002", "a:|has no port|a:7001",
-"a:0|outside 1 to 65535|HOST:PORT","a:65536|outside 1 to 65535|HOST:PORT","a:99999999999999999999|outside 1 to 65535|HOST:PORT",
-"a:-1|not a number|HOST:PORT","a:70 01|not a single address|HOST:PORT","a:http|not a number|HOST:PORT",
-"::1:7001|more than one colon|[::1]:7001","ftp://a:7001|is a URL, not HOST:PORT|a:7001","http://a:7001/v3|is a URL, not HOST:PORT|a:7001",
-"[]:7001|no IPv6 address|[::1]:7001","[a]:7001|no IPv6 address|[::1]:7001","[::1:7001|more than one colon|[::1]:7001",
-"a b:7001|not a single address|HOST:PORT","a/b:7001|invalid host name|HOST:PORT"
+                "http://a/|has no port|a:7001",
+                "[::1]|has no port|[::1]:7001",
+                "''|is not HOST:PORT|HOST:PORT",
+                ":7001|has no host|127.0.0.1:7001",
+                "7002|has no host|127.0.0.1:7002",
+                "a:|has no port|a:7001",
+                "a:0|outside 1 to 65535|HOST:PORT",
+                "a:65536|outside 1 to 65535|HOST:PORT",
+                "a:99999999999999999999|outside 1 to 65535|HOST:PORT",
+                "a:-1|not a number|HOST:PORT",
+                "a:70 01|not a single address|HOST:PORT",
+                "a:http|not a number|HOST:PORT",
+                "::1:7001|more than one colon|[::1]:7001",
+                "ftp://a:7001|is a URL, not HOST:PORT|a:7001",
+                "http://a:7001/v3|is a URL, not HOST:PORT|a:7001",
+                "[]:7001|no IPv6 address|[::1]:7001",
+                "[a]:7001|no IPv6 address|[::1]:7001",
+                "[::1:7001|more than one colon|[::1]:7001",
+                "a b:7001|not a single address|HOST:PORT",
+                "a/b:7001|invalid host name|HOST:PORT"
             })
     void explainsInvalidEndpoints(String text, String why, String next) {
-assertThatThrownBy(() -> Endpoint.parse(text)).isInstanceOfSatisfying(InvalidInputException.class, e -> assertThat(e.next()).contains(next))
+        assertThatThrownBy(() -> Endpoint.parse(text))
+                .isInstanceOfSatisfying(
+                        InvalidInputException.class, e -> assertThat(e.next()).contains(next))
                 .hasMessageContaining("'" + text + "'")
                 .hasMessageContaining(why);
     }
 
     @ParameterizedTest
-@CsvSource({"http://a:1,a:1", "HTTPS://a:1/,a:1", "' a : 1\u00a0',a:1", "'a:1,',a:1", "[fe80::1%eth0]:1,[fe80::1%eth0]:1"})
-void acceptsTypedFormsButNeverStoresThem(String text, String canonical) {
-assertThat(Endpoint.parse(text)).hasToString(canonical);
-assertThatThrownBy(() -> Endpoint.parseStored(text)).isInstanceOf(InvalidInputException.class);
-}
+    @CsvSource({
+        "http://a:1,a:1",
+        "HTTPS://a:1/,a:1",
+        "' a : 1\u00a0',a:1",
+        "'a:1,',a:1",
+        "[fe80::1%eth0]:1,[fe80::1%eth0]:1"
+    })
+    void acceptsTypedFormsButNeverStoresThem(String text, String canonical) {
+        assertThat(Endpoint.parse(text)).hasToString(canonical);
+        assertThatThrownBy(() -> Endpoint.parseStored(text))
+                .isInstanceOf(InvalidInputException.class);
+    }
 
-@ParameterizedTest
-@ValueSource(strings = {"a:1, b:2,a:1,[::1]:3", "a:1 b:2\r\n[::1]:3", "http://a:1/;b:2 , [::1]:3, "})
-void readsLists(String text) {
-assertThat(Endpoint.parseList(text))
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"a:1, b:2,a:1,[::1]:3", "a:1 b:2\r\n[::1]:3", "http://a:1/;b:2 , [::1]:3, "})
+    void readsLists(String text) {
+        assertThat(Endpoint.parseList(text))
                 .containsExactly(
                         new Endpoint("a", 1), new Endpoint("b", 2), new Endpoint("::1", 3));
     }

@@ -12,8 +12,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 class QuantitiesTest {
     @ParameterizedTest
     @CsvSource({
-        "0,0", "0s,0", "500MS,500", "1.5s,1500", ".5s,500", "' 10 s ',10000", "10\u00a0sec,10000",
-        "1h30m,5400000", "1 hour 30 min,5400000", "1d,86400000", "5000000000ms,5000000000"
+        "0,0",
+        "0s,0",
+        "500MS,500",
+        "1.5s,1500",
+        ".5s,500",
+        "' 10 s ',10000",
+        "10\u00a0sec,10000",
+        "1h30m,5400000",
+        "1 hour 30 min,5400000",
+        "1d,86400000",
+        "5000000000ms,5000000000"
     })
     void parsesDurations(String text, long ms) {
         assertThat(Quantities.duration(text)).hasMillis(ms);
@@ -32,8 +41,16 @@ class QuantitiesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "1_000,1000", "7 B,7", "64KiB,65536", "64k,65536", "64 mib,67108864", "64Mi,67108864",
-        "64MB,64000000", "1.5GiB,1610612736", "1.1KiB,1126", "1TiB,1099511627776"
+        "1_000,1000",
+        "7 B,7",
+        "64KiB,65536",
+        "64k,65536",
+        "64 mib,67108864",
+        "64Mi,67108864",
+        "64MB,64000000",
+        "1.5GiB,1610612736",
+        "1.1KiB,1126",
+        "1TiB,1099511627776"
     })
     void parsesSizes(String text, long bytes) {
         assertThat(Quantities.bytes(text)).isEqualTo(bytes);
@@ -41,8 +58,13 @@ class QuantitiesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "1.000,is not a size", "1 000,is not a size", "1e6,is not a size", "-1,is not a size",
-        "MiB,is not a size", "999999999999GiB,is too large", "999999999999.5GiB,is too large"
+        "1.000,is not a size",
+        "1 000,is not a size",
+        "1e6,is not a size",
+        "-1,is not a size",
+        "MiB,is not a size",
+        "999999999999GiB,is too large",
+        "999999999999.5GiB,is too large"
     })
     void explainsInvalidSizes(String text, String problem) {
         assertRejected(Quantities::bytes, text, problem, "64KiB");
@@ -56,7 +78,8 @@ class QuantitiesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'1,000',is not an integer,1000", "1.5,is not an integer,digits",
+        "'1,000',is not an integer,1000",
+        "1.5,is not an integer,digits",
         "9223372036854775808,is out of range,18 digits"
     })
     void explainsInvalidIntegers(String text, String problem, String next) {

@@ -43,7 +43,9 @@ class TimesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "Z", "soon", "01/02/2027", "2027-02-30", "25:00", "10:00 CET", "20270313"})
+    @ValueSource(
+            strings = {"", "Z", "soon", "01/02/2027", "2027-02-30", "25:00", "10:00 CET", "20270313"
+            })
     void rejectsInvalidAndAmbiguousTimes(String text) {
         var error = catchThrowableOfType(InvalidInputException.class, () -> Times.parse(text, NOW));
         assertThat(error).hasMessage("'" + text + "' is not a time");
