@@ -50,15 +50,18 @@ use_utf8
 
 say() { printf '%s: %s\n' "$program" "$1" >&2; }
 
+# Prints the error $1 and the advice $2, and exits.
+refuse() {
+    printf '%s: %s\n  next: %s\n' "$program" "$1" "$2" >&2
+    exit 2
+}
+
 cannot_build() {
     if ! [ -e "$root/pom.xml" ]; then
-        say "$root is no whole copy of raftd: $target/stage is missing"
-        say "copy the folders common, raftd and raftctl together, from where raftd has been built"
-        exit 2
+        refuse "this copy is incomplete: $target/stage is missing" \
+            "copy the folders common, raftd and raftctl together from a finished build"
     fi
-    say "nothing is built yet, and $1"
-    say "run this where it can be built:  cd '$root' && $build_command"
-    exit 2
+    refuse "nothing is built yet, and $1" "${2:+$2, then: }cd '$root' && $build_command"
 }
 
 # Sets $version (such as 17.0.15) and $major (such as 17) for the Java in directory $1. Fails if the
@@ -102,8 +105,7 @@ find_java() {
 # Finds a Java to run the program, or exits with an error.
 require_java() {
     find_java java && return
-    say "no Java >= 17 found: set JAVA_HOME, or put java on the PATH"
-    exit 2
+    refuse "no Java 17 or newer found" "install one, then set JAVA_HOME or put java on the PATH"
 }
 
 # Sets $run to the directory of the newest complete build. Fails if there is none.
@@ -245,7 +247,7 @@ find_archive() {
 }
 
 run_maven() {
-    say "nothing is built yet: building, log in $target/build.log"
+    say "nothing is built yet: building now; the log is $target/build.log"
     (cd "$root" && JAVA_HOME=$java_home $build_command </dev/null 2>&1) |
         tee "$target/build.log" |
         while read -r level verb name version step rest; do
@@ -259,18 +261,18 @@ run_maven() {
 # Compiles and packages the project. A file lock allows one build at a time. The kernel releases the
 # lock if its holder dies.
 build() {
-    command -v mvn >/dev/null || cannot_build "Maven (mvn) is not on the PATH"
-    command -v flock >/dev/null || cannot_build "flock (util-linux) is not on the PATH"
-    find_java javac || cannot_build "there is no JDK (javac) >= 17: set JAVA_HOME, or install one"
+    command -v mvn >/dev/null || cannot_build "Maven (mvn) is not on the PATH" "install it"
+    command -v flock >/dev/null || cannot_build "flock is not on the PATH" "install util-linux"
+    find_java javac || cannot_build "there is no javac 17 or newer" "install a JDK or set JAVA_HOME"
     # Use "true" instead of ":", because a failed redirection of a special built-in exits the shell.
     { mkdir -p "$target" && true >>"$target/build.lock"; } 2>/dev/null ||
-        cannot_build "$target can't be written"
+        cannot_build "$target is not writable" "switch to a user who can write there"
     exec 9>>"$target/build.lock"
     if ! flock -n 9; then
-        say "another build is running: waiting for it"
+        say "another build is running; waiting for it"
         flock 9
     fi
     find_build || run_maven 9>&-
     exec 9>&-
-    find_build || cannot_build "the build failed: see $target/build.log"
+    find_build || cannot_build "the build failed" "fix the error in $target/build.log"
 }

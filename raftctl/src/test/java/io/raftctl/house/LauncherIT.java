@@ -152,7 +152,7 @@ class LauncherIT {
         for (var program : List.of(CTL, DAEMON)) {
             var outcome = checkout.run(program);
             assertThat(outcome.exit()).isEqualTo(2);
-            assertThat(outcome.err()).contains("no Java >= 17", "JAVA_HOME");
+            assertThat(outcome.err()).contains("no Java 17 or newer", "JAVA_HOME");
         }
     }
 
@@ -301,7 +301,7 @@ class LauncherIT {
         // Simulate a read-only checkout by putting a file where the target directory belongs.
         // Removing the write permission would have no effect if the test runs as root.
         Files.createFile(checkout.root.resolve("raftctl/target"));
-        assertRefused(checkout.run(CTL), "can't be written");
+        assertRefused(checkout.run(CTL), "is not writable");
     }
 
     @Test
@@ -311,7 +311,7 @@ class LauncherIT {
         // The launcher cannot open its lock file if a directory has that name. Unlike file
         // permissions, this stops even the root user.
         Files.createDirectories(checkout.root.resolve("raftctl/target/build.lock"));
-        assertRefused(checkout.run(CTL), "can't be written");
+        assertRefused(checkout.run(CTL), "is not writable");
     }
 
     @Test
