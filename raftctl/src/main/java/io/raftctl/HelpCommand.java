@@ -1,20 +1,21 @@
 package io.raftctl;
 
-import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.output.Column;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
+import io.raftctl.output.Output;
 import io.raftctl.output.TextPage;
 import io.raftd.protocol.ErrorCode;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
-import picocli.CommandLine;
 
 /**
- * Implements {@code raftctl help}, which prints either the help text of a subcommand (a "verb") or
- * the table of exit codes.
+ * Implements {@code raftctl help}, which prints the help of a subcommand (a "verb"), the table of
+ * exit codes, or the guide to recovery.
  */
 final class HelpCommand extends Verb implements Callable<Integer> {
     private static final Document EXIT_CODES = new Document() {
@@ -27,7 +28,11 @@ final class HelpCommand extends Verb implements Callable<Integer> {
                             Column.of("EXIT", ErrorCode::exit),
                             Column.of("ERROR", ErrorCode::name),
                             Column.of("MEANING", ErrorCode::meaning)),
-                    codes);
+                    codes.stream()
+                            .sorted(Comparator.comparingInt(ErrorCode::exit))
+                            .toList());
+            page.heading("")
+                    .heading("Exit 10 can also mean: the change was made, but printing failed");
         }
 
         @Override
@@ -45,29 +50,26 @@ final class HelpCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Explains a verb, or the exit codes.");
+        syntax.about(
+                "Explain a verb or the exit codes",
+                "The topic recovery lists symptoms and the command that repairs each.");
         syntax.parameters("VERB", 0)
-                .about("a verb, or exit-codes")
+                .about("a verb, or a topic: exit-codes or recovery")
                 .takesAll(String.class, values -> words = values);
-        syntax.examples("raftctl help kv put", "raftctl help exit-codes");
+        syntax.examples("raftctl help kv put", "raftctl help exit-codes", "raftctl help recovery");
     }
 
     @Override
     public Integer call() {
-        if (words.equals(List.of("exit-codes"))) {
-            globals().output().print(EXIT_CODES);
-            return 0;
-        }
-        CommandLine line = globals().runner().parser(globals(), words);
-        for (String word : words) {
-            CommandLine verb = line.getSubcommands().get(word);
-            if (verb == null) {
-                throw Failure.usage("no verb '" + String.join(" ", words) + "'; see raftctl help");
+        Output output = globals().output();
+        switch (String.join("-", words).toLowerCase(Locale.ROOT)) {
+            case "exit-codes", "exit-code", "exitcodes" -> output.print(EXIT_CODES);
+            case "recovery" -> output.print(new RecoveryGuide());
+            default -> {
+                output.write(globals().runner().help(globals(), words));
+                output.flush();
             }
-            line = verb;
         }
-        globals().output().write(line.getUsageMessage());
-        globals().output().flush();
         return 0;
     }
 }

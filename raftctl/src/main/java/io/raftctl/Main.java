@@ -3,7 +3,6 @@ package io.raftctl;
 import io.raftctl.cli.CommandRunner;
 import io.raftctl.cli.Console;
 import io.raftd.protocol.ErrorCode;
-
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
@@ -49,7 +48,8 @@ public final class Main {
         try {
             return new CommandRunner(Raftctl::new).run(console, Utf8Arguments.asUtf8(args));
         } catch (CharacterCodingException e) {
-            err.println("raftctl: an argument is not UTF-8; values may come from --file or -");
+            err.println("raftctl: an argument is not valid UTF-8");
+            err.println("  next: pass a binary value with --file FILE, or on stdin with -");
             return ErrorCode.USAGE.exit();
         }
     }

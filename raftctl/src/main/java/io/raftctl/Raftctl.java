@@ -24,7 +24,6 @@ import io.raftctl.shell.CompleteCommand;
 import io.raftctl.shell.CompletionCommand;
 import io.raftctl.shell.ShellCommand;
 import io.raftctl.snapshot.SnapshotCommand;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,25 +33,34 @@ import org.jspecify.annotations.Nullable;
 public final class Raftctl extends VerbGroup {
     @Override
     protected @Nullable Verb find(NameMatcher name) {
+        name.heading("Look at the cluster");
         if (name.is("status")) return new StatusCommand();
         if (name.is("health")) return new HealthCommand();
         if (name.is("doctor")) return new DoctorCommand();
-        if (name.is("wait")) return new WaitCommand();
+        if (name.is("dashboard")) return new DashboardCommand();
+        if (name.is("events")) return new EventsCommand();
+        if (name.is("elections")) return new ElectionsCommand();
+        if (name.is("log")) return new LogCommand();
+
+        name.heading("Change the cluster");
         if (name.is("member")) return new MemberCommand();
         if (name.is("leader")) return new LeaderCommand();
         if (name.is("read-lease")) return new ReadLeaseCommand();
         // The help omits this alias, because in other systems "lease" means an expiring key.
         if (name.isAlias("lease")) return new ReadLeaseCommand();
-        if (name.is("elections")) return new ElectionsCommand();
-        if (name.is("events")) return new EventsCommand();
+        if (name.is("wait")) return new WaitCommand();
         if (name.is("kv")) return new KvCommand();
-        if (name.is("log")) return new LogCommand();
+
+        name.heading("Back up and recover");
         if (name.is("snapshot")) return new SnapshotCommand();
         if (name.is("recover")) return new RecoverCommand();
-        if (name.is("bench")) return new BenchCommand();
+
+        name.heading("Try and measure");
         if (name.is("playground")) return new PlaygroundCommand();
         if (name.is("drill")) return new DrillCommand();
-        if (name.is("dashboard")) return new DashboardCommand();
+        if (name.is("bench")) return new BenchCommand();
+
+        name.heading("Use raftctl");
         if (name.is("shell")) return new ShellCommand();
         if (name.is("completion")) return new CompletionCommand();
         if (name.is("version")) return new VersionCommand();
@@ -63,11 +71,7 @@ public final class Raftctl extends VerbGroup {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Looks after raftd clusters.");
-        syntax.examples(
-                "raftctl playground --detach      a cluster of three nodes on this machine",
-                "raftctl status                   how it is",
-                "raftctl kv put a 1               write",
-                "raftctl help exit-codes          what scripts can tell by");
+        syntax.about("Inspect and manage raftd clusters");
+        syntax.examples("raftctl playground --detach", "raftctl status", "raftctl help member add");
     }
 }

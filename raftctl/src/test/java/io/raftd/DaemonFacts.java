@@ -52,18 +52,18 @@ public final class DaemonFacts {
 
     private static String meaning(ExitCode code) {
         return switch (code) {
-            case STOPPED -> "stopped as asked";
-            case FAILED -> "an error in the program itself";
-            case USAGE -> "bad flag, bad value or bad configuration";
+            case STOPPED -> "the node stopped on request";
+            case FAILED -> "internal error in raftd";
+            case USAGE -> "invalid option, value or configuration file";
             case OUT_OF_MEMORY -> "out of memory";
             case IN_USE -> "another process uses the data directory";
-            case CORRUPT -> "stored data is damaged: the message names file, offset and way out";
-            case FOREIGN -> "the data directory is another node's or another cluster's";
-            case ADDRESS_IN_USE -> "another process listens at the address";
+            case CORRUPT -> "stored data is damaged; the message names the file and the repair";
+            case FOREIGN -> "the data directory belongs to another node or cluster";
+            case ADDRESS_IN_USE -> "another process listens on the address";
             case REMOVED -> "the cluster has removed this node";
-            case DISK_FAILED -> "a write or force of the log, or of term and vote, failed";
-            case INTERRUPTED -> "a second SIGINT stopped it at once";
-            case TERMINATED -> "a second SIGTERM stopped it at once";
+            case DISK_FAILED -> "a write or fsync of the log, the term or the vote failed";
+            case INTERRUPTED -> "a second SIGINT stopped the node at once";
+            case TERMINATED -> "a second SIGTERM stopped the node at once";
         };
     }
 

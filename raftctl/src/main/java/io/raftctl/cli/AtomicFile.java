@@ -2,7 +2,6 @@ package io.raftctl.cli;
 
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
-
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -42,15 +41,18 @@ public final class AtomicFile implements Closeable {
         if (!Files.exists(name, LinkOption.NOFOLLOW_LINKS)) {
             Path directory = directory(name);
             if (!Files.isDirectory(directory)) {
-                throw new Failure(ErrorCode.NOT_FOUND, "no directory " + directory);
+                throw new Failure(ErrorCode.NOT_FOUND, "directory " + directory + " does not exist")
+                        .withNext("create it, or choose another file name");
             }
             return name;
         }
         if (!Files.isRegularFile(name)) {
-            throw Failure.usage(name + " is there, and is no regular file");
+            throw Failure.usage(name + " is not a regular file")
+                    .withNext("choose another file name");
         }
         if (!overwrite) {
-            throw new Failure(ErrorCode.REFUSED, name + " exists; to replace it: --overwrite");
+            throw new Failure(ErrorCode.REFUSED, name + " exists")
+                    .withNext("add --overwrite to replace it");
         }
         try {
             return name.toRealPath();
@@ -62,7 +64,7 @@ public final class AtomicFile implements Closeable {
     private static Path directory(Path file) {
         Path parent = file.toAbsolutePath().getParent();
         if (parent == null) {
-            throw Failure.usage(file + " is no name of a file");
+            throw Failure.usage(file + " is not a file name");
         }
         return parent;
     }
@@ -115,7 +117,9 @@ public final class AtomicFile implements Closeable {
         return e instanceof ClosedByInterruptException
                 ? new Failure(ErrorCode.INTERRUPTED, "interrupted")
                 : new Failure(
-                        ErrorCode.FAILED, "can't write " + target + ": " + FileProblem.reason(e));
+                                ErrorCode.FAILED,
+                                "cannot write " + target + ": " + FileProblem.reason(e))
+                        .withNext("check the directory's permissions and free space");
     }
 
     private void discard() {

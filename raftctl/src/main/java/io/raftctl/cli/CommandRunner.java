@@ -1,10 +1,6 @@
 package io.raftctl.cli;
 
 import io.raftd.protocol.ErrorCode;
-import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -13,10 +9,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
-import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.UsageMessageSpec;
+import picocli.CommandLine.ParameterException;
 
 /**
  * Parses a command line, runs the named verb (subcommand), and reports errors. Some verbs, such as
@@ -35,21 +30,45 @@ public final class CommandRunner {
 
     /** Runs the command line of the process and returns its exit code. */
     public int run(Console console, String... args) {
-        return run(new Globals(console, this, args), args);
+        return run(null, console, "", args);
     }
 
-    private int run(Globals globals, String... args) {
-        CommandLine line = parser(globals, List.of(args));
-        line.setOut(new PrintWriter(globals.console().out(), false, StandardCharsets.UTF_8));
-        ErrorReporter errors = new ErrorReporter(globals);
-        line.setExecutionStrategy(new VerbExecution());
-        line.setExecutionExceptionHandler(errors);
-        line.setParameterExceptionHandler(errors);
-        int exit = line.execute(args);
-        if (exit != 0 && !globals.isReported() && !globals.origin().isEmpty()) {
-            errors.report(new Failure(codeOf(exit), "ended with exit code " + exit));
+    /**
+     * Runs a line. A translated line starts afresh, because the first parse may have set options.
+     */
+    private int run(@Nullable Globals parent, Console console, String origin, String... args) {
+        Globals globals = parent == null
+                ? new Globals(console, this, args)
+                : parent.nested(console, origin, args);
+        CommandLine parser = parser(globals, List.of(args));
+        try {
+            int exit = new VerbExecution(globals, parser, List.of(args)).run();
+            if (exit != 0 && !globals.isReported() && !origin.isEmpty()) {
+                new ErrorReporter(globals)
+                        .report(new Failure(codeOf(exit), "the command exited with code " + exit));
+            }
+            return exit;
+        } catch (ParameterException e) {
+            TypedLine line = new TypedLine(parser.getCommandSpec(), List.of(args));
+            TypedLine translated = ForeignCommands.translate(line);
+            if (translated != null) {
+                return run(parent, console, origin, translated.args().toArray(String[]::new));
+            }
+            return new ErrorReporter(globals).report(line.verb(), new UsageErrors(line).explain(e));
         }
-        return exit;
+    }
+
+    /** Returns the help of the verb that these words name. Throws a failure if there is none. */
+    public String help(Globals globals, List<String> words) {
+        TypedLine line = new TypedLine(parser(globals, words).getCommandSpec(), words);
+        if (line.arguments().isEmpty()) {
+            return HelpText.of(line.verb());
+        }
+        TypedLine translated = ForeignCommands.translate(line);
+        if (translated == null) {
+            throw new UsageErrors(line.withHelp()).unknownVerb(line.arguments().get(0));
+        }
+        return help(globals, translated.args());
     }
 
     /**
@@ -59,7 +78,7 @@ public final class CommandRunner {
      * @param origin a prefix for error messages, such as {@code script:3}; may be empty
      */
     public int runNested(Globals parent, Console console, String origin, String... args) {
-        return run(parent.nested(console, origin, args), args);
+        return run(parent, console, origin, args);
     }
 
     /** Reports why a nested command line could not be started, and returns the exit code. */
@@ -94,12 +113,7 @@ public final class CommandRunner {
         register(line, Set.of(), new ArrayDeque<>(args));
         adapt(line);
         line.setExpandAtFiles(false);
-        line.registerConverter(Duration.class, new Syntax.DurationConverter());
-        line.registerConverter(Path.class, new Syntax.PathConverter());
-        line.getHelpSectionMap()
-                .put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, new OptionListRenderer());
-        line.setHelpSectionMap(line.getHelpSectionMap());
-        line.setColorScheme(CommandLine.Help.defaultColorScheme(Ansi.OFF));
+
         return line;
     }
 

@@ -1,12 +1,9 @@
 package io.raftctl.cli;
 
+import io.raftctl.output.OutputException;
 import io.raftd.protocol.ErrorCode;
-
-import picocli.CommandLine;
-import picocli.CommandLine.IExecutionExceptionHandler;
-import picocli.CommandLine.IParameterExceptionHandler;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParseResult;
+import java.util.List;
+import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * Prints the error of a failed command line to standard error, and returns the exit code.
@@ -14,36 +11,53 @@ import picocli.CommandLine.ParseResult;
  * <p>Errors are suppressed for verbs (subcommands) that are hidden from the help. Those verbs are
  * called by shell completion scripts, which can continue without a result.
  */
-record ErrorReporter(Globals globals)
-        implements IExecutionExceptionHandler, IParameterExceptionHandler {
-    @Override
-    public int handleExecutionException(Exception e, CommandLine verb, ParseResult parsed) {
-        if (isHidden(verb)) {
+record ErrorReporter(Globals globals) {
+    /** Reports an exception that occurred while {@code verb} was parsed or run. */
+    int report(CommandSpec verb, Exception e) {
+        if (verb.usageMessage().hidden()) {
             return 0;
         }
-        return report(
-                Thread.currentThread().isInterrupted() ? Failure.ofInterrupted(e) : Failure.of(e));
+        Failure failure =
+                Thread.currentThread().isInterrupted() ? Failure.ofInterrupted(e) : Failure.of(e);
+        if (globals.hasChanged()) {
+            failure = afterChange(failure, e);
+        }
+        if (failure.code() == ErrorCode.USAGE && failure.next().isEmpty()) {
+            failure = failure.withNext(verb.qualifiedName() + " --help");
+        } else if (failure.next().equals(List.of(Failure.CHECK_ENDPOINTS))) {
+            failure = failure.withNext(endpointAdvice());
+        }
+        return report(failure);
     }
 
-    @Override
-    public int handleParseException(ParameterException e, String[] args) {
-        CommandLine verb = e.getCommandLine();
-        if (isHidden(verb)) {
-            return 0;
+    /** Corrects a failure whose message or exit code would claim that nothing has changed. */
+    private static Failure afterChange(Failure failure, Exception cause) {
+        String message = String.valueOf(failure.getMessage());
+        if (failure.code() == ErrorCode.FAILED && cause instanceof OutputException) {
+            return new Failure(
+                            ErrorCode.UNKNOWN_OUTCOME,
+                            "the change was made, but its result could not be printed")
+                    .withDetails(List.of(message))
+                    .withNext("check the result; do not repeat the command");
         }
-        String help = verb.getCommandSpec().qualifiedName() + " --help";
-        for (String word : verb.getUnmatchedArguments()) {
-            if (word.startsWith("-")) {
-                // Report this first, because an unknown option can make another argument appear to
-                // be missing.
-                return report(Failure.usage("Unknown option: '" + word + "'; see " + help));
-            }
-        }
-        return report(Failure.usage(e.getMessage() + "; see " + help));
+        return failure.withMessage(
+                message.replace("nothing changed", "the earlier steps have taken effect"));
     }
 
-    private static boolean isHidden(CommandLine verb) {
-        return verb.getCommandSpec().usageMessage().hidden();
+    /** Returns the advice for unreachable nodes. It names the source of their addresses. */
+    private String[] endpointAdvice() {
+        if (globals.hasEndpoints()) {
+            return new String[] {"check the network, and the addresses in --endpoints"};
+        }
+        return globals.console()
+                        .environment()
+                        .getOrDefault("RAFTCTL_ENDPOINTS", "")
+                        .isEmpty()
+                ? new String[] {
+                    "name your nodes with -e HOST:PORT or RAFTCTL_ENDPOINTS",
+                    "to start a test cluster: raftctl playground --detach"
+                }
+                : new String[] {Failure.CHECK_ENDPOINTS};
     }
 
     int report(Failure failure) {

@@ -4,12 +4,17 @@ import io.raftctl.output.Json;
 import io.raftctl.output.OutputException;
 import io.raftctl.output.TextPage;
 import io.raftd.client.Outcome;
+import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.TerminalText;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The exception that a command throws when it fails. The exception holds the error code and the
@@ -18,6 +23,10 @@ import java.util.List;
 public final class Failure extends CodedException {
     /** An endpoint that could not serve the request, and the reason. */
     public record Endpoint(String endpoint, String cause) {}
+
+    /** The advice if no node answers. It is adjusted if the addresses came from somewhere else. */
+    public static final String CHECK_ENDPOINTS =
+            "check the network, and the addresses in RAFTCTL_ENDPOINTS";
 
     private final transient List<Endpoint> endpoints;
 
@@ -55,14 +64,42 @@ public final class Failure extends CodedException {
                 code(), String.valueOf(getMessage()), endpoints, details(), List.of(steps));
     }
 
-    /** Converts the outcome of a failed request. */
+    /** Converts the outcome of a failed request, and adds general advice for its error code. */
     public static Failure of(Outcome outcome) {
         return new Failure(
                 outcome.code(),
                 outcome.message(),
                 outcome.causes().stream()
                         .map(c -> new Endpoint(c.endpoint().toString(), c.cause()))
-                        .toList());
+                        .toList(),
+                List.of(),
+                advice(outcome.code()));
+    }
+
+    private static List<String> advice(ErrorCode code) {
+        return switch (code) {
+            case UNREACHABLE -> List.of(CHECK_ENDPOINTS);
+            case NO_LEADER, NO_QUORUM, NOT_LEADER, DEGRADED, WAIT_TIMED_OUT, DIVERGED ->
+                List.of("raftctl doctor");
+            case CORRUPT -> List.of("raftctl help recovery");
+            case UNKNOWN_OUTCOME -> List.of("check whether it took effect before you try again");
+            case PARTLY_DONE -> List.of("run this command again");
+            case BUSY, SESSION_EXPIRED -> List.of("try again");
+            case NO_SPACE -> List.of("raftctl leader transfer");
+            case STATE_FULL -> List.of("delete keys that you no longer need: raftctl kv del KEY");
+            case MISMATCH -> List.of("check that all your endpoints belong to the right cluster");
+            case REMOVED -> List.of("remove that node from your endpoints");
+            case DENIED -> List.of("check your certificates and permissions");
+            case OK,
+                    FAILED,
+                    USAGE,
+                    REFUSED,
+                    NOT_FOUND,
+                    COMPARE_FAILED,
+                    TOO_LARGE,
+                    INVALID,
+                    INTERRUPTED -> List.of();
+        };
     }
 
     /** Converts an exception that a command threw while its thread was interrupted. */
@@ -109,13 +146,21 @@ public final class Failure extends CodedException {
             return usage(String.valueOf(input.getMessage())).withNext(input.next());
         }
         if (e instanceof InvalidPathException path) {
-            return usage(path.getMessage() + ": file names beyond ASCII need a UTF-8 locale");
+            return usage("cannot use '" + path.getInput() + "' as a file name")
+                    .withNext("if the name is not ASCII, use a UTF-8 locale: LC_ALL=C.UTF-8");
         }
         if (e instanceof OutputException output) {
             return new Failure(
                     output.isClosedPipe() ? ErrorCode.OK : ErrorCode.FAILED, output.text());
         }
-        throw new IllegalStateException("not foreseen", e);
+        if (e instanceof UncheckedIOException unchecked) {
+            return of(Objects.requireNonNull(unchecked.getCause()));
+        }
+        if (e instanceof IOException io) {
+            return new Failure(
+                    ErrorCode.FAILED, "I/O error: " + FileProblem.reason(Path.of(""), io));
+        }
+        throw new IllegalStateException("internal error in raftctl", e);
     }
 
     /** Returns the failure for an invalid command line. */

@@ -8,6 +8,7 @@ import io.raftd.client.ClusterClient;
 import io.raftd.client.ClusterMemory;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.text.InvalidInputException;
 import io.raftd.text.TerminalText;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -23,7 +24,6 @@ import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.TypeConversionException;
 
 /**
  * The global options of one command line, and the services that depend on them: output, cluster
@@ -52,6 +52,7 @@ public final class Globals {
     private final String[] args;
     private boolean nested;
     private boolean reported;
+    private volatile boolean changed;
 
     private @Nullable String endpoints;
     private @Nullable UUID cluster;
@@ -87,53 +88,56 @@ public final class Globals {
     void describe(Syntax syntax) {
         syntax.option("-e", "--endpoints")
                 .label("HOST:PORT,...")
-                .about("nodes to ask; any one will do (default " + DEFAULT_ENDPOINTS + ")")
+                .about("nodes to ask; one is enough (RAFTCTL_ENDPOINTS)")
                 .inherited()
                 .takes(String.class, list -> endpoints = list);
-        syntax.option("--cluster")
-                .label("CLUSTER-ID")
-                .about("talk to this cluster only, whatever the endpoints lead to")
-                .inherited()
-                .takes(UUID.class, OptionValues::cluster, id -> cluster = id);
+
         syntax.option("-o", "--output")
                 .label("FORMAT")
                 .about("table, wide, json or jsonl (default table)")
                 .inherited()
                 .takes(OutputFormat.class, OptionValues::format, as -> format = as);
+        syntax.option("-w", "--write-out")
+                .label("FORMAT")
+                .about("alias for --output (etcdctl compatible)")
+                .inherited()
+                .takes(OutputFormat.class, OptionValues::format, as -> format = as);
+        syntax.option("-y", "--yes")
+                .about("do not ask for confirmation")
+                .inherited()
+                .flag(on -> yes = on);
+        syntax.option("-q", "--quiet")
+                .about("print no progress or messages, only errors")
+                .inherited()
+                .flag(on -> quiet = on);
         syntax.option("--timeout")
                 .label("DURATION")
-                .about("how long to try, such as 500ms, 2s or 1m (default 5s; wait and "
-                        + "playground up: 60s; where something is caught up with: no limit)")
+                .about("how long to try, such as 2s or 1m (default 5s)")
                 .inherited()
                 .takes(Duration.class, time -> timeout = time);
         syntax.option("--dial-timeout")
                 .label("DURATION")
-                .about("how long a connection may take to come about (default 2s)")
+                .about("connection timeout (default 2s)")
                 .inherited()
                 .takes(Duration.class, time -> dialTimeout = time);
         syntax.option("--no-headers")
-                .about("tables without headers")
+                .about("print tables without headers")
                 .inherited()
                 .flag(on -> noHeaders = on);
         syntax.option("--color")
                 .label("WHEN")
-                .about("auto, always or never (default auto)")
+                .about("auto, always or never")
                 .inherited()
                 .takes(Color.class, OptionValues::color, when -> color = when);
-        syntax.option("-q", "--quiet")
-                .about("no messages but errors")
+        syntax.option("--cluster")
+                .label("CLUSTER-ID")
+                .about("refuse to talk to any other cluster")
                 .inherited()
-                .flag(on -> quiet = on);
-        syntax.option("-y", "--yes")
-                .about("do not ask before acting")
+                .takes(UUID.class, OptionValues::cluster, id -> cluster = id);
+        syntax.option("-h", "--help")
+                .about("show this help, or the help of a verb")
                 .inherited()
-                .flag(on -> yes = on);
-        syntax.option("-h", "--help").about("show this help").inherited().help();
-        syntax.option("-w", "--write-out")
-                .label("FORMAT")
-                .about("the same as --output, for hands used to etcdctl")
-                .inherited()
-                .takes(OutputFormat.class, OptionValues::format, as -> format = as);
+                .help();
     }
 
     /**
@@ -163,6 +167,18 @@ public final class Globals {
     /** Returns the location of the command line in a script, or an empty string outside scripts. */
     String origin() {
         return origin;
+    }
+
+    /**
+     * Records that the verb's change has taken effect. A later error, such as a failure to print
+     * the result, is then not reported as "nothing changed".
+     */
+    public void changed() {
+        changed = true;
+    }
+
+    boolean hasChanged() {
+        return changed;
     }
 
     /** Records that an error message has been printed. */
@@ -212,10 +228,19 @@ public final class Globals {
         if (format != null) {
             return format.isJson();
         }
-        String words = " " + String.join(" ", args) + " ";
-        String variable = console.environment().getOrDefault("RAFTCTL_OUTPUT", "");
-        return words.matches(".* (-o|--output|-w|--write-out)[= ]?jsonl? .*")
-                || variable.startsWith("json");
+        for (int i = 0; i < args.length && !args[i].equals("--"); i++) {
+            String option = "(-o|--output|-w|--write-out)";
+            String word = args[i].matches(option) && i + 1 < args.length
+                    ? args[i] + args[i + 1]
+                    : args[i];
+            if (word.matches(option + "=?(?i:jsonl?)")) {
+                return true;
+            }
+        }
+        return console.environment()
+                .getOrDefault("RAFTCTL_OUTPUT", "")
+                .strip()
+                .matches("(?i)jsonl?");
     }
 
     /** Returns whether to use colours on a stream, such as {@code STDOUT}. */
@@ -239,8 +264,8 @@ public final class Globals {
         String text = or(endpoints, "ENDPOINTS", value -> value, DEFAULT_ENDPOINTS);
         try {
             return Endpoint.parseList(text);
-        } catch (IllegalArgumentException e) {
-            throw Failure.usage(String.valueOf(e.getMessage()));
+        } catch (InvalidInputException e) {
+            throw Failure.of(e.at(hasEndpoints() ? "--endpoints" : "RAFTCTL_ENDPOINTS"));
         }
     }
 
@@ -300,8 +325,8 @@ public final class Globals {
         }
         try {
             return reader.apply(text);
-        } catch (TypeConversionException e) {
-            throw Failure.usage(name + ": " + e.getMessage());
+        } catch (InvalidInputException e) {
+            throw Failure.of(e.at(name));
         }
     }
 

@@ -2,35 +2,42 @@ package io.raftctl.cli;
 
 import io.raftd.client.ClusterClient;
 import io.raftd.protocol.ErrorCode;
-
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.WeakHashMap;
 
 /**
  * Prints a warning if a signal terminates the process while a modifying request, such as a write,
  * is still unanswered. The user must know that the request may yet take effect.
  */
 final class InterruptNotice {
-    private @Nullable ClusterClient client;
-    private @Nullable Globals globals;
+    private final Map<ClusterClient, Globals> clients = new WeakHashMap<>();
+    private boolean installed;
 
-    /**
-     * Watches this client instead of the previous one. The first call installs the shutdown hook.
-     */
-    synchronized void watch(ClusterClient latest, Globals line) {
-        if (client == null) {
-            Runtime.getRuntime()
-                    .addShutdownHook(new Thread(this::warnIfPending, "interrupt notice"));
+    /** Watches a client of this command line. The first call installs the shutdown hook. */
+    synchronized void watch(ClusterClient client, Globals line) {
+        if (!installed) {
+            try {
+                Runtime.getRuntime()
+                        .addShutdownHook(new Thread(this::warnIfPending, "interrupt notice"));
+            } catch (IllegalStateException shuttingDown) {
+                throw new Failure(ErrorCode.INTERRUPTED, "interrupted; nothing changed");
+            }
+            installed = true;
         }
-        client = latest;
-        globals = line;
+        clients.put(client, line);
     }
 
     private synchronized void warnIfPending() {
-        if (client != null && globals != null && client.isChanging()) {
-            new ErrorReporter(globals)
-                    .report(new Failure(
-                            ErrorCode.INTERRUPTED,
-                            "interrupted after the request was sent; it may still take effect"));
+        for (Map.Entry<ClusterClient, Globals> entry : clients.entrySet()) {
+            if (entry.getKey().isChanging()) {
+                new ErrorReporter(entry.getValue())
+                        .report(new Failure(
+                                        ErrorCode.INTERRUPTED,
+                                        "interrupted after the request was sent;"
+                                                + " it may still take effect")
+                                .withNext("check whether it took effect before you try again"));
+                return;
+            }
         }
     }
 }

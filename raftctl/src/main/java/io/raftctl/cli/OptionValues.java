@@ -1,24 +1,34 @@
 package io.raftctl.cli;
 
 import io.raftctl.output.OutputFormat;
+import io.raftd.text.InvalidInputException;
+import io.raftd.text.Phrases;
+import io.raftd.text.Spelling;
 import io.raftd.units.Quantities;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
-import java.util.regex.Pattern;
-import picocli.CommandLine.TypeConversionException;
 
 /**
- * Parses option values: output formats, colour modes, durations and cluster ids. An invalid value
- * causes a {@link TypeConversionException} with a message for the user.
+ * Parses the values of options. An invalid value causes an {@link InvalidInputException}, which
+ * raftctl prints together with the option's name.
  */
-final class OptionValues {
-    private static final Pattern CLUSTER =
-            Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
-
+public final class OptionValues {
     private OptionValues() {}
 
+    /** Parses a size such as {@code 512} or {@code 64KiB}, and returns the number of bytes. */
+    public static long size(String text) {
+        return Quantities.bytes(text);
+    }
+
     static OutputFormat format(String text) {
+        if (text.equalsIgnoreCase("yaml")) {
+            throw new InvalidInputException(
+                    "'" + text + "' is not table, wide, json or jsonl",
+                    "--output json (YAML parsers can read it)");
+        }
         return oneOf(OutputFormat.values(), text);
     }
 
@@ -27,32 +37,41 @@ final class OptionValues {
     }
 
     static Duration duration(String text) {
-        try {
-            return Quantities.positiveDuration(text);
-        } catch (IllegalArgumentException e) {
-            throw new TypeConversionException(e.getMessage());
+        return Quantities.positiveDuration(text);
+    }
+
+    static int smallInteger(String text) {
+        long number = Quantities.integer(text);
+        if (number != (int) number) {
+            throw new InvalidInputException(
+                    "'" + text + "' is out of range", "use a number with fewer digits");
         }
+        return (int) number;
     }
 
     static UUID cluster(String text) {
         String id = text.strip();
-        if (!CLUSTER.matcher(id).matches()) {
-            throw new TypeConversionException("'" + text + "' is no cluster's id, such as"
-                    + " 9c41e7d2-5f0a-4b7e-8a36-0d6f1c2b3a49; the first line of raftctl status"
-                    + " has it");
+        if (!id.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
+            throw new InvalidInputException(
+                    "'" + text + "' is not a cluster id of 36 characters",
+                    "copy the id from: raftctl status -o json");
         }
         return UUID.fromString(id);
     }
 
-    private static <E extends Enum<E>> E oneOf(E[] values, String text) {
-        StringBuilder names = new StringBuilder();
-        for (E value : values) {
-            String name = value.name().toLowerCase(Locale.ROOT);
-            if (name.equals(text)) {
+    /** Returns the value that has this name, in any letter case. */
+    static <T> T oneOf(T[] values, String text) {
+        List<String> names = new ArrayList<>();
+        for (T value : values) {
+            String name = value.toString().toLowerCase(Locale.ROOT);
+            if (name.equalsIgnoreCase(text.strip())) {
                 return value;
             }
-            names.append(names.isEmpty() ? "" : ", ").append(name);
+            names.add(name);
         }
-        throw new TypeConversionException("'" + text + "' is none of " + names);
+        String closest = Spelling.closest(text, names);
+        throw new InvalidInputException(
+                "'" + text + "' is not " + Phrases.or(names),
+                closest != null ? closest : "use one of these values");
     }
 }

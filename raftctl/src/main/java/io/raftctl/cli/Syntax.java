@@ -1,11 +1,11 @@
 package io.raftctl.cli;
 
+import io.raftd.units.Quantities;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +17,6 @@ import picocli.CommandLine.Model.IGetter;
 import picocli.CommandLine.Model.ISetter;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ScopeType;
 
 /**
@@ -39,12 +38,6 @@ public final class Syntax {
     /** Builds picocli's model of a verb. */
     static CommandSpec of(Verb verb) {
         CommandSpec spec = CommandSpec.wrapWithoutInspection(verb);
-        UsageMessageSpec usage = spec.usageMessage();
-        usage.abbreviateSynopsis(true);
-        if (verb instanceof VerbGroup) {
-            usage.commandListHeading("%nVerbs:%n");
-            usage.synopsisSubcommandLabel(verb instanceof Callable ? "[VERB]" : "VERB");
-        }
         verb.describe(new Syntax(spec));
         return spec;
     }
@@ -58,13 +51,7 @@ public final class Syntax {
 
     /** Sets the example command lines at the end of the help. */
     public void examples(String... lines) {
-        String[] footer = new String[lines.length + 2];
-        footer[0] = "";
-        footer[1] = "Examples:";
-        for (int i = 0; i < lines.length; i++) {
-            footer[i + 2] = "  " + lines[i];
-        }
-        spec.usageMessage().footer(footer);
+        spec.usageMessage().footer(lines);
     }
 
     /** Omits the verb from lists of verbs. This is for verbs that only programs call. */
@@ -172,17 +159,16 @@ public final class Syntax {
 
         /** Finishes the declaration. {@code setter} receives the parsed value. */
         public <T> void takes(Class<T> type, Consumer<T> setter) {
-            option.type(type);
-            bind(Binding.one(type, setter));
+            takes(type, new TypeParser<>(type), setter);
         }
 
         /**
          * Finishes the declaration with a custom parser. {@code parser} rejects an invalid value by
-         * throwing a {@code TypeConversionException}.
+         * throwing an {@code InvalidInputException}.
          */
         public <T> void takes(Class<T> type, Function<String, T> parser, Consumer<T> setter) {
-            option.converters(new ParserAdapter<>(parser));
-            takes(type, setter);
+            option.type(type).converters(new ParserAdapter<>(parser));
+            bind(Binding.one(type, setter));
         }
 
         /**
@@ -190,7 +176,7 @@ public final class Syntax {
          * so far.
          */
         public <T> void takesAll(Class<T> type, Consumer<List<T>> setter) {
-            option.type(List.class).auxiliaryTypes(type);
+            option.type(List.class).auxiliaryTypes(type).converters(converter(type));
             bind(Binding.all(type, setter));
         }
 
@@ -222,7 +208,7 @@ public final class Syntax {
 
         /** Finishes the declaration. {@code setter} receives the parsed value. */
         public <T> void takes(Class<T> type, Consumer<T> setter) {
-            parameter.type(type);
+            parameter.type(type).converters(converter(type));
             bind(Binding.one(type, setter));
         }
 
@@ -231,7 +217,7 @@ public final class Syntax {
          * so far.
          */
         public <T> void takesAll(Class<T> type, Consumer<List<T>> setter) {
-            parameter.type(List.class).auxiliaryTypes(type);
+            parameter.type(List.class).auxiliaryTypes(type).converters(converter(type));
             bind(Binding.all(type, setter));
         }
 
@@ -283,20 +269,23 @@ public final class Syntax {
         }
     }
 
-    /**
-     * Converts text to a path. This class replaces picocli's converter, which uses slow reflection.
-     */
-    static final class PathConverter implements ITypeConverter<Path> {
-        @Override
-        public Path convert(String text) {
-            return Path.of(text);
-        }
+    private static <T> ITypeConverter<T> converter(Class<T> type) {
+        return new ParserAdapter<>(new TypeParser<>(type));
     }
 
-    static final class DurationConverter implements ITypeConverter<Duration> {
+    /** Parses a value by its declared type, for options and parameters without a custom parser. */
+    private record TypeParser<T>(Class<T> type) implements Function<String, T> {
         @Override
-        public Duration convert(String text) {
-            return OptionValues.duration(text);
+        public T apply(String text) {
+            return type.cast(parse(text));
+        }
+
+        private Object parse(String text) {
+            if (type == Path.class) return Path.of(text);
+            if (type == Duration.class) return OptionValues.duration(text);
+            if (type == Long.class) return Quantities.integer(text);
+            if (type == Integer.class) return OptionValues.smallInteger(text);
+            return type.isEnum() ? OptionValues.oneOf(type.getEnumConstants(), text) : text;
         }
     }
 

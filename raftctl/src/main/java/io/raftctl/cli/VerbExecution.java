@@ -1,28 +1,103 @@
 package io.raftctl.cli;
 
-import picocli.CommandLine.IExecutionStrategy;
+import io.raftctl.output.Output;
+import io.raftctl.output.OutputFormat;
+import io.raftctl.output.TextStyle;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
-import picocli.CommandLine.RunLast;
 import picocli.CommandLine.ScopeType;
 
 /**
- * Runs the subcommand that a parsed command line names. Fails instead if the line has an option
- * that only a parent command accepts, because the subcommand would silently ignore that option.
+ * Parses one command line and runs the verb (subcommand) that it names, or prints that verb's help.
+ * Rejects a few lines that picocli would silently misread.
  */
-final class VerbExecution implements IExecutionStrategy {
-    @Override
-    public int execute(ParseResult parsed) {
+final class VerbExecution {
+    private final Globals globals;
+    private final CommandLine parser;
+    private final List<String> args;
+
+    VerbExecution(Globals globals, CommandLine parser, List<String> args) {
+        this.globals = globals;
+        this.parser = parser;
+        this.args = args;
+    }
+
+    /**
+     * Runs the verb, reports its errors, and returns its exit code.
+     *
+     * @throws ParameterException if the line is invalid; the verb has then done nothing
+     */
+    int run() {
+        ParseResult parsed = parse();
+        List<CommandLine> path = parsed.asCommandLineList();
+        CommandLine verb = path.get(path.size() - 1);
+        try {
+            for (CommandLine each : path) {
+                if (each.isUsageHelpRequested()) {
+                    return printHelp(verb.getCommandSpec());
+                }
+            }
+            checkOptionsOfParents(parsed, verb.getCommandSpec());
+            if (verb.getCommand() instanceof Callable<?> callable) {
+                return (Integer) callable.call();
+            }
+            throw new ParameterException(verb, "a verb is missing");
+        } catch (ParameterException e) {
+            throw e;
+        } catch (Exception e) {
+            return new ErrorReporter(globals).report(verb.getCommandSpec(), e);
+        }
+    }
+
+    private ParseResult parse() {
+        boolean dashAfterEquals = false;
+        boolean longWithOneDash = false;
+        for (String arg : args) {
+            dashAfterEquals |= arg.startsWith("--") && arg.contains("=-");
+            longWithOneDash |= arg.length() > 2
+                    && parser.getCommandSpec().optionsMap().containsKey("-" + arg.split("=", 2)[0]);
+        }
+        // Picocli accepts --expect=-q only if it also accepts --expect -q, where the value is
+        // probably missing. It reads -yes as -y -e s.
+        parser.setAllowOptionsAsOptionParameters(dashAfterEquals);
+        ParseResult parsed = parser.parseArgs(args.toArray(new String[0]));
+        if (dashAfterEquals || longWithOneDash) {
+            TypedLine line = new TypedLine(parser.getCommandSpec(), args);
+            if (line.optionWithoutValue() != null || line.unknownOption() != null) {
+                throw new ParameterException(parser, "an option was misread");
+            }
+        }
+        return parsed;
+    }
+
+    private int printHelp(CommandSpec verb) {
+        // Picocli ignores unknown words once it has seen -h, even the -h in -http-addr.
+        TypedLine line = new TypedLine(parser.getCommandSpec(), args);
+        boolean asked = args.contains("--help") || args.contains("-h");
+        if (line.unknownVerb() != null || !asked && line.unknownOption() != null) {
+            throw new ParameterException(parser, "a word is unknown");
+        }
+        // The help must work even if RAFTCTL_OUTPUT is invalid.
+        Output output = new Output(
+                globals.console().out(), OutputFormat.TABLE, new TextStyle(false, true, false));
+        output.write(HelpText.of(verb));
+        output.flush();
+        return 0;
+    }
+
+    /** Rejects an option that only a parent command reads, because the verb would ignore it. */
+    private static void checkOptionsOfParents(ParseResult parsed, CommandSpec verb) {
         for (ParseResult parent = parsed; parent.hasSubcommand(); parent = parent.subcommand()) {
             for (OptionSpec option : parent.matchedOptions()) {
                 if (option.scopeType() == ScopeType.LOCAL) {
-                    throw new ParameterException(
-                            parent.commandSpec().commandLine(),
-                            "Option before the verb: '" + option.longestName() + "'");
+                    throw UsageErrors.optionBeforeVerb(option.longestName(), verb);
                 }
             }
         }
-        return new RunLast().execute(parsed);
     }
 }

@@ -1,7 +1,8 @@
 package io.raftctl.cli;
 
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A command with subcommands, such as {@code kv}. Each subcommand is one line in {@link #find}. */
@@ -17,6 +18,11 @@ public abstract class VerbGroup extends Verb {
 
     /** Returns the names of the subcommands, without aliases. */
     final List<String> names() {
+        return List.copyOf(headings().keySet());
+    }
+
+    /** Maps the name of each subcommand to the heading under which the help lists it. */
+    final Map<String, String> headings() {
         NameMatcher matchesNothing = new NameMatcher("");
         find(matchesNothing);
         return matchesNothing.listed;
@@ -31,15 +37,21 @@ public abstract class VerbGroup extends Verb {
     /** Compares the word that the user typed with the names of subcommands. */
     protected static final class NameMatcher {
         private final String typed;
-        private final List<String> listed = new ArrayList<>();
+        private final Map<String, String> listed = new LinkedHashMap<>();
+        private String heading = "Verbs:";
 
         private NameMatcher(String typed) {
             this.typed = typed;
         }
 
+        /** Sets the heading under which the help lists the following names. */
+        public void heading(String text) {
+            heading = text;
+        }
+
         /** Returns whether the user typed this name, and records the name for the help. */
         public boolean is(String name) {
-            listed.add(name);
+            listed.put(name, heading);
             return name.equals(typed);
         }
 

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 public final class VersionCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Prints the version of raftctl.");
+        syntax.about("Print the version", "raftctl --version and raftctl -V do the same.");
         syntax.examples("raftctl version", "raftctl version -o json");
     }
 

@@ -2,10 +2,12 @@ package io.raftctl.output;
 
 import com.google.gson.FormattingStyle;
 import com.google.gson.stream.JsonWriter;
+import io.raftd.text.TerminalText;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +51,21 @@ public final class Json {
         writer.setSerializeNulls(true);
         Json json = new Json(writer);
         json.braces(() -> members.accept(json));
-        return text.toString();
+        return escapeControls(text.toString());
+    }
+
+    /** Escapes the characters that JSON allows in a string but that can control a terminal. */
+    private static String escapeControls(String json) {
+        StringBuilder safe = new StringBuilder(json.length());
+        for (int i = 0; i < json.length(); i++) {
+            char c = json.charAt(i);
+            if (c >= 0x7f && TerminalText.isControl(c)) {
+                safe.append("\\u").append(HexFormat.of().toHexDigits(c));
+            } else {
+                safe.append(c);
+            }
+        }
+        return safe.toString();
     }
 
     public Json put(String name, @Nullable String value) {

@@ -102,7 +102,7 @@ public final class JsonFields {
     private JsonElement present(String name) {
         JsonElement value = object.get(name);
         if (value == null) {
-            throw new IllegalArgumentException("no member '" + name + "'");
+            throw new IllegalArgumentException("field '" + name + "' is missing");
         }
         return value;
     }
@@ -134,6 +134,6 @@ public final class JsonFields {
     }
 
     private static IllegalArgumentException wrongType(String name) {
-        return new IllegalArgumentException("member '" + name + "' is of another kind");
+        return new IllegalArgumentException("field '" + name + "' has the wrong type");
     }
 }

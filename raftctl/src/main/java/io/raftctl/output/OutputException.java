@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 public final class OutputException extends UncheckedIOException {
 
     OutputException(IOException cause) {
-        super("standard output: " + cause.getMessage(), cause);
+        super("cannot write to standard output: " + cause.getMessage(), cause);
     }
 
     public String text() {

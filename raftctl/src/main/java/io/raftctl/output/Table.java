@@ -47,7 +47,7 @@ final class Table<T> {
 
     private void widen(List<String> line) {
         for (int c = 0; c < widths.length; c++) {
-            widths[c] = Math.max(widths[c], width(line.get(c)));
+            widths[c] = Math.max(widths[c], DisplayWidth.of(line.get(c)));
         }
     }
 
@@ -60,13 +60,9 @@ final class Table<T> {
             String cell = line.get(c);
             text.append(tones == null || !style.color() ? cell : tones.get(c).of(cell));
             if (c < widths.length - 1) {
-                text.append(" ".repeat(widths[c] - width(cell) + GAP));
+                text.append(" ".repeat(widths[c] - DisplayWidth.of(cell) + GAP));
             }
         }
         text.append('\n');
-    }
-
-    private static int width(String text) {
-        return text.codePointCount(0, text.length());
     }
 }

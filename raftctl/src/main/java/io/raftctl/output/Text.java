@@ -1,6 +1,7 @@
 package io.raftctl.output;
 
 import io.raftd.text.Phrases;
+import io.raftd.text.TerminalText;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -29,43 +30,30 @@ public final class Text {
     }
 
     /**
-     * Returns the bytes as one line that is safe to print on a terminal. Control characters and
-     * backslashes are escaped as {@code \xNN}. If the input is not valid UTF-8, all non-ASCII bytes
-     * are escaped too.
+     * Returns the bytes as one line that is safe to print on a terminal. Control characters are
+     * escaped as {@code \xNN}. If the input is not valid UTF-8, all non-ASCII bytes are escaped
+     * too. A backslash is escaped only where it would look like the start of such an escape.
      */
     public static String printable(byte[] bytes) {
-        String text = utf8(bytes);
-        if (text == null) {
-            StringBuilder line = new StringBuilder();
-            for (byte b : bytes) {
-                line.append(b >= ' ' && b < 0x7f && b != '\\' ? (char) b : escape(b));
-            }
-            return line.toString();
+        String utf8 = utf8(bytes);
+        String text = utf8 != null ? utf8 : new String(bytes, StandardCharsets.ISO_8859_1);
+        if (text.contains("\\x")) {
+            text = text.replaceAll("\\\\(?=x[0-9a-f]{2})", "\\\\x5c");
         }
-        StringBuilder line = new StringBuilder(text.length());
-        text.codePoints().forEach(c -> {
-            if (Character.isISOControl(c)
-                    || Character.getType(c) == Character.FORMAT
-                    || c == '\\') {
-                for (byte b : Character.toString(c).getBytes(StandardCharsets.UTF_8)) {
-                    line.append(escape(b));
-                }
-            } else {
-                line.appendCodePoint(c);
-            }
-        });
+        if (utf8 != null) {
+            return TerminalText.escape(text);
+        }
+        StringBuilder line = new StringBuilder();
+        for (byte b : text.getBytes(StandardCharsets.ISO_8859_1)) {
+            line.append(b >= ' ' && b < 0x7f ? (char) b : TerminalText.escape(b));
+        }
         return line.toString();
     }
 
     /** Truncates a line to fit a table column, and appends "..." if it was too long. */
     public static String start(String line) {
-        return line.codePointCount(0, line.length()) <= MAX_CELL_LENGTH
-                ? line
-                : line.substring(0, line.offsetByCodePoints(0, MAX_CELL_LENGTH)) + "...";
-    }
-
-    private static String escape(byte b) {
-        return "\\x" + Character.forDigit(b >> 4 & 0xf, 16) + Character.forDigit(b & 0xf, 16);
+        String start = DisplayWidth.prefix(line, MAX_CELL_LENGTH);
+        return start.length() == line.length() ? line : start + "...";
     }
 
     /** Formats a size for a table cell, such as {@code 1.5MiB}. */

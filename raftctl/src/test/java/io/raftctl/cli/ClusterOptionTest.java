@@ -68,10 +68,11 @@ class ClusterOptionTest {
         for (String bad : new String[] {"9c41e7d2", "n1", "1-1-1-1-1"}) {
             Result result = cluster.cli().run("status", "--cluster", bad);
             assertThat(result.exit()).isEqualTo(2);
-            assertThat(result.err()).contains("'" + bad + "' is no cluster's id", "raftctl status");
+            assertThat(result.err())
+                    .contains("'" + bad + "' is not a cluster id", "raftctl status");
         }
         Result variable = cluster.cli().with("RAFTCTL_CLUSTER", "x").run("status");
         assertThat(variable.exit()).isEqualTo(2);
-        assertThat(variable.err()).contains("RAFTCTL_CLUSTER: 'x' is no cluster's id");
+        assertThat(variable.err()).contains("RAFTCTL_CLUSTER: 'x' is not a cluster id");
     }
 }

@@ -3,6 +3,7 @@ package io.raftctl.cli;
 import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
@@ -12,7 +13,6 @@ import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Status;
-import io.raftd.protocol.wire.Welcome;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -23,6 +23,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 
 /**
  * A fake raftd node on a loopback port. It performs the client handshake and passes each request to
@@ -51,6 +52,7 @@ public final class FakeNode implements Closeable {
     private final ServerSocket server;
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
+    private volatile UnaryOperator<Message> filter = UnaryOperator.identity();
 
     /** Starts to listen on {@code port}. Port 0 picks any free port. */
     FakeNode(String id, ByteString disk, int port, FakeCluster cluster) throws IOException {
@@ -59,6 +61,11 @@ public final class FakeNode implements Closeable {
         this.cluster = cluster;
         server = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
         start(this::accept);
+    }
+
+    /** Passes every message through {@code change} before the node sends it. */
+    void rewrite(UnaryOperator<Message> change) {
+        filter = change;
     }
 
     public String id() {
@@ -114,7 +121,7 @@ public final class FakeNode implements Closeable {
         try (socket;
                 DataInputStream in = new DataInputStream(socket.getInputStream())) {
             read(in);
-            Welcome welcome = cluster.welcome(this);
+            Message welcome = filter.apply(cluster.welcome(this));
             socket.getOutputStream()
                     .write(Frame.encode(FrameKind.WELCOME, 0, welcome, Frame.EMPTY));
             while (true) {
@@ -125,7 +132,7 @@ public final class FakeNode implements Closeable {
                         .write(Frame.encode(
                                 FrameKind.RESPONSE,
                                 frame.id(),
-                                answer.response.build(),
+                                filter.apply(answer.response.build()),
                                 answer.body));
             }
         } catch (IOException closed) {

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * Tests the behaviour that all raftctl verbs (subcommands) share: help, global options, usage
@@ -23,59 +25,17 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class GlobalsTest {
     private static List<List<String>> verbs() {
-        return List.of(
-                List.of("status"),
-                List.of("health"),
-                List.of("doctor"),
-                List.of("wait"),
-                List.of("member"),
-                List.of("member", "list"),
-                List.of("member", "can-stop"),
-                List.of("leader"),
-                List.of("leader", "show"),
-                List.of("leader", "transfer"),
-                List.of("leader", "step-down"),
-                List.of("kv"),
-                List.of("kv", "put"),
-                List.of("kv", "get"),
-                List.of("kv", "del"),
-                List.of("kv", "cas"),
-                List.of("kv", "scan"),
-                List.of("kv", "incr"),
-                List.of("log"),
-                List.of("log", "show"),
-                List.of("log", "stats"),
-                List.of("log", "verify"),
-                List.of("snapshot"),
-                List.of("snapshot", "take"),
-                List.of("snapshot", "list"),
-                List.of("snapshot", "save"),
-                List.of("snapshot", "inspect"),
-                List.of("snapshot", "verify"),
-                List.of("bench"),
-                List.of("bench", "put"),
-                List.of("bench", "get"),
-                List.of("bench", "mixed"),
-                List.of("bench", "W1"),
-                List.of("bench", "W6"),
-                List.of("bench", "W7"),
-                List.of("bench", "W8"),
-                List.of("bench", "W9"),
-                List.of("bench", "W10"),
-                List.of("playground"),
-                List.of("playground", "up"),
-                List.of("playground", "down"),
-                List.of("playground", "status"),
-                List.of("playground", "env"),
-                List.of("playground", "kill"),
-                List.of("playground", "start"),
-                List.of("playground", "pause"),
-                List.of("playground", "resume"),
-                List.of("playground", "destroy"),
-                List.of("shell"),
-                List.of("completion"),
-                List.of("version"),
-                List.of("help"));
+        return below(CommandSpecs.all())
+                .map(verb -> List.of(
+                        verb.qualifiedName().substring("raftctl ".length()).split(" ")))
+                .toList();
+    }
+
+    private static Stream<CommandSpec> below(CommandSpec group) {
+        return group.subcommands().values().stream()
+                .map(CommandLine::getCommandSpec)
+                .filter(verb -> !verb.usageMessage().hidden())
+                .flatMap(verb -> Stream.concat(Stream.of(verb), below(verb)));
     }
 
     private static String[] words(List<String> verb, String... more) {
@@ -105,7 +65,7 @@ class GlobalsTest {
         assertThat(result.out()).isEmpty();
         assertThat(result.err())
                 .startsWith("raftctl: ")
-                .contains("--no-such-flag", "see raftctl " + String.join(" ", verb) + " --help");
+                .contains("--no-such-flag", "next: raftctl " + String.join(" ", verb) + " --help");
     }
 
     @Test
@@ -134,7 +94,7 @@ class GlobalsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"", "5", "s", "5x", "-1s", "0s", "1.5s", "99999999999s", "999999999h", "five"
+            strings = {"", "5", "s", "5x", "-1s", "0s", "1,5s", "99999999999s", "999999999h", "five"
             })
     void badDurationsAreRefused(String duration) {
         Result flag = new Cli().run("status", "--timeout", duration);
@@ -152,13 +112,13 @@ class GlobalsTest {
     void badEndpointsAreRefused(String endpoints) {
         Result result = new Cli().run("status", "-e", endpoints);
         assertThat(result.exit()).isEqualTo(2);
-        assertThat(result.err()).contains("endpoint '");
+        assertThat(result.err()).contains("--endpoints: ", "next: ");
     }
 
     @Test
     void badFormatsAreRefused() {
         assertThat(new Cli().run("version", "-o", "yaml").err())
-                .contains("'yaml' is none of table, wide, json, jsonl");
+                .contains("'yaml' is not table, wide, json or jsonl");
         assertThat(new Cli().run("version", "-o").exit()).isEqualTo(2);
         assertThat(new Cli().with("RAFTCTL_OUTPUT", "yaml").run("version").exit())
                 .isEqualTo(2);
@@ -196,6 +156,19 @@ class GlobalsTest {
     }
 
     @Test
+    void formatInsideAnArgumentDoesNotSelectJson() {
+        assertThat(new Cli().run("version", "a -o json b").err()).startsWith("raftctl: ");
+        assertThat(new Cli().run("version", "--", "-o", "json").err()).startsWith("raftctl: ");
+        assertThat(new Cli().run("version", "--timeout=x", "-o", "JSON").err()).startsWith("{");
+    }
+
+    @Test
+    void acceptsValuesInAnyLetterCase() {
+        assertThat(new Cli().run("version", "-o", "JSON", "--color", "NEVER").out())
+                .startsWith("{");
+    }
+
+    @Test
     void anAtSignIsAnOrdinaryCharacter() {
         assertThat(new Cli().run("help", "@/etc/passwd").err()).contains("no verb '@/etc/passwd'");
     }
@@ -204,7 +177,7 @@ class GlobalsTest {
     void ignoresClosedPipeButReportsOtherOutputErrors() {
         assertThat(runWithFailingOutput("Broken pipe")).isEqualTo("0 ");
         assertThat(runWithFailingOutput("No space left on device"))
-                .isEqualTo("1 raftctl: standard output: No space left on device\n");
+                .isEqualTo("1 raftctl: cannot write to standard output: No space left on device\n");
     }
 
     /**

@@ -23,9 +23,7 @@ class SyntaxTest {
                 description.accept(syntax);
             }
         };
-        CommandLine line = new CommandLine(Syntax.of(verb)).setCommandName("verb");
-        line.registerConverter(Path.class, new Syntax.PathConverter());
-        return line;
+        return new CommandLine(Syntax.of(verb)).setCommandName("verb");
     }
 
     @Test
@@ -134,14 +132,14 @@ class SyntaxTest {
 
     @Test
     void helpEndsWithExamples() {
-        String help = line(syntax -> {
-                    syntax.about("Does it.", "And well.");
-                    syntax.examples("verb it", "verb that");
-                })
-                .getUsageMessage();
+        CommandLine verb = line(syntax -> {
+            syntax.about("Does it.", "And well.");
+            syntax.examples("verb it", "verb that");
+        });
+        line(syntax -> {}).addSubcommand("verb", verb);
 
-        assertThat(help)
-                .contains("Does it.\nAnd well.\n")
+        assertThat(HelpText.of(verb.getCommandSpec()))
+                .contains("Does it\n\nAnd well.\n")
                 .endsWith("\nExamples:\n  verb it\n  verb that\n");
     }
 }

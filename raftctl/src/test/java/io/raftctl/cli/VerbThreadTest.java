@@ -50,7 +50,7 @@ class VerbThreadTest {
                         throw new AssertionError("was begun");
                     }))
                     .isInstanceOf(Failure.class)
-                    .hasMessage("interrupted: nothing done");
+                    .hasMessage("interrupted; nothing changed");
             return 0;
         });
     }

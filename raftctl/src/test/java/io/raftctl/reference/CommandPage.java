@@ -6,7 +6,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.ArgGroupSpec;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -25,19 +24,6 @@ final class CommandPage {
         String text = spec.usageMessage().description()[0];
         return text.substring(0, 1).toLowerCase(Locale.ROOT)
                 + text.substring(1).replaceFirst("[.]$", "");
-    }
-
-    static List<String> description(CommandSpec spec) {
-        return Arrays.stream(spec.usageMessage().description())
-                .map(String::format)
-                .toList();
-    }
-
-    static String synopsis(CommandSpec spec) {
-        return new Help(spec, Help.defaultColorScheme(Help.Ansi.OFF))
-                .abbreviatedSynopsis()
-                .replaceAll("\\s+", " ")
-                .strip();
     }
 
     /** Returns the help lines after "Examples:", without their indentation. */

@@ -24,28 +24,30 @@ final class ConfigurationPage {
     private ConfigurationPage() {}
 
     static String page() {
-        Roff page = new Roff("raftd.toml", 5, "the configuration of raftd");
+        Roff page = new Roff("raftd.toml", 5, "the configuration file of raftd");
         page.section("DESCRIPTION")
-                .paragraph("`raftd`(8) reads a configuration where `--config` names one; there is "
-                        + "no file that it reads by itself. It is TOML: one key a line, no tables. "
-                        + "A key is named as the option, and an option on the command line beats "
-                        + "it, as RAFTD_LOG_LEVEL does. A key that does not exist, or a value "
-                        + "that is not of its form, keeps the node from starting, with exit "
-                        + "status 2, and the message names the line.")
-                .paragraph("`raftd check --config` checks a file and what it names, and starts "
-                        + "nothing. On SIGHUP only `log-level` is read anew.");
+                .paragraph("`raftd`(8) reads this file only if you name it with `--config`. "
+                        + "The format is TOML, with one key per line and no tables. Each key "
+                        + "has the name of an option. Options on the command line and "
+                        + "RAFTD_LOG_LEVEL override the file. If a key is unknown or a value "
+                        + "is invalid, raftd reports the line and exits with status 2.")
+                .paragraph("`raftd check --config FILE` checks the file without starting a "
+                        + "node. On SIGHUP, a running node reloads only `log-level`.");
         page.section("KEYS");
         for (DaemonFacts.Key key : DaemonFacts.keys()) {
             page.item(
                     Roff.bold(key.name()) + " = " + form(key.parameter()),
-                    (key.description() + " " + defaultAndBounds(key)).strip());
+                    (key.description().replaceFirst("[.]?$", ". ") + defaultAndBounds(key))
+                            .strip());
         }
         page.section("UNITS")
-                .paragraph("A duration is a whole number and one of "
+                .paragraph("A duration is a number with the unit "
                         + listed(DaemonFacts.timeUnits())
-                        + ", as in \"1500ms\". A size is a whole number and one of "
+                        + ". Examples are \"1500ms\", \"1.5s\" and \"1h30m\". A size is a number "
+                        + "with the unit "
                         + listed(DaemonFacts.sizeUnits())
-                        + ", as in \"64MiB\"; a number alone is of bytes, and needs no quotes.");
+                        + ", such as \"64MiB\". A size without a unit is in bytes and needs no "
+                        + "quotes.");
         page.section("EXAMPLES").verbatim(EXAMPLE);
         page.section("SEE ALSO").text("`raftd`(8), `raftctl`(1)");
         return page.toString();
@@ -76,9 +78,9 @@ final class ConfigurationPage {
         String fallback = key.fallback() == null
                 ? key.parameter() == null ? "Default: false." : ""
                 : "Default: " + key.fallback() + ".";
-        String bounds = key.bounds() == null ? "" : " From " + key.bounds() + ".";
+        String bounds = key.bounds() == null ? "" : " Range: " + key.bounds() + ".";
         boolean list = key.parameter() != null && key.parameter().endsWith(",...");
-        return fallback + bounds + (list ? "Or one string, with commas." : "");
+        return fallback + bounds + (list ? "A single string with commas also works." : "");
     }
 
     private static String listed(List<String> units) {

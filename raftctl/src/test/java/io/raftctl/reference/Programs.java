@@ -49,7 +49,8 @@ final class Programs {
         Verb help = verb(program, "help");
         List<Verb> topics = new ArrayList<>();
         program.root().verbs().forEach(verb -> topics.add(topic(help.path(), verb)));
-        topics.add(leaf("help exit-codes", "What scripts can tell by"));
+        topics.add(leaf("help exit-codes", "List the exit codes for scripts"));
+        topics.add(leaf("help recovery", "Find the command that repairs a symptom"));
         return program.with(new Verb(help.path(), help.summary(), help.flags(), List.of(), topics));
     }
 

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
 import io.raftctl.cli.CommandSpecs;
+import io.raftctl.cli.HelpText;
 import io.raftd.protocol.ErrorCode;
 import java.util.Arrays;
 import java.util.List;
@@ -17,40 +18,61 @@ import picocli.CommandLine.Model.CommandSpec;
 final class RaftctlPage {
     /** The environment variables that raftctl reads, with their descriptions. */
     static final Map<String, String> VARIABLES = new TreeMap<>(Map.ofEntries(
-            Map.entry("RAFTCTL_ENDPOINTS", "As `--endpoints`."),
-            Map.entry("RAFTCTL_CLUSTER", "As `--cluster`."),
-            Map.entry("RAFTCTL_OUTPUT", "As `--output`."),
-            Map.entry("RAFTCTL_TIMEOUT", "As `--timeout`."),
-            Map.entry("RAFTCTL_DIAL_TIMEOUT", "As `--dial-timeout`."),
-            Map.entry("RAFTCTL_COLOR", "As `--color`."),
+            Map.entry(
+                    "RAFTCTL_ENDPOINTS",
+                    "The default for `--endpoints`. If neither is set, raftctl asks "
+                            + "127.0.0.1:7001 to 7003, the ports of `raftctl playground`."),
+            Map.entry("RAFTCTL_CLUSTER", "The default for `--cluster`."),
+            Map.entry("RAFTCTL_OUTPUT", "The default for `--output`."),
+            Map.entry("RAFTCTL_TIMEOUT", "The default for `--timeout`."),
+            Map.entry("RAFTCTL_DIAL_TIMEOUT", "The default for `--dial-timeout`."),
+            Map.entry("RAFTCTL_COLOR", "The default for `--color`."),
             Map.entry(
                     "RAFTCTL_JAVA_OPTS",
-                    "More flags for the Java virtual machine. They win over those of raftctl."),
+                    "Extra flags for the Java virtual machine. They override raftctl's "
+                            + "own flags."),
             Map.entry(
                     "NO_COLOR",
-                    "If it is set and not empty, nothing is coloured unless `--color` says so."),
-            Map.entry("XDG_STATE_HOME", "Where playgrounds live, see FILES."),
-            Map.entry("JAVA_HOME", "The Java that is tried first; it must be 17 or newer.")));
+                    "Any value that is not empty turns colours off. `--color always` "
+                            + "overrides it."),
+            Map.entry(
+                    "XDG_STATE_HOME",
+                    "The base directory of the playground and the shell's history. The "
+                            + "default is ~/.local/state."),
+            Map.entry(
+                    "JAVA_HOME",
+                    "The Java installation to use. If it is unset or older than 17, the"
+                            + " newest installed Java is used.")));
 
     private RaftctlPage() {}
 
     static String page() {
         CommandSpec root = CommandSpecs.all();
         Roff page = new Roff("raftctl", 1, CommandPage.summary(root));
-        page.section("SYNOPSIS").synopsis("raftctl [OPTIONS] VERB");
+        page.section("SYNOPSIS").synopsis("raftctl VERB [OPTIONS]");
         page.section("DESCRIPTION")
-                .paragraph("A command line for clusters of `raftd`(8), the nodes of a replicated "
-                        + "key-value store. Any one node will do to begin with: raftctl learns the "
-                        + "members from it, and follows the leader. Some verbs read the data "
-                        + "directory of a node that is stopped instead.")
-                .paragraph("Data goes to standard output, and nothing else does; messages, "
-                        + "questions and errors go to standard error. Scripts take `-o json` or "
-                        + "`-o jsonl`, and tell how it went by the exit status. An error is one "
-                        + "JSON object then.");
+                .paragraph("raftctl manages a cluster of `raftd`(8) nodes, which serve a "
+                        + "replicated key-value store. The address of one node is enough. "
+                        + "raftctl learns the other members from that node and finds the "
+                        + "leader. Some verbs can also read the data directory of a stopped "
+                        + "node.")
+                .paragraph("Results go to standard output. Questions, progress and errors go "
+                        + "to standard error. In a script, use `-o json` or `-o jsonl` and "
+                        + "check the exit status. With these formats, an error is one JSON "
+                        + "object.");
+        page.paragraph("Many commands of etcdctl, Consul and kubectl work too, such as "
+                        + "`get`, `members` and `endpoint status`. If such a command has more"
+                        + " than one possible meaning, raftctl suggests the right one "
+                        + "instead.")
+                .paragraph("When something is broken, start with `raftctl doctor` or `raftctl "
+                        + "help recovery`.");
         page.section("OPTIONS")
-                .paragraph("Of every verb, before or behind it. An option beats the environment, "
-                        + "which beats the default.");
+                .paragraph("These options work with every verb, before or after it. An option "
+                        + "overrides its environment variable.");
         CommandPage.options(page, root.options().stream());
+        page.paragraph("The default of `--timeout` is 60s for `wait` and `playground up`. "
+                + "Verbs that wait for a node to catch up have no time limit by "
+                + "default.");
         page.section("VERBS");
         root.subcommands().values().forEach(verb -> verb(page, verb));
         exits(page);
@@ -59,9 +81,9 @@ final class RaftctlPage {
         page.section("FILES")
                 .item(
                         Roff.italic("$XDG_STATE_HOME/raftctl/playground"),
-                        "The nodes of `raftctl playground`, unless `--dir` names another "
-                                + "directory. Without XDG_STATE_HOME it is below ~/.local/state.");
-        page.section("EXAMPLES").commands(CommandPage.examples(root));
+                        "The data of `raftctl playground`, unless `--dir` names another "
+                                + "directory.");
+        page.section("EXAMPLES").commands(HelpText.examples(root));
         page.section("SEE ALSO").text("`raftd`(8), `raftd.toml`(5)");
         return page.toString();
     }
@@ -71,11 +93,11 @@ final class RaftctlPage {
         if (spec.usageMessage().hidden()) {
             return;
         }
-        page.subsection(spec.qualifiedName()).synopsis(CommandPage.synopsis(spec));
-        page.description(CommandPage.description(spec));
+        page.subsection(spec.qualifiedName()).synopsis(HelpText.usage(spec) + " [OPTIONS]");
+        page.paragraph(HelpText.summary(spec) + ".").description(HelpText.details(spec));
         CommandPage.arguments(page, spec);
         CommandPage.options(page, spec.options().stream().filter(option -> !option.inherited()));
-        List<String> examples = CommandPage.examples(spec);
+        List<String> examples = HelpText.examples(spec);
         if (line.getSubcommands().isEmpty() && !examples.isEmpty()) {
             page.paragraph("Examples:").commands(examples);
         }
@@ -91,7 +113,9 @@ final class RaftctlPage {
                 codes.stream()
                         .map(code -> code.meaning() + " (" + code.name() + ")")
                         .collect(joining("; or ", "", "."))));
-        page.item(Roff.bold("143"), "terminated.");
-        page.paragraph("The names are what `-o json` calls the errors.");
+        page.item(Roff.bold("143"), "terminated by SIGTERM.");
+        page.paragraph("The names in parentheses appear in the `error` field of a JSON "
+                + "error. A command also exits with 10 if it made its change but "
+                + "cannot print the result.");
     }
 }

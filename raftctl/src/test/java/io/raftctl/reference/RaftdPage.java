@@ -21,13 +21,13 @@ final class RaftdPage {
                 .synopsis("raftd check --config FILE.toml [OPTIONS]");
         description(page);
         page.section("OPTIONS")
-                .paragraph("Each but `--config`, `--help` and `--version` is also a key of the "
-                        + "configuration file, see `raftd.toml`(5). An option beats the "
-                        + "environment, which beats the file.");
+                .paragraph("Every option except `--config`, `--help` and `--version` is also a"
+                        + " key in `raftd.toml`(5). An option overrides the file.");
         CommandPage.options(page, root.options().stream());
         operation(page);
         page.section("EXIT STATUS")
-                .paragraph("A supervisor need not start it again on 2, 64, 65, 66 and 68.");
+                .paragraph("After 2, 64, 65, 66 or 68, a restart does not help until you fix "
+                        + "the cause. See `raftctl help recovery`.");
         for (DaemonFacts.Exit exit : DaemonFacts.exits()) {
             page.item(Roff.bold(String.valueOf(exit.number())), exit.meaning() + ".");
         }
@@ -39,89 +39,102 @@ final class RaftdPage {
 
     private static void description(Roff page) {
         page.section("DESCRIPTION")
-                .paragraph("One process is one node, with one port and one data directory. "
-                        + "Several of them agree on one sequence of commands, and serve a "
-                        + "durable, linearizable key-value store to `raftctl`(1).")
-                .paragraph("A cluster forms once, when all nodes of the `--bootstrap` list have "
-                        + "heard each other. A node that was started with `--join` waits until "
-                        + "`raftctl member add` or `raftctl member replace` admits it. A directory "
-                        + "that belongs to a cluster keeps to it, whatever the two options say.")
-                .paragraph("`raftd check` says whether a node could start so: it looks at the "
-                        + "configuration, the directory, the port, the clock and the disk, and "
-                        + "ends with the exit status that the start would end with.");
+                .paragraph("Each raftd process is one node, with one port and one data "
+                        + "directory. The nodes of a cluster use Raft to replicate a durable,"
+                        + " linearizable key-value store. Use `raftctl`(1) to access and "
+                        + "manage it.")
+                .paragraph("A new cluster forms when all nodes in the `--bootstrap` list have "
+                        + "reached each other. A node started with `--join` waits until you "
+                        + "run `raftctl member add` or `raftctl member replace`. Once a data "
+                        + "directory belongs to a cluster, neither option can move it to "
+                        + "another cluster.")
+                .paragraph("`raftd check` tests whether a node could start with the given "
+                        + "options. It checks the configuration, the directory, the port, the"
+                        + " clock and the disk. If it finds a problem, it exits with the same"
+                        + " status as a real start would.");
     }
 
     private static void operation(Roff page) {
         page.section("OPERATION")
-                .paragraph("A node is ready when its log is recovered and its port is bound, "
-                        + "leader or not. It then prints one line to standard output, which is "
-                        + "also what `--ready-file` holds:")
+                .paragraph("A node is ready when it has recovered its log and bound its port. "
+                        + "The cluster may not have a leader yet. The node then writes this "
+                        + "line to standard output and to the `--ready-file`:")
                 .verbatim(List.of(
                         "raftd ready id=ID listen=HOST:PORT state=STATE cluster=UUID version=V"))
-                .paragraph("STATE is forming, waiting or member. The log goes to standard error. "
-                        + "`--pid-file` is there earlier, as soon as the data directory is locked, "
-                        + "so that a node can be stopped while it starts.");
+                .paragraph("STATE is forming, waiting or member. Log messages go to standard "
+                        + "error. raftd writes the `--pid-file` as soon as it has locked the "
+                        + "data directory, so you can stop a node that is still starting.");
         page.section("SIGNALS")
                 .item(
                         Roff.bold("SIGTERM") + ", " + Roff.bold("SIGINT"),
-                        "Hands leadership over, finishes what is acknowledged and stops, within "
-                                + "five seconds. A second one stops it at once.")
-                .item(Roff.bold("SIGHUP"), "Reads the log level anew.")
+                        "The node hands leadership over, finishes acknowledged work, and "
+                                + "stops within five seconds. A second signal stops it at once.")
+                .item(
+                        Roff.bold("SIGHUP"),
+                        "The node reloads the log level. Other settings need a restart.")
                 .item(
                         Roff.bold("SIGKILL"),
-                        "Nothing that was acknowledged is lost, whenever it comes.");
+                        "The node stops at once. No acknowledged write is lost.");
     }
 
     private static void environment(Roff page) {
         page.section("ENVIRONMENT");
         DaemonFacts.variables()
-                .forEach(name -> page.item(Roff.bold(name), "As `--" + option(name) + "`."));
+                .forEach(name -> page.item(
+                        Roff.bold(name),
+                        "The default for `--" + option(name) + "`. It overrides the file."));
         page.item(
                         Roff.bold("RAFTD_JAVA_OPTS"),
-                        "More flags for the Java virtual machine. They, and those in "
-                                + "JAVA_TOOL_OPTIONS, win over raftd's own: `-Xmx2g`, for example, "
-                                + "over the heap of 512 MiB, `-XX:+UseZGC` over the serial "
-                                + "collector.")
+                        "Extra flags for the Java virtual machine. These flags and those in"
+                                + " JAVA_TOOL_OPTIONS override raftd's own. For example, `-Xmx2g` "
+                                + "raises the heap from 512 MiB, and `-XX:+UseZGC` replaces the "
+                                + "serial collector.")
                 .item(
                         Roff.bold("RAFTD_BUILD"),
-                        "If 1, raftd builds itself where nothing is built yet, even if nobody "
-                                + "watches.")
+                        "In a checkout that is not built yet, raftd starts the build only "
+                                + "if standard error is a terminal or this variable is 1.")
                 .item(
                         Roff.bold("JAVA_HOME"),
-                        "The Java that is tried first; it must be 17 or newer.")
+                        "The Java installation to use. If it is unset or older than 17, the"
+                                + " newest installed Java is used.")
                 .item(
                         Roff.bold("LC_ALL") + ", " + Roff.bold("LANG"),
-                        "Make no difference: file names are UTF-8, and messages are English, in "
-                                + "every locale.");
+                        "Ignored. File names are always UTF-8, and messages are always "
+                                + "English.");
         files(page);
     }
 
     private static void files(Roff page) {
         page.section("FILES")
-                .paragraph("DIR is the data directory. Only its owner may read it: raftd takes the "
-                        + "permissions of other users away when it starts. A new one must be "
-                        + "empty, but for `lost+found`.")
-                .paragraph("Use local disks only. A network file system can lose the locks that "
-                        + "keep a second process out, and the two would vote as one node.")
-                .paragraph("When the disk is full, a node refuses writes and serves reads. On ext4 "
-                        + "and XFS it has reserved room for the writes in progress. On btrfs, "
-                        + "ZFS and other copy-on-write file systems nothing can be reserved, so it "
-                        + "refuses writes while 4 MiB are free; if others use up these as well, it "
-                        + "ends with 69.")
+                .paragraph("DIR is the data directory. At each start, raftd makes it "
+                        + "accessible only to its owner. A new directory must be empty, "
+                        + "except for `lost+found`.")
+                .paragraph("Use local disks only. A network file system can lose file locks. "
+                        + "Two processes could then use the same directory and vote as the "
+                        + "same node.")
+                .paragraph("When its disk is full, a node refuses writes but still serves "
+                        + "reads. On ext4 and XFS, it reserves space for the writes in "
+                        + "progress. Copy-on-write file systems such as btrfs and ZFS cannot "
+                        + "reserve space, so the node refuses writes when only 4 MiB are "
+                        + "left. If other programs use up that space too, the node exits with"
+                        + " 69.")
                 .item(
                         Roff.italic("DIR/lock") + ", " + Roff.italic("DIR/.raftd"),
-                        "Locked while the node runs: two processes never share a directory, even "
-                                + "when one of these files is deleted.")
-                .item(Roff.italic("DIR/identity"), "Ids of the cluster, the node and the disk.")
-                .item(Roff.italic("DIR/hardstate"), "Term and vote, in two copies.")
+                        "Both files are locked while the node runs. This keeps a second "
+                                + "process out, even if one of the files is deleted.")
+                .item(Roff.italic("DIR/identity"), "The ids of the cluster, the node and the disk.")
+                .item(Roff.italic("DIR/hardstate"), "Two copies of the current term and vote.")
                 .item(
                         Roff.italic("DIR/commit"),
-                        "How much of the log is committed, as a hint: a start is faster with it,"
-                                + " and does without.")
-                .item(Roff.italic("DIR/log/"), "The log, in files named by their first index.")
+                        "A recent commit index. It speeds up the start, but the node can "
+                                + "start without it.")
+                .item(
+                        Roff.italic("DIR/log/"),
+                        "The Raft log. Each file is named after its first index.")
                 .item(
                         Roff.italic("DIR/snapshots/"),
-                        "Snapshots, named by their last index and its term.");
+                        "The snapshots. Each is named after the index and term of its last "
+                                + "entry.");
     }
 
     private static String option(String variable) {

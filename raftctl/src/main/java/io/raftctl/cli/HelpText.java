@@ -1,0 +1,194 @@
+package io.raftctl.cli;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.ArgGroupSpec;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+
+/** Lays out the help of a verb (a raftctl command) for a terminal of 80 columns. */
+public final class HelpText {
+    private static final int WIDTH = 80;
+
+    private final StringBuilder text = new StringBuilder();
+    private final CommandSpec spec;
+
+    private HelpText(CommandSpec spec) {
+        this.spec = spec;
+    }
+
+    static String of(CommandSpec spec) {
+        HelpText help = new HelpText(spec);
+        help.wrap("Usage: ", usage(spec) + " [OPTIONS]");
+        if (spec.parent() == null) {
+            help.overview();
+        } else {
+            help.verb();
+        }
+        return help.text.toString();
+    }
+
+    /** Returns the command with its arguments and required options: {@code raftctl kv get KEY}. */
+    public static String usage(CommandSpec spec) {
+        List<String> words = new ArrayList<>(List.of(spec.qualifiedName()));
+        if (spec.userObject() instanceof VerbGroup group) {
+            words.add(group instanceof Callable ? "[VERB]" : "VERB");
+        }
+        for (PositionalParamSpec argument : spec.positionalParameters()) {
+            String label = argument.paramLabel() + (argument.isMultiValue() ? "..." : "");
+            words.add(argument.arity().min() == 0 ? "[" + label + "]" : label);
+        }
+        for (OptionSpec option : spec.options()) {
+            if (option.required() && option.group() == null) {
+                words.add(usage(option));
+            }
+        }
+        return String.join(" ", words);
+    }
+
+    /** Returns an option with the placeholder for its value, such as {@code --limit N}. */
+    static String usage(OptionSpec option) {
+        return option.longestName() + (option.arity().max() == 0 ? "" : " " + option.paramLabel());
+    }
+
+    /** Returns the first line of the description, without a full stop. */
+    public static String summary(CommandSpec spec) {
+        return unescape(spec.usageMessage().description()[0]).replaceFirst("[.]$", "");
+    }
+
+    /**
+     * Returns the rest of the description. A sentence that spans several lines becomes one line.
+     */
+    public static List<String> details(CommandSpec spec) {
+        List<String> lines = new ArrayList<>();
+        String[] description = spec.usageMessage().description();
+        boolean midSentence = false;
+        for (int i = 1; i < description.length; i++) {
+            String line = unescape(description[i]);
+            boolean prose = !line.isEmpty() && !line.startsWith(" ");
+            if (midSentence && prose) {
+                line = lines.remove(lines.size() - 1) + " " + line;
+            }
+            if (!line.isEmpty() || !lines.isEmpty()) {
+                lines.add(line);
+            }
+            midSentence = prose && !line.endsWith(".");
+        }
+        return lines;
+    }
+
+    /** Returns the example command lines. */
+    public static List<String> examples(CommandSpec spec) {
+        return Stream.of(spec.usageMessage().footer()).map(HelpText::unescape).toList();
+    }
+
+    /** Removes the format specifiers that picocli expects in a help text. */
+    private static String unescape(String line) {
+        return line.replace("%n", "").replace("%%", "%");
+    }
+
+    private void overview() {
+        verbs(3);
+        options("Options of every verb", spec.options());
+        wrap("Examples: ", String.join(", ", examples(spec)));
+    }
+
+    private void verb() {
+        paragraph(List.of(summary(spec)));
+        paragraph(details(spec));
+        verbs(2);
+        Map<String, String> arguments = new LinkedHashMap<>();
+        spec.positionalParameters().forEach(each -> arguments.put(each.paramLabel(), about(each)));
+        table("Arguments:", arguments);
+        for (ArgGroupSpec group : spec.argGroups()) {
+            options(unescape(group.heading()), group.options());
+        }
+        options(
+                "Options:",
+                spec.options().stream()
+                        .filter(option -> !option.inherited() && option.group() == null)
+                        .toList());
+        paragraph(List.of("For the options of every verb, see raftctl --help."));
+        paragraph(List.of("Examples:"));
+        examples(spec).forEach(example -> text.append("  ").append(example).append('\n'));
+    }
+
+    /** Lists the subcommands, with at least {@code gap} spaces between name and summary. */
+    private void verbs(int gap) {
+        if (!(spec.userObject() instanceof VerbGroup group)) {
+            return;
+        }
+        text.append('\n');
+        int width = longest(group.names()) + gap;
+        String heading = "";
+        for (Map.Entry<String, String> entry : group.headings().entrySet()) {
+            // The parser may have registered only one of the subcommands.
+            CommandSpec verb = Syntax.of(Objects.requireNonNull(group.create(entry.getKey())));
+            if (!heading.equals(entry.getValue())) {
+                heading = entry.getValue();
+                wrap("", heading);
+            }
+            if (!verb.usageMessage().hidden()) {
+                row(entry.getKey(), width, summary(verb));
+            }
+        }
+    }
+
+    private void options(String heading, List<OptionSpec> options) {
+        boolean anyShort =
+                options.stream().anyMatch(option -> option.shortestName().length() == 2);
+        Map<String, String> rows = new LinkedHashMap<>();
+        for (OptionSpec option : options) {
+            String names = String.join(", ", option.names());
+            String indent = anyShort && names.startsWith("--") ? "    " : "";
+            String value = option.arity().max() == 0 ? "" : "=" + option.paramLabel();
+            rows.put(indent + names + value, about(option));
+        }
+        table(heading, rows);
+    }
+
+    private static String about(ArgSpec arg) {
+        return String.join(" ", arg.description());
+    }
+
+    private void table(String heading, Map<String, String> rows) {
+        if (!rows.isEmpty()) {
+            paragraph(List.of(heading));
+            int width = longest(rows.keySet()) + 2;
+            rows.forEach((term, meaning) -> row(term, width, meaning));
+        }
+    }
+
+    private static int longest(Collection<String> terms) {
+        return terms.stream().mapToInt(String::length).max().orElse(0);
+    }
+
+    private void row(String term, int width, String meaning) {
+        wrap("  " + term + " ".repeat(width - term.length()), meaning);
+    }
+
+    private void paragraph(List<String> lines) {
+        if (!lines.isEmpty()) {
+            text.append('\n');
+            lines.forEach(line -> wrap("", line));
+        }
+    }
+
+    /** Appends {@code start} and the words. Further lines are indented as far as the first word. */
+    private void wrap(String start, String words) {
+        int room = WIDTH - start.length();
+        int end = words.length() <= room ? -1 : words.lastIndexOf(' ', room);
+        text.append(start).append(end < 0 ? words : words.substring(0, end)).append('\n');
+        if (end >= 0) {
+            wrap(" ".repeat(start.length()), words.substring(end + 1));
+        }
+    }
+}

@@ -1,0 +1,197 @@
+package io.raftctl.cli;
+
+import io.raftd.text.InvalidInputException;
+import io.raftd.text.Phrases;
+import io.raftd.text.Spelling;
+import java.nio.file.InvalidPathException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine;
+import picocli.CommandLine.MaxValuesExceededException;
+import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.MutuallyExclusiveArgsException;
+import picocli.CommandLine.OverwrittenOptionException;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** Explains why the parser has rejected a command line, and suggests what to type instead. */
+final class UsageErrors {
+    private final TypedLine line;
+    private final CommandSpec verb;
+
+    UsageErrors(TypedLine line) {
+        this.line = line;
+        this.verb = line.verb();
+    }
+
+    /** An unknown word is reported first, because it can make another word appear to be missing. */
+    Failure explain(ParameterException e) {
+        String option = line.unknownOption();
+        if (option != null) {
+            return unknownOption(option);
+        }
+        String word = line.unknownVerb();
+        if (word != null) {
+            return unknownVerb(word);
+        }
+        String withoutValue = line.optionWithoutValue();
+        if (withoutValue != null) {
+            return missingValue(withoutValue);
+        }
+        if (e instanceof OverwrittenOptionException twice) {
+            return Failure.usage(name(twice.getOverwritten()) + " is given more than once")
+                    .withNext("give it only once");
+        }
+        if (e.getArgSpec() != null && e.getValue() != null) {
+            return invalidValue(e);
+        }
+        if (e instanceof MissingParameterException missing) {
+            return missing(missing.getMissing());
+        }
+        if (e instanceof UnmatchedArgumentException extra
+                && !extra.getUnmatched().isEmpty()) {
+            return unexpectedArgument(extra.getUnmatched().get(0));
+        }
+        if (e instanceof MutuallyExclusiveArgsException
+                || e instanceof MaxValuesExceededException) {
+            return Failure.usage("only one of these options is allowed: " + alternatives())
+                    .withNext(help());
+        }
+        return verb.userObject() instanceof VerbGroup group
+                ? missingVerb(group)
+                : Failure.usage("the command line is not valid").withNext(help());
+    }
+
+    private Failure unknownOption(String option) {
+        String name = TypedLine.name(option);
+        if (line.find(option) != null) {
+            return optionBeforeVerb(name, verb);
+        }
+        List<String> next = new ArrayList<>(ForeignCommands.advice(line, option));
+        String closest = Spelling.closest(name, verb.optionsMap().keySet());
+        if (next.isEmpty() && closest != null) {
+            next.add(line.withOption(closest + option.substring(name.length())).toString());
+        }
+        if (next.isEmpty()) {
+            next.add(help());
+            if (line.path().contains("kv")
+                    && line.arguments().size() < verb.positionalParameters().size()) {
+                next.add("if it is a key or a value, put -- before it");
+            }
+        }
+        return failure("no option '" + name + "'", next);
+    }
+
+    static Failure optionBeforeVerb(String option, CommandSpec verb) {
+        return verb.optionsMap().containsKey(option)
+                ? Failure.usage(option + " must come after the verb")
+                        .withNext(HelpText.usage(verb) + " "
+                                + HelpText.usage(verb.findOption(option)))
+                : Failure.usage(verb.name() + " has no option '" + option + "'")
+                        .withNext(verb.qualifiedName() + " --help");
+    }
+
+    Failure unknownVerb(String word) {
+        List<String> next = new ArrayList<>(ForeignCommands.advice(line, ""));
+        if (next.isEmpty()) {
+            for (Map.Entry<String, CommandLine> group : verb.subcommands().entrySet()) {
+                if (group.getValue().getSubcommands().containsKey(word)) {
+                    next.add((next.isEmpty() ? "" : "or: ") + line.withVerb(group.getKey(), word));
+                }
+            }
+        }
+        if (next.isEmpty()) {
+            List<String> names = verb.subcommands().entrySet().stream()
+                    .filter(entry ->
+                            !entry.getValue().getCommandSpec().usageMessage().hidden())
+                    .map(Map.Entry::getKey)
+                    .toList();
+            String closest = Spelling.closest(word, names);
+            next.add(closest == null ? help() : line.withVerb(closest).toString());
+        }
+        return failure(
+                (verb.parent() == null ? "" : verb.name() + " has ") + "no verb '" + word + "'",
+                next);
+    }
+
+    private Failure missingVerb(VerbGroup group) {
+        return verb.parent() == null
+                ? Failure.usage("a verb is missing")
+                        .withNext("raftctl status", "to list all verbs: raftctl --help")
+                : Failure.usage(verb.name() + " needs a verb").withNext(Phrases.or(group.names()));
+    }
+
+    private Failure missingValue(String word) {
+        OptionSpec option = line.find(word);
+        List<String> next = ForeignCommands.advice(line, word);
+        Failure failure = failure(word + " needs a value", next);
+        return !next.isEmpty()
+                ? failure
+                : failure.withNext(
+                        option == null ? help() : option.longestName() + "=" + option.paramLabel());
+    }
+
+    private Failure invalidValue(ParameterException e) {
+        ArgSpec arg = e.getArgSpec();
+        if (e.getCause() instanceof InvalidInputException input) {
+            return Failure.of(input.at(name(arg)));
+        }
+        if (e.getCause() instanceof InvalidPathException || e.getCause() instanceof Failure) {
+            return Failure.of((Exception) e.getCause());
+        }
+        return arg.arity().max() == 0
+                ? Failure.usage(name(arg) + " takes no value, but got '" + e.getValue() + "'")
+                        .withNext(name(arg))
+                : Failure.usage(name(arg) + ": '" + e.getValue() + "' is not valid")
+                        .withNext(help());
+    }
+
+    private Failure missing(List<ArgSpec> args) {
+        if (args.get(0).group() != null) {
+            return Failure.usage("one of these options is needed: " + alternatives())
+                    .withNext(help());
+        }
+        List<String> names = args.stream().map(UsageErrors::name).toList();
+        return Failure.usage(Phrases.and(names) + (names.size() == 1 ? " is" : " are") + " missing")
+                .withNext(usage());
+    }
+
+    private Failure unexpectedArgument(String word) {
+        List<String> next = new ArrayList<>(List.of(usage()));
+        next.add(
+                usage().contains("VALUE")
+                        ? "put quotes around a value that contains spaces"
+                        : "for its options: " + help());
+        return failure("unexpected argument '" + word + "'", next);
+    }
+
+    /** Lists the options of which the verb needs exactly one. */
+    private String alternatives() {
+        return String.join(
+                ", ",
+                verb.options().stream()
+                        .filter(option -> option.group() != null)
+                        .map(OptionSpec::longestName)
+                        .toList());
+    }
+
+    private String usage() {
+        return HelpText.usage(verb).replace("ADDR", "HOST:PORT");
+    }
+
+    private String help() {
+        return verb.qualifiedName() + " --help";
+    }
+
+    private static String name(ArgSpec arg) {
+        return arg instanceof OptionSpec option ? option.longestName() : arg.paramLabel();
+    }
+
+    private static Failure failure(String message, List<String> next) {
+        return Failure.usage(message).withNext(next.toArray(String[]::new));
+    }
+}

@@ -1,0 +1,87 @@
+package io.raftctl.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Tests that raftctl understands the habits of etcdctl, Consul and kubectl users. */
+class ForeignCommandsTest {
+    private static final CommandSpec ROOT = CommandSpecs.all();
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        members                            | member list
+        member ls                          | member list
+        operator raft list-peers           | member list
+        member rm n3 -yes                  | member remove n3 --yes
+        member add n4 --peer-urls=h:1      | member add n4 h:1
+        get status                         | kv get status
+        get k --print-value-only           | kv get k
+        get k --consistency=s              | kv get k --stale
+        get --prefix a/ -w json            | kv scan a/ -w json
+        kv get -recurse a/                 | kv scan a/
+        kv list --prefix=a/                | kv scan a/
+        kv ls                              | kv scan
+        put k -- --json                    | kv put k -- --json
+        kv set get members                 | kv put get members
+        del k                              | kv del k
+        kv delete k                        | kv del k
+        kv rm k                            | kv del k
+        cluster status --json              | status --output=json
+        endpoint status --cluster -w table | status -w table
+        --endpoint h:1 endpoint health     | --endpoints h:1 health
+        members -http-addr=h:1             | member list --endpoints=h:1
+        move-leader n2                     | leader transfer n2
+        snapshot status f                  | snapshot inspect f
+        log show -f --tail 3               | log show --follow --last 3
+        BENCH w1                           | bench W1
+        raftctl status                     | status
+        kv help get                        | kv get --help
+        --version                          | version
+        -V                                 | version
+        """)
+    void translatesLineWithOneMeaning(String typed, String meant) {
+        TypedLine line = new TypedLine(ROOT, List.of(typed.split(" ")));
+        for (TypedLine next = line; next != null; next = ForeignCommands.translate(next)) {
+            line = next;
+        }
+        assertThat(line).hasToString("raftctl " + meant);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"get nodes", "delete n3", "kv del -recurse a", "kv dle k", "kv get k -f"})
+    void doesNotGuess(String typed) {
+        assertThat(ForeignCommands.translate(new TypedLine(ROOT, List.of(typed.split(" ")))))
+                .isNull();
+    }
+
+    @Test
+    void runsTranslatedLineAlsoInShell() {
+        try (FakeCluster cluster = new FakeCluster()) {
+            String members = cluster.cli().run("member", "list").out();
+            assertThat(members).contains("n3");
+            assertThat(cluster.cli().run("members").out()).isEqualTo(members);
+            assertThat(cluster.cli().stdin("member ls\n").run("shell").out()).isEqualTo(members);
+            for (String option : List.of("--endpoint=", "-endpoints=", "-http-addr=")) {
+                Cli cli = new Cli().with("RAFTCTL_ENDPOINTS", "invalid");
+                assertThat(cli.run("member", "list", option + cluster.endpoints())
+                                .out())
+                        .as(option)
+                        .isEqualTo(members);
+            }
+        }
+    }
+
+    @Test
+    void showsHelpOfTranslatedVerb() {
+        assertThat(new Cli().run("get", "--help").out())
+                .startsWith("Usage: raftctl kv get KEY")
+                .isEqualTo(new Cli().run("help", "get").out());
+    }
+}

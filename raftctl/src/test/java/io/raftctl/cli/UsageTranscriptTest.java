@@ -1,0 +1,70 @@
+package io.raftctl.cli;
+
+import org.junit.jupiter.api.Test;
+
+/** Compares the help, and the answers to ordinary mistakes, with golden transcripts. */
+class UsageTranscriptTest {
+    @Test
+    void help() {
+        verify("help", """
+            --help
+            kv --help
+            kv help cas
+            help exit-codes
+            help recovery
+            """);
+    }
+
+    @Test
+    void everyMistakeGetsAdvice() {
+        verify("mistakes", """
+            statsu
+            frobnicate
+            -q
+            kv
+            leader
+            kv gte greeting
+            transfer n2
+            verify
+            help statsu
+            get nodes
+            delete node n3
+            operator raft remove-peer -id n3
+            logs -f
+            backup
+            kv get
+            kv put greeting hello world
+            kv put flags -Xmx2g
+            kv incr visits --by 3
+            kv cas owner alice
+            kv cas owner --absent --expect bob alice
+            kv cas owner --expect --absent alice
+            kv scan --limit 1,000
+            kv scan --limit 1 --limit 2
+            kv get greeting --stale=yes
+            member add n4
+            member remove n3 --dryrun
+            recover survey
+            status n1
+            status -w
+            status --timout 2s
+            status --timeout 5
+            status --timeout
+            status -o yaml
+            status -o jsno
+            status -e localhost
+            status --port 7001
+            status --cluster 9c41e7d2
+            playground --nodes 5 up
+            statsu -o json
+            """);
+    }
+
+    private static void verify(String name, String lines) {
+        GoldenTranscript transcript = new GoldenTranscript();
+        try (FakeCluster cluster = new FakeCluster()) {
+            lines.lines().forEach(line -> transcript.run(cluster.cli(), line.split(" ")));
+        }
+        transcript.verify(name);
+    }
+}
