@@ -2,7 +2,6 @@ package io.raftctl.events;
 
 import io.raftctl.cli.Globals;
 import io.raftctl.events.timeline.NodeEvent;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +23,11 @@ public record CollectedEvents(
      * @param whose the journal's source: an address, {@code id (address)} or a data directory
      */
     public record Unread(String whose, String cause) {
+        /** Returns the node id if it is known, and the address or directory otherwise. */
+        public String name() {
+            return whose.replaceFirst(" \\(\\S+:\\d+\\)$", "");
+        }
+
         /** Returns true if the journal belongs to the node at this address. */
         public boolean isOf(String address) {
             return whose.equals(address) || whose.endsWith("(" + address + ")");

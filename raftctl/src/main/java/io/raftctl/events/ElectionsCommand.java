@@ -3,7 +3,6 @@ package io.raftctl.events;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class ElectionsCommand extends VerbGroup {
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Shows who timed out, who voted for whom and why not, and who won.");
+        syntax.about("Explain each change of leader");
         syntax.examples(
                 "raftctl elections history",
                 "raftctl elections history --since 1h -o jsonl",
@@ -21,8 +20,8 @@ public final class ElectionsCommand extends VerbGroup {
 
     @Override
     protected @Nullable Verb find(NameMatcher name) {
-        if (name.is("watch")) return new ElectionsWatchCommand();
         if (name.is("history")) return new ElectionsHistoryCommand();
+        if (name.is("watch")) return new ElectionsWatchCommand();
         return null;
     }
 }

@@ -4,25 +4,22 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.events.timeline.ElectionHistory;
 import io.raftctl.events.timeline.LeaderChange;
+import io.raftctl.events.timeline.LeaderChangeText;
+import io.raftctl.events.timeline.NodeEvent;
+import io.raftctl.output.Column;
 import io.raftctl.output.Json;
 import io.raftctl.output.Listing;
-import io.raftctl.output.OutputFormat;
 import io.raftctl.output.Text;
-
-import java.nio.charset.StandardCharsets;
+import io.raftd.text.Phrases;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 
 /**
  * {@code raftctl elections history}: reads the nodes' event journals and explains each leader
- * change in one sentence.
+ * change.
  */
 final class ElectionsHistoryCommand extends Verb implements Callable<Integer> {
-    private static final int WIDTH = 80;
-
-    private static final Listing.Shape<LeaderChange> SHAPE =
-            new Listing.Shape<>("changes", List.of(), ElectionsHistoryCommand::json);
 
     private final JournalSourceOptions source = new JournalSourceOptions();
 
@@ -31,9 +28,12 @@ final class ElectionsHistoryCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Explains each change of leadership in a sentence, oldest first (UTC).",
-                "It rests on the journals of all nodes that answer, or on those in --data-dir.",
-                "Journals that could not be read are named on standard error.");
+                "Explain each change of leader",
+                "Lists the changes oldest first, with times in UTC.",
+                "NO-LEADER-FOR is the time from the end of the old leader to the election.",
+                "The leader 'none' marks a lost quorum; JSON lists only the elections.",
+                "-o wide adds who voted, who refused, and why.",
+                "Reads the events of all nodes that answer, and warns about the other nodes.");
         source.describe(syntax);
         timeRange.describe(syntax);
         syntax.examples(
@@ -44,26 +44,42 @@ final class ElectionsHistoryCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        TimeRangeOptions.Span span = timeRange.span(System.currentTimeMillis());
+        long nowMs = System.currentTimeMillis();
+        TimeRangeOptions.Span span = timeRange.span(nowMs);
+        boolean json = globals().format().isJson();
         try (Journals journals = source.open(globals())) {
+            List<NodeEvent> events = source.first(globals(), journals.next()).found();
+            List<LeaderChange> all =
+                    json ? ElectionHistory.of(events) : ElectionHistory.withLosses(events);
             List<LeaderChange> changes =
-                    ElectionHistory.of(source.first(globals(), journals.next()).found()).stream()
-                            .filter(change -> span.has(change.timeMs()))
-                            .toList();
-            if (globals().format().isJson()) {
-                Listing<LeaderChange> listing = globals().output().listing(SHAPE);
+                    all.stream().filter(change -> span.has(change.timeMs())).toList();
+            if (changes.isEmpty() && !json) {
+                globals()
+                        .say("No change of leader "
+                                + (all.isEmpty() ? "is recorded" : "in this time range"));
+            } else {
+                Listing<LeaderChange> listing = globals().output().listing(shape(nowMs));
                 listing.add(changes);
                 listing.end();
-            } else {
-                String today = EventRows.today();
-                changes.forEach(change -> globals().output().write(text(change, today)));
-                globals().output().flush();
-                if (changes.isEmpty()) {
-                    globals().say("no change of leadership is recorded");
-                }
             }
             return 0;
         }
+    }
+
+    private static Listing.Shape<LeaderChange> shape(long nowMs) {
+        return new Listing.Shape<>(
+                "changes",
+                List.of(
+                        Column.narrow("TIME", change -> Text.clock(change.timeMs(), nowMs)),
+                        Column.wide("TIME", change -> Text.time(change.timeMs())),
+                        Column.of("TERM", LeaderChange::term),
+                        Column.of("LEADER", LeaderChangeText::leader),
+                        Column.of("WHY", LeaderChangeText::why),
+                        Column.of(
+                                "NO-LEADER-FOR",
+                                change -> Phrases.cell(LeaderChangeText.leaderless(change))),
+                        Column.wide("DETAIL", LeaderChange::sentence)),
+                ElectionsHistoryCommand::json);
     }
 
     private static void json(Json json, LeaderChange change) {
@@ -78,28 +94,7 @@ final class ElectionsHistoryCommand extends Verb implements Callable<Integer> {
                                 entry.put("voter", refusal.voter()).put("reason", refusal.reason()))
                 .put("cause", change.cause().name().toLowerCase(Locale.ROOT))
                 .put("electionMs", change.electionMs())
-                .put("sentence", change.sentence());
-    }
-
-    private String text(LeaderChange change, String today) {
-        String sentence = Text.printable(change.sentence().getBytes(StandardCharsets.UTF_8));
-        return globals().format() == OutputFormat.WIDE
-                ? Text.time(change.timeMs()) + "  " + sentence + "\n"
-                : wrapped(EventRows.clock(change.timeMs(), today) + "  ", sentence);
-    }
-
-    /** Wraps a sentence with a hanging indent. The first line starts with {@code head}. */
-    private static String wrapped(String head, String sentence) {
-        String indent = " ".repeat(head.length());
-        StringBuilder text = new StringBuilder();
-        StringBuilder line = new StringBuilder(head);
-        for (String word : sentence.split(" ", -1)) {
-            if (line.length() > indent.length() && line.length() + 1 + word.length() > WIDTH) {
-                text.append(line).append('\n');
-                line = new StringBuilder(indent);
-            }
-            line.append(line.length() > indent.length() ? " " : "").append(word);
-        }
-        return text.append(line).append('\n').toString();
+                .put("sentence", change.sentence())
+                .put("noLeaderMs", change.leaderlessMs());
     }
 }

@@ -5,7 +5,6 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.events.timeline.EventOrder;
 import io.raftctl.events.timeline.EventTypes;
-
 import java.util.concurrent.Callable;
 
 /** {@code raftctl elections watch}: prints election events as they happen, until interrupted. */
@@ -17,8 +16,10 @@ final class ElectionsWatchCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Shows elections, and what leads to them, as they happen, until interrupted.",
-                "With --since it begins with what has happened since then.");
+                "Follow elections live",
+                "Prints timeouts, votes and new leaders as they happen, until you press Ctrl-C.",
+                "With --since, it first prints the election events since that time.",
+                "For --until and --data-dir, use raftctl elections history.");
         source.describe(syntax);
         timeRange.describe(syntax);
         syntax.examples("raftctl elections watch", "raftctl elections watch --since 5m -o jsonl");
@@ -27,12 +28,14 @@ final class ElectionsWatchCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
         if (timeRange.hasEnd() || source.isStored()) {
-            throw Failure.usage("a watch has no end and takes no directory: see raftctl elections"
-                    + " history --help");
+            String option = timeRange.hasEnd() ? "--until" : "--data-dir";
+            throw Failure.usage("elections watch cannot be used with " + option)
+                    .withNext("use " + option + " with raftctl elections history");
         }
         TimeRangeOptions.Span span = timeRange.span(System.currentTimeMillis());
         EventStream stream = new EventStream(
                 globals(),
+                "elections watch",
                 source,
                 event -> span.has(event.timeMs()) && EventTypes.ELECTIONS.contains(event.type()));
         try (RemoteJournals journals = JournalSourceOptions.running(globals())) {

@@ -6,64 +6,65 @@ import io.raftctl.output.Column;
 import io.raftctl.output.Json;
 import io.raftctl.output.Listing;
 import io.raftctl.output.Text;
-
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Defines the table columns and the JSON keys with which raftctl prints journal events. */
 final class EventRows {
     private static final Set<String> RESERVED_KEYS =
             Set.of("schema", "time", "node", "seq", "type", "term");
 
-    /**
-     * Long text in the DETAIL column is cut to this length. A row then fits in 80 characters if its
-     * node id and term are short.
-     */
-    private static final int DETAIL_LENGTH = 30;
+    private static final int WIDTH = 80;
+    private static final int GAP = 2;
+    private static final int MIN_DETAIL_WIDTH = 30;
+
+    /** The width that is left for DETAIL beside a short node id and the longest type. */
+    private static final int STREAM_DETAIL_WIDTH = 39;
 
     private EventRows() {}
 
-    static Listing.Shape<NodeEvent> shape() {
-        String today = today();
+    /**
+     * Returns a shape whose table fits 80 columns, because long details are cut.
+     *
+     * @param rows all rows of the table, or none if they are not known in advance
+     */
+    static Listing.Shape<NodeEvent> shape(List<NodeEvent> rows) {
+        int used = width(rows, EventRows::clock)
+                + width(rows, NodeEvent::node)
+                + width(rows, NodeEvent::type);
+        int detail =
+                rows.isEmpty() ? STREAM_DETAIL_WIDTH : Math.max(MIN_DETAIL_WIDTH, WIDTH - used);
         return new Listing.Shape<>(
                 "events",
                 List.of(
-                        Column.narrow("TIME", event -> clock(event.timeMs(), today)),
+                        Column.narrow("TIME", EventRows::clock),
                         Column.wide("TIME", event -> Text.time(event.timeMs())),
                         Column.of("NODE", NodeEvent::node),
                         Column.wide("SEQ", NodeEvent::seq),
-                        Column.of("TERM", NodeEvent::term),
+                        Column.wide("TERM", NodeEvent::term),
                         Column.of("TYPE", NodeEvent::type),
-                        Column.narrow("DETAIL", event -> shortened(words(event))),
-                        Column.wide("DETAIL", EventRows::words)),
+                        Column.narrow("DETAIL", event -> shortened(EventText.of(event), detail)),
+                        Column.wide("DETAIL", EventText::of)),
                 EventRows::json);
     }
 
-    /** Returns today's date in UTC. */
-    static String today() {
-        return Text.time(System.currentTimeMillis()).substring(0, 10);
+    private static int width(List<NodeEvent> rows, Function<NodeEvent, String> cell) {
+        return GAP
+                + rows.stream()
+                        .map(cell)
+                        .mapToInt(String::length)
+                        .reduce("NODE".length(), Math::max);
     }
 
-    /**
-     * Formats a UTC time as {@code 20:36:31.903} for today, or {@code 11-28 20:36:31} for other
-     * days.
-     */
-    static String clock(long epochMs, String today) {
-        String time = Text.time(epochMs);
-        return time.startsWith(today)
-                ? time.substring(11, 23)
-                : time.substring(5, 10) + " " + time.substring(11, 19);
+    private static String clock(NodeEvent event) {
+        return Text.clockWithMillis(event.timeMs(), System.currentTimeMillis());
     }
 
-    private static String words(NodeEvent event) {
-        return Text.printable(EventText.of(event).getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static String shortened(String line) {
-        return line.codePointCount(0, line.length()) <= DETAIL_LENGTH + 3
+    private static String shortened(String line, int width) {
+        return line.codePointCount(0, line.length()) <= width
                 ? line
-                : line.substring(0, line.offsetByCodePoints(0, DETAIL_LENGTH)) + "...";
+                : line.substring(0, line.offsetByCodePoints(0, width - 3)) + "...";
     }
 
     private static void json(Json json, NodeEvent event) {

@@ -6,7 +6,6 @@ import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.events.timeline.ReorderBuffer;
 import io.raftctl.output.Listing;
 import io.raftctl.output.OutputFormat;
-
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -17,14 +16,16 @@ final class EventStream {
     private final Predicate<NodeEvent> shown;
     private final Listing<NodeEvent> listing;
 
-    EventStream(Globals globals, JournalSourceOptions source, Predicate<NodeEvent> shown) {
+    /** Creates a stream. Error messages call it by {@code name}, such as "--follow". */
+    EventStream(
+            Globals globals, String name, JournalSourceOptions source, Predicate<NodeEvent> shown) {
         if (globals.format() == OutputFormat.JSON) {
-            throw Failure.usage("an endless stream is no JSON document: use -o jsonl");
+            throw Failure.usage(name + " cannot be used with -o json").withNext("-o jsonl");
         }
         this.globals = globals;
         this.source = source;
         this.shown = shown;
-        this.listing = globals.output().listing(EventRows.shape());
+        this.listing = globals.output().listing(EventRows.shape(List.of()));
     }
 
     void show(List<NodeEvent> ordered) {

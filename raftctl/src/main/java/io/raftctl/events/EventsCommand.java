@@ -7,14 +7,18 @@ import io.raftctl.events.timeline.EventOrder;
 import io.raftctl.events.timeline.EventTypes;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.output.Listing;
-
+import io.raftd.text.Spelling;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** {@code raftctl events}: merges the nodes' event journals and prints them as one timeline. */
 public final class EventsCommand extends Verb implements Callable<Integer> {
+    private static final int TYPES_PER_LINE = 4;
+
     private final JournalSourceOptions source = new JournalSourceOptions();
 
     private final TimeRangeOptions timeRange = new TimeRangeOptions();
@@ -26,18 +30,19 @@ public final class EventsCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Shows what the nodes' journals tell, as one timeline.",
-                "It is ordered by term, then by what led to what, then by time (UTC).",
-                "Journals that could not be read are named on standard error.");
+                "List what happened on all nodes",
+                "Sorts the events by term, then by cause and effect, then by time (UTC).",
+                "-o wide adds the term and shows long details in full.",
+                "Reads the events of all nodes that answer, and warns about the other nodes.");
         source.describe(syntax);
         timeRange.describe(syntax);
         syntax.option("--type")
-                .label("T,...")
-                .about("only events of these types, such as leader_elected")
+                .label("TYPE,...")
+                .about("show only events of these types, such as leader_elected")
                 .split(",")
                 .takesAll(String.class, values -> types = values);
         syntax.option("--follow")
-                .about("go on with what happens until interrupted")
+                .about("keep printing new events until you press Ctrl-C")
                 .flag(on -> follow = on);
         syntax.examples(
                 "raftctl events --since 10m",
@@ -54,29 +59,54 @@ public final class EventsCommand extends Verb implements Callable<Integer> {
                 span.has(event.timeMs()) && (types.isEmpty() || types.contains(event.type()));
         try (Journals journals = source.open(globals())) {
             if (follow) {
-                EventStream stream = new EventStream(globals(), source, shown);
+                EventStream stream = new EventStream(globals(), "--follow", source, shown);
                 stream.show(EventOrder.ordered(
                         source.first(globals(), journals.next()).found()));
                 stream.follow(journals);
             }
             List<NodeEvent> found = source.first(globals(), journals.next()).found();
-            Listing<NodeEvent> listing = globals().output().listing(EventRows.shape());
-            listing.add(EventOrder.ordered(found).stream().filter(shown).toList());
+            List<NodeEvent> rows =
+                    EventOrder.ordered(found).stream().filter(shown).toList();
+            Listing<NodeEvent> listing = globals().output().listing(EventRows.shape(rows));
+            listing.add(rows);
             listing.end();
             return 0;
         }
     }
 
     private void checkOptions() {
-        List<String> known = new ArrayList<>(EventTypes.ELECTIONS);
-        known.addAll(EventTypes.OTHERS);
-        for (String type : types) {
-            if (!known.contains(type)) {
-                throw Failure.usage("--type '" + type + "' is none of " + String.join(", ", known));
-            }
-        }
+        types = types.stream().map(EventsCommand::type).toList();
         if (follow && (timeRange.hasEnd() || source.isStored())) {
-            throw Failure.usage("--follow and --until or --data-dir exclude each other");
+            throw Failure.usage("--follow cannot be used with "
+                            + (timeRange.hasEnd() ? "--until" : "--data-dir"))
+                    .withNext("omit --follow");
         }
+    }
+
+    /** Returns the event type that the user means, in any letter case and with - for _. */
+    private static String type(String typed) {
+        List<String> known = Stream.concat(
+                        EventTypes.ELECTIONS.stream(), EventTypes.OTHERS.stream())
+                .sorted()
+                .toList();
+        String type = typed.strip().toLowerCase(Locale.ROOT).replace('-', '_');
+        if (known.contains(type)) {
+            return type;
+        }
+        List<String> similar = known.stream()
+                .filter(name -> type.length() > 2 && name.contains(type))
+                .toList();
+        String guess =
+                similar.isEmpty() ? Spelling.closest(type, known) : String.join(",", similar);
+        Failure failure = Failure.usage("no event type '" + typed + "'");
+        if (guess != null) {
+            throw failure.withNext("--type " + guess);
+        }
+        List<String> lines = new ArrayList<>();
+        for (int i = 0; i < known.size(); i += TYPES_PER_LINE) {
+            lines.add(String.join(
+                    "  ", known.subList(i, Math.min(known.size(), i + TYPES_PER_LINE))));
+        }
+        throw failure.withDetails(lines).withNext("use one of these types, or omit --type");
     }
 }

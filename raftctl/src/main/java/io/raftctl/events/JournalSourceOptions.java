@@ -5,7 +5,6 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.events.CollectedEvents.Unread;
 import io.raftd.protocol.ErrorCode;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -30,8 +29,8 @@ final class JournalSourceOptions {
     void describe(Syntax syntax) {
         syntax.option("--data-dir")
                 .label("DIR")
-                .about("the data directory of a node, running or stopped, instead of those that "
-                        + "answer; may be given again")
+                .about("read the events from the data directory of a running or stopped node;"
+                        + " can be repeated")
                 .takesAll(Path.class, values -> directories = values);
     }
 
@@ -53,11 +52,15 @@ final class JournalSourceOptions {
     Journals.Batch first(Globals globals, Journals.Batch batch) {
         if (batch.read() == 0) {
             throw new Failure(
-                    ErrorCode.UNREACHABLE,
-                    "no journal of events could be read",
-                    batch.unread().stream()
-                            .map(u -> new Failure.Endpoint(u.whose(), u.cause()))
-                            .toList());
+                            ErrorCode.UNREACHABLE,
+                            "cannot read the events of any node",
+                            batch.unread().stream()
+                                    .map(u -> new Failure.Endpoint(u.whose(), u.cause()))
+                                    .toList())
+                    .withNext(
+                            isStored()
+                                    ? "give --data-dir the directory that raftd uses as --data"
+                                    : "check the network and the addresses, or use --data-dir DIR");
         }
         return warn(globals, batch);
     }
@@ -69,12 +72,12 @@ final class JournalSourceOptions {
     Journals.Batch warn(Globals globals, Journals.Batch batch) {
         for (Unread unread : batch.unread()) {
             if (warned.add(unread.whose())) {
-                globals.say("not read: the journal of " + unread.whose() + ": " + unread.cause());
+                globals.say("the events of " + unread.name() + " are missing: " + unread.cause());
             }
         }
         warned.removeIf(
                 whose -> batch.unread().stream().noneMatch(u -> u.whose().equals(whose)));
-        batch.flaws().forEach(flaw -> globals.say("not read: " + flaw));
+        batch.flaws().forEach(flaw -> globals.say("some events are missing from " + flaw));
         return batch;
     }
 }

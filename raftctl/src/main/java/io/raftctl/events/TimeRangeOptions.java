@@ -2,9 +2,9 @@ package io.raftctl.events;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
-import io.raftd.units.Quantities;
-import java.time.DateTimeException;
-import java.time.OffsetDateTime;
+import io.raftd.text.InvalidInputException;
+import io.raftd.units.Times;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code --since} and {@code --until} options, which limit events to a time range. */
@@ -15,12 +15,12 @@ final class TimeRangeOptions {
     void describe(Syntax syntax) {
         syntax.option("--since")
                 .label("TIME")
-                .about("not before this time, such as 2026-01-31T12:00:00Z, or so long ago, "
-                        + "such as 10m")
+                .about("start at this time (UTC), such as 03:20, 2026-01-31 or"
+                        + " 2026-01-31T12:00:00Z, or this long ago, such as 10m or 1d")
                 .takes(String.class, value -> since = value);
         syntax.option("--until")
                 .label("TIME")
-                .about("not after this time")
+                .about("end at this time; takes the same forms as --since")
                 .takes(String.class, value -> until = value);
     }
 
@@ -47,20 +47,17 @@ final class TimeRangeOptions {
         long from = since == null ? Long.MIN_VALUE : parse("--since", since, nowMs);
         long to = until == null ? Long.MAX_VALUE : parse("--until", until, nowMs);
         if (from > to) {
-            throw Failure.usage("--since is later than --until: nothing is between them");
+            throw Failure.usage("--since '" + since + "' is later than --until '" + until + "'")
+                    .withNext("swap the two values");
         }
         return new Span(from, to);
     }
 
     private static long parse(String option, String text, long nowMs) {
         try {
-            boolean date = text.indexOf('T') > 0 || text.indexOf('t') > 0;
-            return date
-                    ? OffsetDateTime.parse(text).toInstant().toEpochMilli()
-                    : nowMs - Quantities.positiveDuration(text).toMillis();
-        } catch (DateTimeException | IllegalArgumentException | ArithmeticException e) {
-            throw Failure.usage(option + " '" + text + "' is neither a time such as"
-                    + " 2026-01-31T12:00:00Z nor a duration such as 10m");
+            return Times.parse(text, Instant.ofEpochMilli(nowMs)).toEpochMilli();
+        } catch (InvalidInputException e) {
+            throw e.at(option);
         }
     }
 }

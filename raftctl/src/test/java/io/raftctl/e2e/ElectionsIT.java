@@ -136,7 +136,7 @@ class ElectionsIT {
     private void checkHistoryOf(String survivor) {
         Ended ended = daemons.ctl("elections", "history", "-o", "json");
         assertThat(ended.exit()).isZero();
-        assertThat(ended.err()).contains("not read: the journal of");
+        assertThat(ended.err()).contains("the events of n", " are missing: ");
         JsonArray changes =
                 JsonParser.parseString(ended.out()).getAsJsonObject().getAsJsonArray("changes");
         List<Election> reported = changes.asList().stream()

@@ -124,7 +124,7 @@ class MembershipIT {
         assertThat(on.out()).contains("the leader counts on 990ms of it");
         assertThat(daemons.succeed("lease", "on").out()).isEqualTo("unchanged\n");
         assertThat(daemons.inside("events", "--type", "config_changed").out())
-                .contains("; a lease of 1.0 s");
+                .contains("; read lease 1 s");
         List<String> ids = List.of("n2", "n3", "n4");
         checkReads(ids);
         String id = daemons.awaitLeader();

@@ -66,21 +66,20 @@ class ElectionsCommandTest {
     }
 
     @Test
-    void historyPrintsOneSentencePerChange() {
+    void historyPrintsOneRowPerChange() {
         Result result = succeed("elections", "history");
         assertThat(result.err()).isEmpty();
         assertThat(result.out().lines())
                 .containsExactly(
-                        "11-14 22:13:20  n1 won term 1 in 4 ms with the votes of n1 and n2, in"
-                                + " the first",
-                        "                election of the cluster",
-                        "11-14 22:13:25  n2 won term 2 in 213 ms with the votes of n2 and n3,"
-                                + " after n1",
-                        "                was silent for 1.4 s")
+                        "TIME                  TERM  LEADER  WHY                   NO-LEADER-FOR",
+                        "2023-11-14 22:13:20Z  1     n1      first election        -",
+                        "2023-11-14 22:13:25Z  2     n2      n1 stopped answering  1.4s")
                 .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
         assertThat(succeed("elections", "history", "-o", "wide").out())
-                .contains("2023-11-14T22:13:25.005Z  n2 won term 2 in 213 ms with the votes of n2"
-                        + " and n3, after n1 was silent for 1.4 s\n");
+                .contains(
+                        "2023-11-14T22:13:25.005Z",
+                        "n2 won term 2 in 213 ms with the votes of n2"
+                                + " and n3, after n1 was silent for 1.4 s\n");
     }
 
     @Test
@@ -97,7 +96,8 @@ class ElectionsCommandTest {
                         "refusals",
                         "cause",
                         "electionMs",
-                        "sentence");
+                        "sentence",
+                        "noLeaderMs");
         assertThat(changes.get(1).get("cause").getAsString()).isEqualTo("leader_silent");
         JsonArray all =
                 succeed("elections", "history", "-o", "json").json().getAsJsonArray("changes");
@@ -107,7 +107,7 @@ class ElectionsCommandTest {
                 .hasSize(1);
         Result none = succeed("elections", "history", "--since", "1h");
         assertThat(none.out()).isEmpty();
-        assertThat(none.err()).contains("no change of leadership");
+        assertThat(none.err()).contains("No change of leader in this time range");
     }
 
     @Test
@@ -132,7 +132,7 @@ class ElectionsCommandTest {
                         + "\"silentMs\":1400,\"hindrance\":null}");
         assertThat(succeed("events").out().lines())
                 .hasSize(11)
-                .contains("11-14 22:13:25  n2    1     election_timeout  n1 silent for 1.4 s")
+                .contains("2023-11-14 22:13:25.000Z  n2    election_timeout  n1 silent for 1.4 s")
                 .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
     }
 
@@ -153,10 +153,37 @@ class ElectionsCommandTest {
     }
 
     @Test
+    void sinceAcceptsPrintedTimes() {
+        String time = succeed("events", "--no-headers", "--type", "config_changed")
+                .out()
+                .split("  ", 2)[0];
+        assertThat(types(succeed("events", "-o", "jsonl", "--since", time)))
+                .containsExactly("config_changed");
+        assertThat(types(
+                        succeed("events", "-o", "jsonl", "--since", "2023-11-14", "--until", "1d")))
+                .hasSize(10);
+        assertThat(types(succeed("events", "-o", "jsonl", "--since", "-5m"))).isEmpty();
+    }
+
+    @Test
+    void typeIgnoresCaseBlanksAndHyphens() {
+        assertThat(types(succeed("events", "-o", "jsonl", "--type", "Started, config-changed")))
+                .containsExactly("started", "config_changed");
+    }
+
+    @Test
+    void escapesControlCharactersFromNodes() {
+        journals.event("n1", 7000, 3, "odd\033[2J", "note=\007");
+        journals.event("n1", 7001, 3, "leader_elected", "leader=n\033[2J");
+        assertThat(succeed("events").out()).contains("odd").doesNotContain("\033", "\007");
+        assertThat(succeed("elections", "history").out()).contains("[2J").doesNotContain("\033");
+    }
+
+    @Test
     void badOptionsAreUsageErrors() {
         for (String[] words : new String[][] {
             {"events", "--type", "elected"},
-            {"events", "--since", "yesterday"},
+            {"events", "--since", "soon"},
             {"events", "--since", "2023-11-14T25:00:00Z"},
             {"events", "--since", "1m", "--until", "2m"},
             {"events", "--follow", "--until", "1m"},
@@ -170,17 +197,18 @@ class ElectionsCommandTest {
             assertThat(result.out()).isEmpty();
         }
         assertThat(run("events", "--type", "elected").err())
-                .contains("'elected' is none of")
+                .contains("no event type 'elected'")
                 .contains("leader_elected");
     }
 
     @Test
     void namesUnreadableJournal() {
         cluster.node(1).close();
-        Result result = succeed("elections", "history");
+        Result result = succeed("elections", "history", "-o", "wide");
         assertThat(result.err())
-                .contains("not read: the journal of")
-                .contains(cluster.node(1).address());
+                .startsWith("the events of ")
+                .contains(" are missing: ")
+                .containsAnyOf("n1", cluster.node(1).address());
         assertThat(result.out().replaceAll("\\s+", " "))
                 .contains("n2 won term 2 in 213 ms")
                 .contains("n1 was silent");
@@ -276,7 +304,7 @@ class ElectionsCommandTest {
             assertThat(types(result))
                     .containsExactly("leader_elected", "leader_changed", "snapshot_taken");
             assertThat(result.err().lines())
-                    .containsExactly("not read: the journal of " + temp + ": " + temp
+                    .containsExactly("the events of " + temp + " are missing: " + temp
                             + " holds no journal of events");
         }
     }

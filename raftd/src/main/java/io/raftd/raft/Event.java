@@ -139,7 +139,7 @@ public sealed interface Event {
     record SnapshotTaken(long term, long index, long snapshotTerm) implements Event {}
 
     /** This leader sent a snapshot, and the peer has acknowledged the snapshot's last index. */
-    record SnapshotSent(long term, ReplicaId peer, long index, long snapshotTerm)
+    record SnapshotSent(long term, ReplicaId peer, long index, long snapshotTerm, long bytes)
             implements Event {}
 
     /**

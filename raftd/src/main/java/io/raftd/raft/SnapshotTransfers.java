@@ -78,7 +78,8 @@ final class SnapshotTransfers {
         if (i != null && p.installation() == null && p.match() >= i.snapshot().index()) {
             Snapshot sent = i.snapshot();
             raft.outbox()
-                    .event(new Event.SnapshotSent(raft.term(), peer, sent.index(), sent.term()));
+                    .event(new Event.SnapshotSent(
+                            raft.term(), peer, sent.index(), sent.term(), sent.bytes()));
         }
     }
 

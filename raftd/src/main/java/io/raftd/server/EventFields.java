@@ -130,7 +130,8 @@ final class EventFields {
             return new EventFields("snapshot_sent", e.term())
                     .put("to", e.peer())
                     .put("index", e.index())
-                    .put("snapshotTerm", e.snapshotTerm());
+                    .put("snapshotTerm", e.snapshotTerm())
+                    .put("sizeBytes", e.bytes());
         } else if (source instanceof Event.SnapshotInstalled e) {
             return new EventFields("snapshot_installed", e.term())
                     .put("index", e.index())

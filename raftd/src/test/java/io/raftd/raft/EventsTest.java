@@ -128,7 +128,7 @@ class EventsTest {
         assertThat(of("n1", Event.SnapshotTaken.class))
                 .containsExactly(new Event.SnapshotTaken(1, taken.index(), 1));
         assertThat(of("n1", Event.SnapshotSent.class))
-                .containsExactly(new Event.SnapshotSent(1, N3, taken.index(), 1));
+                .containsExactly(new Event.SnapshotSent(1, N3, taken.index(), 1, taken.bytes()));
     }
 
     @Test

@@ -7,14 +7,13 @@ import io.raftctl.dashboard.canvas.Grid;
 import io.raftctl.dashboard.canvas.GridColumn;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.NodeState;
-import io.raftctl.events.timeline.LeaderChangeText;
 import io.raftctl.output.Text;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Progress;
 import io.raftd.client.view.Quorum;
 import io.raftd.protocol.wire.Status;
-
+import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -150,7 +149,7 @@ final class ConnectivityMatrix implements View<NodeItem> {
         List<String> lines = new ArrayList<>();
         claims.forEach((claim, nodes) -> lines.add(claim + ", say"
                 + (nodes.size() == 1 ? "s " : " ")
-                + LeaderChangeText.list(nodes.stream().map(NodeState::name).toList())
+                + Phrases.and(nodes.stream().map(NodeState::name).toList())
                 + quorum(state, nodes)));
         return lines.isEmpty() ? List.of("nothing answers") : lines;
     }

@@ -1,6 +1,7 @@
 package io.raftctl.events.timeline;
 
 import io.raftctl.events.timeline.LeaderChange.Cause;
+import io.raftd.text.Phrases;
 import java.util.List;
 import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link #find} tries one rule after another. Each rule returns null if it does not apply.
  */
 final class CauseFinder {
+    static final String HANDED_OVER = " handed over";
+    private static final String STOPPED_ANSWERING = " stopped answering";
+
     private final NavigableMap<Long, TermEvents> terms;
     private final @Nullable TermEvents before;
     private final @Nullable String former;
@@ -114,16 +118,14 @@ final class CauseFinder {
         found = found != null ? found : fromFormerLeaderAlone();
         return found != null
                 ? found
-                : new ElectionCause(Cause.UNKNOWN, "for a reason that is not known");
+                : new ElectionCause(Cause.UNKNOWN, "unknown", "for an unknown reason");
     }
 
     /**
      * Returns the last event of this type that the former leader recorded during its term, or null.
      */
     private @Nullable NodeEvent former(String type) {
-        return before == null || former == null
-                ? null
-                : before.last(e -> e.is(type) && e.node().equals(former));
+        return before == null ? null : before.ofLeader(type);
     }
 
     private @Nullable ElectionCause transfer() {
@@ -142,54 +144,61 @@ final class CauseFinder {
         boolean reported = campaign != null || result != null && result.number("silentMs") != null;
         if (!asked && (reported || !toWinner)) {
             return removed
-                    ? new ElectionCause(
-                            Cause.LEADER_REMOVED, "after " + former + " had left the voters")
+                    ? new ElectionCause(Cause.LEADER_REMOVED, former + " left the voters")
                     : null;
         }
-        String who = former == null ? "the leader before" : former;
+        String who = former == null ? "the previous leader" : former;
         if (removed) {
             return new ElectionCause(
                     Cause.LEADER_REMOVED,
-                    "after " + who + " had left the voters and asked it to take over");
+                    who + " left the voters",
+                    "after " + who + " left the voters and handed over");
         }
         if (former(EventTypes.STOPPING) != null) {
-            return new ElectionCause(
-                    Cause.LEADER_STOPPED, "after " + who + ", being stopped, handed over to it");
+            return new ElectionCause(Cause.LEADER_STOPPED, who + " handed over before it stopped");
         }
         String disk = handover != null && toWinner ? disk(handover) : "";
-        return new ElectionCause(Cause.TRANSFER, "after " + who + disk + " handed over to it");
+        return new ElectionCause(Cause.TRANSFER, who + HANDED_OVER + disk);
     }
 
     /** Returns a phrase for the disk problem that caused a transfer, or an empty string. */
     private static String disk(NodeEvent handover) {
         if (handover.flag("diskStalled")) {
-            return ", its disk stalled,";
+            return " (disk stalled)";
         }
-        return handover.flag("diskFull") ? ", its disk full," : "";
+        return handover.flag("diskFull") ? " (disk full)" : "";
+    }
+
+    private ElectionCause quorumLost() {
+        List<String> silent = before == null ? List.of() : before.silentVoters();
+        List<String> votes = result == null ? List.of() : result.texts("votes");
+        List<String> back = silent.stream().filter(votes::contains).sorted().toList();
+        // Without the former leader's vote, the silent nodes may have been up all the time.
+        boolean reunited = former != null && votes.contains(former) && !back.isEmpty();
+        String lost = former + " lost its quorum";
+        return new ElectionCause(
+                Cause.QUORUM_LOST,
+                reunited ? Phrases.and(back) + " came back" : lost,
+                "after " + lost
+                        + (silent.isEmpty() ? "" : " (" + EventText.wereSilent(silent) + ")"));
     }
 
     private @Nullable ElectionCause formerLeaderStopped() {
         NodeEvent resigned = former(EventTypes.STEPPED_DOWN);
         if (resigned != null && resigned.says("reason", "quorum_lost") && precedes(resigned)) {
-            NodeEvent lost = former("quorum_lost");
-            List<String> silent = lost == null ? List.of() : lost.texts("silent");
-            String which = silent.isEmpty()
-                    ? ""
-                    : " (" + LeaderChangeText.list(silent) + (silent.size() == 1 ? " was" : " were")
-                            + " silent)";
-            return new ElectionCause(
-                    Cause.QUORUM_LOST,
-                    "after " + former + " had stepped down, for it heard no quorum" + which);
+            return quorumLost();
         }
         boolean earlier = precedes(former(EventTypes.STARTED));
         if (precedes(former(EventTypes.STOPPING))) {
             return new ElectionCause(
                     Cause.LEADER_STOPPED,
-                    "after " + former + " was stopped" + (earlier ? " and started again" : ""));
+                    former + " was stopped" + (earlier ? " and started again" : ""));
         }
         return earlier
                 ? new ElectionCause(
-                        Cause.RESTART, "after " + former + " was restarted" + heard(former))
+                        Cause.RESTART,
+                        former + " was restarted",
+                        "after " + former + " was restarted" + heard(former))
                 : null;
     }
 
@@ -204,7 +213,7 @@ final class CauseFinder {
         }
         return winnerContact.silentMs == null
                 ? ""
-                : ", silent for " + LeaderChangeText.duration(winnerContact.silentMs);
+                : " and was silent for " + Phrases.duration(winnerContact.silentMs);
     }
 
     private @Nullable LeaderContact winnerContact() {
@@ -239,12 +248,14 @@ final class CauseFinder {
             return winnerContact.gone
                     ? new ElectionCause(
                             Cause.LEADER_GONE,
-                            "after " + winnerContact.leader + " was gone, its connections refused"
+                            winnerContact.leader + STOPPED_ANSWERING,
+                            "after " + winnerContact.leader + " went down and refused connections"
                                     + again)
                     : new ElectionCause(
                             Cause.LEADER_SILENT,
+                            winnerContact.leader + STOPPED_ANSWERING,
                             "after " + winnerContact.leader + " was silent for "
-                                    + LeaderChangeText.duration(winnerContact.silentMs) + again);
+                                    + Phrases.duration(winnerContact.silentMs) + again);
         }
         for (NodeEvent vote : term.votes(winner)) {
             String heard = vote.text("leader");
@@ -252,13 +263,15 @@ final class CauseFinder {
             if (vote.flag("granted") && heard != null && vote.flag("gone")) {
                 return new ElectionCause(
                         Cause.LEADER_GONE,
-                        "when " + vote.text("voter") + " knew that " + heard + " was gone");
+                        heard + STOPPED_ANSWERING,
+                        "after " + vote.text("voter") + " saw that " + heard + " was down");
             }
             if (vote.flag("granted") && heard != null && ms != null) {
                 return new ElectionCause(
                         Cause.LEADER_SILENT,
-                        "when " + vote.text("voter") + " had heard nothing of " + heard + " for "
-                                + LeaderChangeText.duration(ms));
+                        heard + STOPPED_ANSWERING,
+                        "after " + vote.text("voter") + " heard nothing from " + heard + " for "
+                                + Phrases.duration(ms));
             }
         }
         return null;
@@ -282,8 +295,7 @@ final class CauseFinder {
             return null;
         }
         return new ElectionCause(
-                Cause.NEWER_TERM,
-                "after " + former + " had met " + resigned.text("to") + " in a newer term");
+                Cause.NEWER_TERM, former + " saw a newer term on " + resigned.text("to"));
     }
 
     /**
@@ -298,14 +310,16 @@ final class CauseFinder {
         if (met == null) {
             return null;
         }
-        String about = "about when " + former + ", the leader before, ";
+        String about = "around the time when ";
         NodeEvent started = former(EventTypes.STARTED);
         if (started != null && started.seq() < met.seq()) {
-            return new ElectionCause(Cause.RESTART, about + "was restarted");
+            String restarted = former + " was restarted";
+            return new ElectionCause(Cause.RESTART, restarted, about + restarted);
         }
         NodeEvent resigned = former(EventTypes.STEPPED_DOWN);
+        String lost = former + " lost its quorum or was frozen";
         return resigned != null && resigned.says("reason", "quorum_lost")
-                ? new ElectionCause(Cause.UNKNOWN, about + "heard no quorum, or was halted")
+                ? new ElectionCause(Cause.UNKNOWN, lost, about + lost)
                 : null;
     }
 
@@ -317,24 +331,25 @@ final class CauseFinder {
                 return null;
             }
         }
-        return new ElectionCause(Cause.FIRST_ELECTION, "in the first election of the cluster");
+        return new ElectionCause(
+                Cause.FIRST_ELECTION, "first election", "in the first election of the cluster");
     }
 
     /** Applies if the winner, or a node that voted for the winner, knew of no leader. */
     private @Nullable ElectionCause noLeaderKnown() {
         LeaderContact winnerContact = winnerContact();
         if (winnerContact != null) {
-            return noLeaderKnown("having", winnerContact);
+            return noLeaderKnown(winnerContact);
         }
         for (NodeEvent vote : term.votes(winner)) {
             if (vote.flag("granted") && vote.number("silentMs") != null) {
-                return noLeaderKnown("when " + vote.node() + " had", LeaderContact.of(vote));
+                return noLeaderKnown(LeaderContact.of(vote));
             }
         }
         return null;
     }
 
-    private @Nullable ElectionCause noLeaderKnown(String who, LeaderContact reported) {
+    private @Nullable ElectionCause noLeaderKnown(LeaderContact reported) {
         Long silentMs = reported.silentMs;
         if (silentMs == null) {
             return null;
@@ -346,7 +361,8 @@ final class CauseFinder {
                         != null);
         return new ElectionCause(
                 Cause.RESTART,
-                who + " heard no leader for " + LeaderChangeText.duration(silentMs)
+                reported.node + (sinceStart ? " started and" : "") + " found no leader",
+                "after " + reported.node + " heard from no leader for " + Phrases.duration(silentMs)
                         + (sinceStart ? " since its start" : ""));
     }
 }

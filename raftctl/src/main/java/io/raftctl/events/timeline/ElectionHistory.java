@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -24,14 +25,59 @@ public final class ElectionHistory {
 
     /** Returns one change for each term with a known leader, in term order. */
     public static List<LeaderChange> of(Collection<NodeEvent> events) {
+        return new ElectionHistory(events).elections();
+    }
+
+    /**
+     * Like {@link #of}, but also lists each time that a lost quorum left the cluster without a
+     * leader.
+     */
+    public static List<LeaderChange> withLosses(Collection<NodeEvent> events) {
         ElectionHistory history = new ElectionHistory(events);
+        List<LeaderChange> elections = history.elections();
+        List<LeaderChange> changes = new ArrayList<>();
+        for (int i = 0; i < elections.size(); i++) {
+            changes.add(elections.get(i));
+            LeaderChange loss = loss(
+                    Objects.requireNonNull(history.terms.get(elections.get(i).term())));
+            // A frozen leader notices the loss only after it has been replaced.
+            if (loss != null
+                    && (i + 1 == elections.size()
+                            || elections.get(i + 1).cause() == Cause.QUORUM_LOST)) {
+                changes.add(loss);
+            }
+        }
+        return changes;
+    }
+
+    private static @Nullable LeaderChange loss(TermEvents term) {
+        NodeEvent end = term.ofLeader(EventTypes.STEPPED_DOWN);
+        if (end == null || !end.says("reason", "quorum_lost")) {
+            return null;
+        }
+        List<String> silent = term.silentVoters();
+        return new LeaderChange(
+                end.timeMs(),
+                term.number,
+                "",
+                List.of(),
+                List.of(),
+                Cause.QUORUM_LOST,
+                null,
+                end.node() + " " + EventText.sentence(end),
+                end.node(),
+                (silent.isEmpty() ? "" : EventText.wereSilent(silent) + ": ") + "no quorum",
+                null);
+    }
+
+    private List<LeaderChange> elections() {
         List<LeaderChange> changes = new ArrayList<>();
         TermEvents before = null;
-        for (TermEvents term : history.terms.values()) {
+        for (TermEvents term : terms.values()) {
             NodeEvent leadership = term.leadership();
             String leader = term.leader();
             if (leadership != null && leader != null) {
-                changes.add(history.change(before, term, leader, leadership));
+                changes.add(change(before, term, leader, leadership));
                 before = term;
             }
         }
@@ -46,7 +92,7 @@ public final class ElectionHistory {
         List<Refusal> refusals = refusals(term, leader);
         Long electionMs = leadership.number("electionMs");
         ElectionCause reason = new CauseFinder(terms, before, term, leader).find();
-        LeaderChangeText sentence = new LeaderChangeText(term, leader)
+        ElectionSentence sentence = new ElectionSentence(term, leader)
                 .won(electionMs)
                 .votes(votes, won)
                 .reason(reason)
@@ -54,15 +100,19 @@ public final class ElectionHistory {
         if (before != null || reason.cause() == Cause.FIRST_ELECTION) {
             sentence.between(before == null ? 1 : before.number + 1, terms);
         }
+        long timeMs = electedMs == null ? leadership.timeMs() : electedMs;
         return new LeaderChange(
-                electedMs == null ? leadership.timeMs() : electedMs,
+                timeMs,
                 term.number,
                 leader,
                 votes,
                 refusals,
                 reason.cause(),
                 electionMs,
-                sentence.toString());
+                sentence.toString(),
+                before == null ? null : before.leader(),
+                reason.brief(),
+                new LeaderlessTime(before, term, timeMs).millis(reason.cause()));
     }
 
     /**

@@ -1,93 +1,234 @@
 package io.raftctl.events.timeline;
 
+import io.raftd.text.Phrases;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Summarizes a journal event in a few words, for the detail column of event tables. */
+/** Describes a journal event in words. A field that the event lacks is shown as {@code -}. */
 public final class EventText {
     private EventText() {}
 
-    /**
-     * Returns the summary. It omits the time, node, term and type, which have their own columns.
-     */
+    /** Returns the text for a table that also shows the event's type, such as "to n4". */
     public static String of(NodeEvent e) {
         return switch (e.type()) {
-            case EventTypes.TIMEOUT -> timeout(e);
-            case EventTypes.PREVOTE_REQUESTED -> "would stand; log ends at " + logEnd(e);
-            case EventTypes.VOTE_REQUESTED ->
-                (e.flag("transfer") ? "stands, as the leader asked" : "stands") + "; log ends at "
-                        + logEnd(e);
-            case EventTypes.PREVOTE -> vote(e, "would vote", "would not vote");
-            case EventTypes.VOTE -> vote(e, "votes", "does not vote");
-            case EventTypes.ROLE_CHANGED ->
-                e.text("from") + " to " + e.text("to") + ": " + e.text("reason");
-            case EventTypes.ELECTED -> elected(e);
-            case EventTypes.LEARNED ->
-                "the log tells: " + e.text("leader") + " was elected " + elected(e);
-            case EventTypes.LEADER_CHANGED ->
-                e.text("leader") == null ? "no leader" : e.text("leader") + " leads";
-            case EventTypes.STEPPED_DOWN ->
-                e.text("reason") + (e.text("to") == null ? "" : ": " + e.text("to"));
-            case "quorum_lost" -> "silent: " + names(e, "silent");
-            case EventTypes.TRANSFER_STARTED ->
-                "to " + e.text("target") + (e.flag("diskStalled") ? ": the disk is stalled" : "")
-                        + (e.flag("diskFull") ? ": the disk is full" : "");
-            case EventTypes.TRANSFER_FAILED -> "to " + e.text("target") + ", leads on";
-            case "config_changed" -> configuration(e);
-            case EventTypes.STARTED -> started(e);
-            default -> generic(e);
-        };
-    }
-
-    private static String timeout(NodeEvent e) {
-        Long ms = e.number("silentMs");
-        String silent = ms == null ? "" : " for " + LeaderChangeText.duration(ms);
-        String what = e.text("leader") == null
-                ? "no leader" + silent
-                : e.text("leader") + (e.flag("gone") ? " gone" : " silent") + silent;
-        return what
-                + (e.text("hindrance") == null ? "" : "; does not stand: " + e.text("hindrance"))
+                    case EventTypes.TIMEOUT ->
+                        silence(e) + optional("; no election: ", e, "hindrance");
+                    case EventTypes.PREVOTE_REQUESTED, EventTypes.VOTE_REQUESTED -> logEnd(e);
+                    case EventTypes.PREVOTE, EventTypes.VOTE -> vote(e);
+                    case EventTypes.ROLE_CHANGED -> field(e, "to") + optional(": ", e, "reason");
+                    case EventTypes.ELECTED -> elected(e);
+                    case EventTypes.LEARNED -> field(e, "leader") + " won " + elected(e);
+                    case EventTypes.LEADER_CHANGED ->
+                        e.text("leader") == null ? "no leader" : e.text("leader") + " leads";
+                    case EventTypes.STEPPED_DOWN -> stepDownReason(e);
+                    case "quorum_lost" -> silent(e.texts("silent"), "is", "are");
+                    case "quorum_regained" -> duration("after ", e, "lostMs");
+                    case EventTypes.TRANSFER_STARTED ->
+                        "to " + field(e, "target")
+                                + (e.flag("diskStalled") ? " (disk stalled)" : "")
+                                + (e.flag("diskFull") ? " (disk full)" : "");
+                    case EventTypes.TRANSFER_FAILED -> field(e, "target") + " did not take over";
+                    case "config_changed" -> configuration(e);
+                    case EventTypes.STARTED ->
+                        startState(e)
+                                + optional("; version ", e, "version")
+                                + e.texts("notes").stream()
+                                        .map(note -> "; " + note)
+                                        .collect(Collectors.joining());
+                    case EventTypes.STOPPING -> "on request";
+                    case "removed" -> "no longer a member";
+                    case "fault_injected" -> field(e, "faults");
+                    default -> storage(e);
+                }
                 + times(e);
     }
 
-    private static String logEnd(NodeEvent e) {
-        return "(" + e.number("lastIndex") + "," + e.number("lastTerm") + ")" + times(e);
+    private static String storage(NodeEvent e) {
+        Long bytes = e.number("sizeBytes");
+        return switch (e.type()) {
+            case "snapshot_taken" -> upTo(e) + optional(", term ", e, "snapshotTerm");
+            case EventTypes.SNAPSHOT_SENT ->
+                "to " + field(e, "to") + ", " + upTo(e)
+                        + (bytes == null ? "" : ", " + Phrases.size(bytes));
+            case EventTypes.SNAPSHOT_INSTALLED, "log_rebuilt" -> upTo(e);
+            case "log_truncated" -> "index " + field(e, "from") + " to " + field(e, "to");
+            case "entries_lost" ->
+                "log ends at index " + field(e, "lastIndex") + ", not " + field(e, "acknowledged");
+            case "diverged" ->
+                "from " + field(e, "other")
+                        + (Objects.equals(e.number("index"), 0L)
+                                ? ": two leaders in term " + e.term()
+                                : " at index " + field(e, "index"));
+            case "storage_fault" -> field(e, e.text("message") == null ? "kind" : "message");
+            case "storage_recovered" -> "the disk has space again";
+            case "events_dropped" -> field(e, "count") + " not recorded";
+            default ->
+                e.fields().keySet().stream()
+                        .filter(name -> !field(e, name).equals("-"))
+                        .map(name -> name + "=" + field(e, name))
+                        .collect(Collectors.joining(" "));
+        };
     }
 
-    private static String vote(NodeEvent e, String yes, String no) {
-        String reason = e.text("reason");
-        boolean heard = e.node().equals(e.text("candidate"));
-        return (heard ? "hears: " : "") + e.text("voter") + " " + (e.flag("granted") ? yes : no)
-                + " for " + e.text("candidate") + (reason == null ? "" : ": " + reason) + times(e);
+    /** Returns what the event's node did, such as "won term 7 with the votes of n1 and n2". */
+    public static String sentence(NodeEvent e) {
+        return switch (e.type()) {
+            case EventTypes.ELECTED -> "won term " + e.term() + withVotes(e);
+            case EventTypes.STEPPED_DOWN ->
+                e.says("reason", "handed_over")
+                        ? stepDownReason(e)
+                        : "stepped down: it " + stepDownReason(e);
+            case "quorum_lost" -> "lost its quorum: " + of(e);
+            case "quorum_regained" -> "has a leader again " + of(e);
+            case EventTypes.TRANSFER_STARTED -> "started to hand leadership " + of(e);
+            case EventTypes.TRANSFER_FAILED -> "still leads: " + of(e);
+            case "config_changed" -> configurationChange(null, e);
+            case EventTypes.STARTED -> "started" + optional(", version ", e, "version");
+            case EventTypes.STOPPING -> "stopped on request";
+            case "removed" -> "was removed from the cluster";
+            case "snapshot_taken" -> "took a snapshot " + upTo(e);
+            case EventTypes.SNAPSHOT_SENT -> "sent a snapshot " + of(e);
+            case EventTypes.SNAPSHOT_INSTALLED -> "received a snapshot " + upTo(e);
+            case "log_rebuilt" -> "rebuilt its log " + upTo(e);
+            case "log_truncated" -> "dropped uncommitted entries, " + of(e);
+            case "entries_lost" -> "lost entries: its " + of(e);
+            case "diverged" -> "diverged " + of(e);
+            case "storage_fault" -> "reported a disk problem: " + of(e);
+            case "storage_recovered" -> "has disk space again";
+            default -> e.type().replace('_', ' ') + (of(e).isEmpty() ? "" : ": " + of(e));
+        };
+    }
+
+    /**
+     * Returns what a {@code config_changed} event changed, such as "changed the voters to n2 and
+     * n3; n1 has left".
+     *
+     * @param before the previous event of that type, or null if unknown
+     */
+    public static String configurationChange(@Nullable NodeEvent before, NodeEvent e) {
+        List<String> voters = sorted(e, "voters");
+        List<String> learners = sorted(e, "learners");
+        if (before == null) {
+            return "changed the configuration: " + configuration(e);
+        }
+        List<String> left = Stream.of("voters", "leaving", "learners")
+                .flatMap(role -> before.texts(role).stream())
+                .filter(id -> !voters.contains(id)
+                        && !learners.contains(id)
+                        && !e.texts("leaving").contains(id))
+                .toList();
+        if (before.flag("joint") || !voters.equals(sorted(before, "voters"))) {
+            return "changed the voters to " + Phrases.and(voters)
+                    + (left.isEmpty()
+                            ? ""
+                            : "; " + Phrases.and(left)
+                                    + (left.size() == 1 ? " has left" : " have left"));
+        }
+        List<String> added = learners.stream()
+                .filter(id -> !before.texts("learners").contains(id))
+                .toList();
+        if (!added.isEmpty()) {
+            return "added " + Phrases.and(added) + " as a learner";
+        }
+        return left.isEmpty() ? configurationChange(null, e) : "removed " + Phrases.and(left);
+    }
+
+    /** Explains the reason code of a refused vote. "It" is the voter. */
+    public static String refusal(String reason) {
+        return switch (reason) {
+            case "log_behind" -> "its log was newer";
+            case "already_voted" -> "it had already voted";
+            case "leader_alive" -> "it still had a leader";
+            case "stale_term" -> "it was in a newer term";
+            case "not_a_member" -> "it was not a member yet";
+            case "disk_stalled" -> "its disk was stalled";
+            case "rebuilding" -> "it was rebuilding its log";
+            default -> reason;
+        };
+    }
+
+    private static String silence(NodeEvent e) {
+        String leader = e.text("leader");
+        return (leader == null ? "no leader" : leader + (e.flag("gone") ? " down" : " silent"))
+                + duration(" for ", e, "silentMs");
+    }
+
+    /** Describes a vote. Both the voter and the candidate record it. */
+    private static String vote(NodeEvent e) {
+        boolean received = e.says("candidate", e.node());
+        if (e.flag("granted")) {
+            return received ? "from " + field(e, "voter") : "for " + field(e, "candidate");
+        }
+        return (received ? field(e, "voter") + " refused" : "not for " + field(e, "candidate"))
+                + ": " + refusal(field(e, "reason"));
     }
 
     private static String elected(NodeEvent e) {
-        Long ms = e.number("electionMs");
-        return "by " + names(e, "votes")
-                + (ms == null ? "" : " in " + LeaderChangeText.duration(ms));
+        return "term " + e.term() + ", votes of " + field(e, "votes")
+                + duration(", ", e, "electionMs");
     }
 
-    private static String started(NodeEvent e) {
-        String notes = String.join("; ", e.texts("notes"));
-        return e.text("state") + ", log ends at " + logEnd(e) + ", version " + e.text("version")
-                + (notes.isEmpty() ? "" : "; " + notes);
+    private static String stepDownReason(NodeEvent e) {
+        return switch (field(e, "reason")) {
+            case "quorum_lost" -> "lost its quorum";
+            case "newer_term" -> "saw a newer term" + optional(" on ", e, "to");
+            case "handed_over" -> "handed leadership to " + field(e, "to");
+            case "removed" -> "left the voters";
+            default -> field(e, "reason");
+        };
+    }
+
+    private static String startState(NodeEvent e) {
+        return switch (field(e, "state")) {
+            case "waiting" -> "waits to be added";
+            case "forming" -> "forms a new cluster";
+            case "rebuilding" -> "rebuilds its log";
+            case "removed" -> "no longer a member";
+            default -> "last index " + field(e, "lastIndex");
+        };
     }
 
     private static String configuration(NodeEvent e) {
-        List<String> leaving = e.texts("leaving");
-        List<String> learners = e.texts("learners");
-        Long lease = e.number("leaseMs");
-        return "voters " + names(e, "voters")
-                + (leaving.isEmpty() ? "" : ", leaving " + String.join(" ", leaving))
-                + (learners.isEmpty() ? "" : ", learners " + String.join(" ", learners))
-                + (e.flag("joint") ? " (joint)" : "")
-                + (lease == null ? "" : "; a lease of " + LeaderChangeText.duration(lease));
+        int leaving = e.texts("leaving").size();
+        return "voters " + field(e, "voters")
+                + (leaving == 0
+                        ? ""
+                        : ", " + field(e, "leaving") + (leaving == 1 ? " leaves" : " leave"))
+                + optional(
+                        e.texts("learners").size() == 1 ? ", learner " : ", learners ",
+                        e,
+                        "learners")
+                + (e.flag("joint") ? " (joint)" : "") + duration("; read lease ", e, "leaseMs");
     }
 
-    private static String names(NodeEvent e, String field) {
-        return String.join(" ", e.texts(field));
+    static String withVotes(NodeEvent e) {
+        List<String> votes = sorted(e, "votes");
+        return switch (votes.size()) {
+            case 0 -> "";
+            case 1 -> " with its own vote";
+            default -> " with the votes of " + Phrases.and(votes);
+        };
+    }
+
+    static String wereSilent(List<String> nodes) {
+        return silent(nodes, "was", "were");
+    }
+
+    private static String silent(List<String> nodes, String singular, String plural) {
+        return (nodes.isEmpty() ? "too many voters" : Phrases.and(new TreeSet<>(nodes))) + " "
+                + (nodes.size() == 1 ? singular : plural) + " silent";
+    }
+
+    private static String logEnd(NodeEvent e) {
+        return "log ends at index " + field(e, "lastIndex") + optional(", term ", e, "lastTerm");
+    }
+
+    private static String upTo(NodeEvent e) {
+        return "up to index " + field(e, "index");
     }
 
     private static String times(NodeEvent e) {
@@ -95,16 +236,24 @@ public final class EventText {
         return times == null || times < 2 ? "" : " (" + times + " times)";
     }
 
-    private static String generic(NodeEvent e) {
-        return e.fields().entrySet().stream()
-                .filter(field -> field.getValue() != null && !List.of().equals(field.getValue()))
-                .map(field -> field.getKey() + "=" + value(field))
-                .collect(Collectors.joining(" "));
+    private static String duration(String prefix, NodeEvent e, String name) {
+        Long ms = e.number(name);
+        return ms == null ? "" : prefix + Phrases.duration(ms);
     }
 
-    private static String value(Map.Entry<String, @Nullable Object> field) {
-        return field.getValue() instanceof List<?> list
-                ? list.stream().map(String::valueOf).collect(Collectors.joining("; "))
-                : String.valueOf(field.getValue());
+    private static String optional(String prefix, NodeEvent e, String name) {
+        return field(e, name).equals("-") ? "" : prefix + field(e, name);
+    }
+
+    static String field(NodeEvent e, String name) {
+        Object value = e.fields().get(name);
+        String text = value instanceof List<?>
+                ? String.join(" ", sorted(e, name))
+                : Objects.toString(value, "");
+        return text.isEmpty() ? "-" : text;
+    }
+
+    private static List<String> sorted(NodeEvent e, String name) {
+        return e.texts(name).stream().sorted().toList();
     }
 }

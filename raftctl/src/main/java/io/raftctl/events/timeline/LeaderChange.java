@@ -4,14 +4,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The election of a leader, reconstructed from the nodes' event journals.
+ * The election or the loss of a leader, reconstructed from the nodes' event journals.
  *
  * @param timeMs the time of the election in ms since the epoch, from the winner's clock if
  *     available
+ * @param leader the new leader, or empty if the leader of {@code term} lost its quorum
  * @param votes the nodes known to have voted for the leader
  * @param refusals the nodes known to have refused their vote
  * @param electionMs the duration of the election, or null if unknown
- * @param sentence an explanation for the operator
+ * @param sentence the full explanation, with votes and refusals
+ * @param former the previous leader, or null if unknown
+ * @param why the reason in a few words, such as "n2 handed over"
+ * @param leaderlessMs how long the cluster had no leader before the election, or null if unknown
  */
 public record LeaderChange(
         long timeMs,
@@ -21,7 +25,16 @@ public record LeaderChange(
         List<Refusal> refusals,
         Cause cause,
         @Nullable Long electionMs,
-        String sentence) {
+        String sentence,
+        @Nullable String former,
+        String why,
+        @Nullable Long leaderlessMs) {
+
+    /** Returns true for an election, and false for the loss of a leader. */
+    public boolean hasLeader() {
+        return !leader.isEmpty();
+    }
+
     /** A refused vote, with the reason code from the journal event. */
     public record Refusal(String voter, String reason) {}
 

@@ -76,6 +76,19 @@ final class TermEvents {
         return led ? e.node() : null;
     }
 
+    /** Returns the last event of this type that the term's leader recorded, or null. */
+    @Nullable
+    NodeEvent ofLeader(String type) {
+        String leader = leader();
+        return last(e -> e.is(type) && e.node().equals(leader));
+    }
+
+    /** Returns the voters whose silence made the term's leader lose its quorum. */
+    List<String> silentVoters() {
+        NodeEvent lost = ofLeader("quorum_lost");
+        return lost == null ? List.of() : lost.texts("silent");
+    }
+
     /** Returns the nodes that requested votes in this term. */
     Set<String> candidates() {
         Set<String> candidates = new TreeSet<>();

@@ -76,7 +76,7 @@ class ElectionHistoryTest {
                         "transfer",
                         false)
                 .wins("n2", 2, 3, "n2", "n3");
-        assertThat(last(journals.all()).sentence()).endsWith(", after n1 was silent for 9.0 s");
+        assertThat(last(journals.all()).sentence()).endsWith(", after n1 was silent for 9 s");
     }
 
     @Test
@@ -107,7 +107,7 @@ class ElectionHistoryTest {
                 .wins("n2", 2, 9, "n2", "n3");
         LeaderChange change = last(journals.all());
         assertThat(change.cause()).isEqualTo(Cause.RESTART);
-        assertThat(change.sentence()).contains("after n1 was restarted, silent for 1.1 s");
+        assertThat(change.sentence()).contains("after n1 was restarted and was silent for 1.1 s");
     }
 
     /** n1 was down during the election, and only n1's journal is available. */
@@ -117,8 +117,7 @@ class ElectionHistoryTest {
         LeaderChange change = last(journals.of("n1"));
         assertThat(change.cause()).isEqualTo(Cause.RESTART);
         assertThat(change.sentence())
-                .isEqualTo("n2 won term 2 with votes that are not known, about when n1, the leader"
-                        + " before, was restarted");
+                .isEqualTo("n2 won term 2 (votes unknown), around the time when n1 was restarted");
     }
 
     /** Records that n1 learns from the Raft log about an election that n1 missed. */
@@ -159,7 +158,7 @@ class ElectionHistoryTest {
         learned(restarted, false, "heard", null, "silentMs", 1900);
         LeaderChange change = last(restarted.of("n1"));
         assertThat(change.cause()).isEqualTo(Cause.RESTART);
-        assertThat(change.sentence()).contains(", having heard no leader for 1.9 s");
+        assertThat(change.sentence()).contains(", after n2 heard from no leader for 1.9 s");
     }
 
     @Test
@@ -198,9 +197,9 @@ class ElectionHistoryTest {
                 .follows("n3", "n2", 2);
         assertThat(last(journals.all()).cause()).isEqualTo(Cause.LEADER_GONE);
         assertThat(last(journals.all()).sentence())
-                .endsWith(", after n1 was gone, its connections refused");
+                .endsWith(", after n1 went down and refused connections");
         assertThat(last(journals.of("n3")).cause()).isEqualTo(Cause.LEADER_GONE);
-        assertThat(last(journals.of("n3")).sentence()).endsWith(", when n3 knew that n1 was gone");
+        assertThat(last(journals.of("n3")).sentence()).endsWith(", after n3 saw that n1 was down");
     }
 
     @Test
@@ -219,7 +218,7 @@ class ElectionHistoryTest {
         LeaderChange change = last(journals.of("n1"));
         assertThat(change.cause()).isEqualTo(Cause.UNKNOWN);
         assertThat(change.sentence())
-                .endsWith(", about when n1, the leader before, heard no quorum, or was halted");
+                .endsWith(", around the time when n1 lost its quorum or was frozen");
     }
 
     @Test
@@ -241,7 +240,7 @@ class ElectionHistoryTest {
         LeaderChange change = last(journals.all());
         assertThat(change.cause()).isEqualTo(Cause.RESTART);
         assertThat(change.sentence())
-                .contains(", having heard no leader for 1.3 s since its start");
+                .contains(", after n2 heard from no leader for 1.3 s since its start");
     }
 
     private static JournalFixture transferred(String... before) {
@@ -267,22 +266,21 @@ class ElectionHistoryTest {
         LeaderChange change = last(transferred().all());
         assertThat(change.cause()).isEqualTo(Cause.TRANSFER);
         assertThat(change.sentence())
-                .isEqualTo("n3 won term 2 in 7 ms with the votes of n1 and n3, after n1 handed over"
-                        + " to it");
+                .isEqualTo(
+                        "n3 won term 2 in 7 ms with the votes of n1 and n3, after n1 handed over");
     }
 
     @Test
     void explainsTransferCausedByFullDisk() {
         JournalFixture journals = transferred(new JournalFixture().firstTerm(), true);
-        assertThat(last(journals.all()).sentence())
-                .endsWith("after n1, its disk full, handed over to it");
+        assertThat(last(journals.all()).sentence()).endsWith("after n1 handed over (disk full)");
     }
 
     @Test
     void explainsTransferCausedByShutdown() {
         LeaderChange change = last(transferred("stopping").all());
         assertThat(change.cause()).isEqualTo(Cause.LEADER_STOPPED);
-        assertThat(change.sentence()).contains("after n1, being stopped, handed over to it");
+        assertThat(change.sentence()).contains("after n1 handed over before it stopped");
     }
 
     @Test
@@ -291,8 +289,7 @@ class ElectionHistoryTest {
         assertThat(last(transferred().of("n3")).cause()).isEqualTo(Cause.TRANSFER);
         assertThat(last(transferred().of("n2")).cause()).isEqualTo(Cause.UNKNOWN);
         assertThat(last(transferred().of("n2")).sentence())
-                .isEqualTo("n3 won term 2 with votes that are not known, for a reason that is not"
-                        + " known");
+                .isEqualTo("n3 won term 2 (votes unknown), for an unknown reason");
     }
 
     @Test
@@ -316,8 +313,7 @@ class ElectionHistoryTest {
                 .wins("n2", 2, 3, "n2", "n3");
         LeaderChange change = last(journals.all());
         assertThat(change.cause()).isEqualTo(Cause.LEADER_REMOVED);
-        assertThat(change.sentence())
-                .contains("after n1 had left the voters and asked it to take over");
+        assertThat(change.sentence()).contains("after n1 left the voters and handed over");
     }
 
     /**
@@ -349,8 +345,7 @@ class ElectionHistoryTest {
         LeaderChange change = last(withoutQuorum(false).all());
         assertThat(change.cause()).isEqualTo(Cause.QUORUM_LOST);
         assertThat(change.sentence())
-                .contains("after n1 had stepped down, for it heard no quorum"
-                        + " (n2 and n3 were silent)");
+                .contains("after n1 lost its quorum" + " (n2 and n3 were silent)");
     }
 
     @Test
@@ -361,8 +356,8 @@ class ElectionHistoryTest {
         LeaderChange byVoter = last(journals.of("n3", "n1"));
         assertThat(byVoter.cause()).isEqualTo(Cause.LEADER_SILENT);
         assertThat(byVoter.sentence())
-                .isEqualTo("n2 won term 2 with the votes of n2 and n3 at least, when n3 had heard"
-                        + " nothing of n1 for 1.8 s");
+                .isEqualTo("n2 won term 2 with the votes of at least n2 and n3,"
+                        + " after n3 heard nothing from n1 for 1.8 s");
         assertThat(byVoter.electionMs()).isNull();
     }
 
@@ -381,7 +376,7 @@ class ElectionHistoryTest {
         lose(journals).cast("n1", "n2", 2, null, null, 0, false).follows("n1", "n2", 2);
         LeaderChange change = last(journals.of("n1", "n3"));
         assertThat(change.cause()).isEqualTo(Cause.LEADER_SILENT);
-        assertThat(change.sentence()).contains("when n3 had heard nothing of n1 for 1.8 s");
+        assertThat(change.sentence()).contains("after n3 heard nothing from n1 for 1.8 s");
         assertThat(last(journals.of("n1")).cause()).isEqualTo(Cause.QUORUM_LOST);
     }
 
@@ -403,11 +398,13 @@ class ElectionHistoryTest {
         assertThat(ElectionHistory.of(journals.all())).hasSize(2);
         assertThat(last(journals.all()).sentence())
                 .isEqualTo("n3 won term 3 in 12 ms with the votes of n2 and n3, after n1 was silent"
-                        + " for 2.5 s; nobody won term 2, for which n2 and n3 stood");
+                        + " for 2.5 s; nobody won term 2, in which n2 and n3" + " asked for votes");
         assertThat(last(journals.of("n3")).sentence())
-                .endsWith("; nobody is known to have won term 2, for which n2 and n3 stood");
+                .endsWith("; nobody is known to have won term 2, in which n2 and n3"
+                        + " asked for votes");
         assertThat(last(journals.of("n1", "n3")).sentence())
-                .endsWith("; nobody is known to have won term 2, for which n2 and n3 stood");
+                .endsWith("; nobody is known to have won term 2, in which n2 and n3"
+                        + " asked for votes");
     }
 
     @Test
@@ -422,8 +419,7 @@ class ElectionHistoryTest {
                 .firstTerm()
                 .campaigns("n2", 9, false)
                 .wins("n2", 9, 4, "n2", "n3");
-        assertThat(last(many.all()).sentence())
-                .endsWith("; terms 2 to 8 had no leader that is known");
+        assertThat(last(many.all()).sentence()).endsWith("; terms 2 to 8 had no known leader");
     }
 
     @Test
@@ -438,7 +434,8 @@ class ElectionHistoryTest {
                 .follows("n3", "n2", 2);
         LeaderChange change = last(journals.all());
         assertThat(change.cause()).isEqualTo(Cause.FIRST_ELECTION);
-        assertThat(change.sentence()).endsWith("; nobody won term 1, for which n1 and n2 stood");
+        assertThat(change.sentence())
+                .endsWith("; nobody won term 1, in which n1 and n2 asked for votes");
         assertThat(last(journals.of("n2")).cause()).isEqualTo(Cause.UNKNOWN);
     }
 
@@ -484,7 +481,7 @@ class ElectionHistoryTest {
                 .vote("n7", "n2", 2, "rebuilding")
                 .wins("n2", 2, 4, "n2", "n6");
         assertThat(last(journals.all()).sentence())
-                .contains("; n5 refused: it still heard n1")
+                .contains("; n5 refused: it still heard from n1")
                 .contains("; n3 refused: it had voted for n4")
                 .contains("; n4 refused: it had voted for itself")
                 .contains("; n7 refused: it was rebuilding its log")

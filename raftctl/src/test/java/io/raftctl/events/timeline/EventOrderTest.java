@@ -101,7 +101,10 @@ class EventOrderTest {
         JournalFixture journals = new JournalFixture();
         EventTypes.ELECTIONS.forEach(type -> journals.event("n1", type, 1));
         EventTypes.OTHERS.forEach(type -> journals.event("n1", type, 1, "file", "a", "from", 3));
-        assertThat(journals.all()).allSatisfy(e -> assertThat(EventText.of(e)).isNotNull());
+        assertThat(journals.all())
+                .allSatisfy(e -> assertThat(EventText.of(e) + EventText.sentence(e))
+                        .isNotBlank()
+                        .doesNotContain("null"));
         assertThat(EventText.of(
                         new JournalFixture().silence("n1", 1, "n2", 1400).all().get(0)))
                 .isEqualTo("n2 silent for 1.4 s");
@@ -109,11 +112,11 @@ class EventOrderTest {
                         .event("n1", "snapshot_sent", 1, "to", "n2")
                         .all()
                         .get(0)))
-                .isEqualTo("to=n2");
+                .isEqualTo("to n2, up to index -");
         JournalFixture changed = new JournalFixture()
                 .event("n1", "config_changed", 1, "voters", List.of("n1", "n2"), "leaseMs", null)
                 .event("n1", "config_changed", 1, "voters", List.of("n1", "n2"), "leaseMs", 1500L);
         assertThat(changed.all().stream().map(EventText::of))
-                .containsExactly("voters n1 n2", "voters n1 n2; a lease of 1.5 s");
+                .containsExactly("voters n1 n2", "voters n1 n2; read lease 1.5 s");
     }
 }

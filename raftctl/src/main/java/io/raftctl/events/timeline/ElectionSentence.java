@@ -1,0 +1,125 @@
+package io.raftctl.events.timeline;
+
+import io.raftctl.events.timeline.LeaderChange.Refusal;
+import io.raftd.text.Phrases;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the full explanation of an election, such as "n2 won term 2 in 213 ms with the votes of n2
+ * and n3, after n1 was silent for 1.4 s".
+ */
+final class ElectionSentence {
+    /**
+     * The maximum number of leaderless terms that are listed one by one. A longer run of such terms
+     * is summarized as a range.
+     */
+    private static final int MAX_LISTED_TERMS = 3;
+
+    private final TermEvents term;
+    private final String leader;
+    private final StringBuilder text = new StringBuilder();
+
+    ElectionSentence(TermEvents term, String leader) {
+        this.term = term;
+        this.leader = leader;
+    }
+
+    ElectionSentence won(@Nullable Long electionMs) {
+        text.append(leader).append(" won term ").append(term.number);
+        if (electionMs != null) {
+            text.append(" in ").append(Phrases.duration(electionMs));
+        }
+        return this;
+    }
+
+    /**
+     * Appends the nodes that voted for the leader.
+     *
+     * @param all whether the list is complete, which it is if the leader itself reported it
+     */
+    ElectionSentence votes(List<String> votes, boolean all) {
+        if (votes.equals(List.of(leader))) {
+            text.append(" with its own vote");
+        } else if (votes.isEmpty()) {
+            text.append(" (votes unknown)");
+        } else {
+            text.append(" with the votes of ")
+                    .append(all ? "" : "at least ")
+                    .append(Phrases.and(votes));
+        }
+        return this;
+    }
+
+    ElectionSentence reason(ElectionCause reason) {
+        text.append(", ").append(reason.words());
+        return this;
+    }
+
+    ElectionSentence refusals(List<Refusal> refusals) {
+        for (Refusal r : refusals) {
+            text.append("; ").append(r.voter()).append(" refused: ").append(why(r));
+        }
+        return this;
+    }
+
+    private String why(Refusal refusal) {
+        return switch (refusal.reason()) {
+            case "already_voted" -> "it had voted for " + chosenBy(refusal.voter());
+            case "leader_alive" -> "it still heard from " + heardBy(refusal.voter());
+            default -> EventText.refusal(refusal.reason());
+        };
+    }
+
+    private String chosenBy(String voter) {
+        NodeEvent vote = term.first(e -> e.is(EventTypes.VOTE)
+                && e.says("voter", voter)
+                && e.flag("granted")
+                && !e.says("candidate", leader));
+        String chosen = vote == null ? null : vote.text("candidate");
+        if (chosen == null && term.candidates().contains(voter)) {
+            return "itself";
+        }
+        return chosen == null ? "another node" : chosen;
+    }
+
+    private String heardBy(String voter) {
+        NodeEvent vote = term.last(e -> e.node().equals(voter)
+                && e.says("candidate", leader)
+                && e.says("reason", "leader_alive"));
+        String heard = vote == null ? null : vote.text("leader");
+        return heard == null ? "a leader" : heard;
+    }
+
+    /**
+     * Appends the terms without a known leader, and their candidates. These terms start at
+     * {@code first} and end just before the new leader's term.
+     */
+    ElectionSentence between(long first, NavigableMap<Long, TermEvents> known) {
+        JournalCoverage coverage = new JournalCoverage(known);
+        if (term.number - first > MAX_LISTED_TERMS) {
+            text.append("; terms ").append(first).append(" to ").append(term.number - 1);
+            text.append(" had no known leader");
+        } else {
+            for (long number = first; number < term.number; number++) {
+                boolean sure = coverage.nobodyLed(number);
+                text.append("; ").append(lost(number, known.get(number), sure));
+            }
+        }
+        return this;
+    }
+
+    private static String lost(long number, @Nullable TermEvents lost, boolean sure) {
+        Set<String> stood = lost == null ? Set.of() : lost.candidates();
+        return (sure ? "nobody won term " : "nobody is known to have won term ")
+                + number
+                + (stood.isEmpty() ? "" : ", in which " + Phrases.and(stood) + " asked for votes");
+    }
+
+    @Override
+    public String toString() {
+        return text.toString();
+    }
+}

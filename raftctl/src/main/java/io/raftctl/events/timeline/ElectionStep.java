@@ -1,0 +1,84 @@
+package io.raftctl.events.timeline;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * One step on the way to a change of leader.
+ *
+ * @param text what the node does, such as "votes for n4"
+ */
+public record ElectionStep(long timeMs, String node, String text) {
+
+    /** Returns the steps of a change in timeline order. Leaves out pre-votes and repetitions. */
+    public static List<ElectionStep> of(LeaderChange change, List<NodeEvent> events) {
+        List<NodeEvent> related = EventOrder.ordered(
+                events.stream().filter(e -> belongs(e, change)).toList());
+        boolean witnessed = related.stream().anyMatch(e -> e.is(EventTypes.ELECTED));
+        Map<String, ElectionStep> steps = new LinkedHashMap<>();
+        for (NodeEvent e : related) {
+            ElectionStep step = witnessed && e.is(EventTypes.LEARNED) ? null : step(e);
+            if (step != null) {
+                String key = step.node + " " + e.type() + " " + e.text("candidate");
+                if (e.term() < change.term()) {
+                    // Only the last timeout or transfer of the old term led to this election.
+                    steps.remove(key);
+                }
+                steps.putIfAbsent(key, step);
+            }
+        }
+        return List.copyOf(steps.values());
+    }
+
+    private static boolean belongs(NodeEvent e, LeaderChange change) {
+        if (!change.hasLeader()) {
+            return e.term() == change.term()
+                    && (e.is("quorum_lost") || e.is(EventTypes.STEPPED_DOWN));
+        }
+        boolean previous = e.term() == change.term() - 1;
+        boolean requested = switch (change.cause()) {
+            case TRANSFER, LEADER_STOPPED, LEADER_REMOVED -> true;
+            default -> false;
+        };
+        return switch (e.type()) {
+            case EventTypes.TRANSFER_STARTED ->
+                previous && requested && e.says("target", change.leader());
+            case EventTypes.TIMEOUT -> previous && !requested && e.node().equals(change.leader());
+            case EventTypes.STEPPED_DOWN ->
+                previous && !e.says("reason", "handed_over") && e.timeMs() <= change.timeMs();
+            case EventTypes.VOTE_REQUESTED,
+                    EventTypes.VOTE,
+                    EventTypes.ELECTED,
+                    EventTypes.LEARNED -> e.term() == change.term();
+            case EventTypes.LEADER_CHANGED ->
+                e.term() == change.term()
+                        && e.says("leader", change.leader())
+                        && !e.node().equals(change.leader());
+            default -> false;
+        };
+    }
+
+    private static ElectionStep step(NodeEvent e) {
+        String node = switch (e.type()) {
+            case EventTypes.VOTE -> EventText.field(e, "voter");
+            case EventTypes.LEARNED -> EventText.field(e, "leader");
+            default -> e.node();
+        };
+        String text = switch (e.type()) {
+            case EventTypes.TRANSFER_STARTED -> "hands leadership " + EventText.of(e);
+            case EventTypes.TIMEOUT -> "times out: " + EventText.of(e);
+            case EventTypes.STEPPED_DOWN -> "steps down: it " + EventText.of(e);
+            case EventTypes.VOTE_REQUESTED -> "asks for votes; its " + EventText.of(e);
+            case EventTypes.VOTE ->
+                (e.flag("granted") ? "votes for " : "refuses to vote for ")
+                        + EventText.field(e, "candidate");
+            case EventTypes.ELECTED, EventTypes.LEARNED -> "wins" + EventText.withVotes(e);
+            case EventTypes.LEADER_CHANGED -> "follows " + e.text("leader");
+            default -> "loses its quorum: " + EventText.of(e);
+        };
+        return new ElectionStep(
+                Objects.requireNonNullElse(e.number("electedMs"), e.timeMs()), node, text);
+    }
+}

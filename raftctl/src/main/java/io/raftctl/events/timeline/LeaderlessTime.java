@@ -1,0 +1,81 @@
+package io.raftctl.events.timeline;
+
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Measures how long a cluster had no leader before an election. The clocks of nodes differ, so the
+ * measurement uses durations from a single clock where the journals have them.
+ *
+ * @param before the latest earlier term with a known leader, or null if there is none
+ * @param electedMs when the leader of {@code term} was elected
+ */
+record LeaderlessTime(@Nullable TermEvents before, TermEvents term, long electedMs) {
+
+    /** Returns the time from the end of the former leader to the election, or null if unknown. */
+    @Nullable
+    Long millis(LeaderChange.Cause cause) {
+        NodeEvent result = term.result();
+        if (result == null) {
+            return null;
+        }
+        Long steppedDown = since(EventTypes.STEPPED_DOWN);
+        Long electionMs = result.number("electionMs");
+        if (cause == LeaderChange.Cause.TRANSFER || result.flag("transfer")) {
+            // A handover takes no longer than its election; any excess is clock skew.
+            return steppedDown == null || electionMs != null && electionMs < steppedDown
+                    ? electionMs
+                    : steppedDown;
+        }
+        Long silence = silence(result);
+        return switch (cause) {
+            case QUORUM_LOST, LEADER_REMOVED, NEWER_TERM -> steppedDown;
+            case LEADER_STOPPED -> silence == null ? since(EventTypes.STOPPING) : silence;
+            default -> silence;
+        };
+    }
+
+    /** Returns the time since an event of the former leader, or null if there was no such event. */
+    private @Nullable Long since(String type) {
+        NodeEvent end = before == null ? null : before.ofLeader(type);
+        return end == null || end.timeMs() > electedMs ? null : (Long) (electedMs - end.timeMs());
+    }
+
+    /** Returns the time since the winner or one of its voters last heard from a leader. */
+    private @Nullable Long silence(NodeEvent result) {
+        NodeEvent campaign = term.ofLeader(EventTypes.VOTE_REQUESTED);
+        long votingMs = campaign == null
+                ? Objects.requireNonNullElse(result.number("electionMs"), 0L)
+                : Math.max(0, electedMs - campaign.timeMs());
+        Stream<NodeEvent> voters = term
+                .all(e -> (e.is(EventTypes.VOTE) || e.is(EventTypes.VOTE_REQUESTED))
+                        && e.text("leader") != null
+                        && result.texts("votes").contains(e.node()))
+                .stream();
+        boolean onlyResult = campaign == null && result.text("heard") != null;
+        Long shortest = Stream.concat(voters, onlyResult ? Stream.of(result) : Stream.empty())
+                .map(e -> e.number("silentMs"))
+                .filter(Objects::nonNull)
+                .min(Long::compare)
+                .orElse(null);
+        if (shortest != null) {
+            return shortest + votingMs;
+        }
+        return result.number("silentMs") == null ? sinceTimeout(result) : null;
+    }
+
+    /** Falls back on the winner's last election timeout. */
+    private @Nullable Long sinceTimeout(NodeEvent result) {
+        NodeEvent timeout = before == null
+                ? null
+                : before.last(e -> e.is(EventTypes.TIMEOUT) && result.says("leader", e.node()));
+        if (timeout == null || timeout.text("leader") == null) {
+            return null;
+        }
+        Long silentMs = timeout.number("silentMs");
+        return silentMs == null
+                ? null
+                : (Long) (Math.max(0, electedMs - timeout.timeMs()) + silentMs);
+    }
+}
