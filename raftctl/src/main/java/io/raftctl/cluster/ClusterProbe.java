@@ -1,7 +1,6 @@
 package io.raftctl.cluster;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftd.client.ClusterClient;
@@ -16,7 +15,6 @@ import io.raftd.protocol.wire.Barrier;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
-
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,9 +34,11 @@ public final class ClusterProbe implements Closeable {
     private static final Request BARRIER =
             Request.newBuilder().setBarrier(Barrier.getDefaultInstance()).build();
 
+    private final Globals globals;
     private final ClusterClient client;
 
     public ClusterProbe(Globals globals, Duration timeout) {
+        this.globals = globals;
         client = globals.client(timeout);
     }
 
@@ -50,14 +50,32 @@ public final class ClusterProbe implements Closeable {
     public ClusterView view(long maxLag, Duration timeout) {
         ClusterView view = tryView(maxLag, timeout);
         if (!view.isAnswered()) {
-            throw new Failure(
-                    ErrorCode.UNREACHABLE,
-                    "no node answers",
-                    view.nodes().stream()
-                            .map(n -> new Failure.Endpoint(n.address(), String.valueOf(n.error())))
-                            .toList());
+            throw noAnswer(view, ErrorCode.UNREACHABLE);
         }
         return view;
+    }
+
+    /** Returns the failure for a view in which no node answered. */
+    Failure noAnswer(ClusterView view, ErrorCode code) {
+        Failure failure = new Failure(
+                code,
+                "no node answers this machine; the cluster may still serve others",
+                view.nodes().stream()
+                        .map(n -> new Failure.Endpoint(n.address(), String.valueOf(n.error())))
+                        .toList());
+        if (globals.hasEndpoints()) {
+            return failure.withNext("check the network, and the addresses in --endpoints");
+        }
+        if (!globals.console()
+                .environment()
+                .getOrDefault("RAFTCTL_ENDPOINTS", "")
+                .isEmpty()) {
+            return failure.withNext("check the network, and the addresses in RAFTCTL_ENDPOINTS");
+        }
+        return failure.withMessage("no node answers at the default addresses")
+                .withNext(
+                        "name your nodes with -e HOST:PORT or RAFTCTL_ENDPOINTS",
+                        "or start a test cluster: raftctl playground --detach");
     }
 
     /** Returns the current view of the cluster, even if no node answers. */
@@ -101,9 +119,7 @@ public final class ClusterProbe implements Closeable {
     /** Returns the view with one more problem: linearizable reads fail because of {@code cause}. */
     public static ClusterView unserved(ClusterView view, String cause) {
         return view.with(new Reason(
-                Reason.Code.NOT_SERVING,
-                view.leader(),
-                "no linearizable read is served: " + cause));
+                Reason.Code.NOT_SERVING, view.leader(), "linearizable reads fail: " + cause));
     }
 
     /** Returns the status of one node. Fails if the node does not answer. */

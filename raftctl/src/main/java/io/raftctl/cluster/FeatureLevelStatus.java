@@ -6,6 +6,7 @@ import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.Status.Laggard;
+import io.raftd.text.Phrases;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,27 +32,36 @@ record FeatureLevelStatus(@Nullable Status node) {
                         .orElse(null));
     }
 
-    void text(TextPage page) {
+    /** Returns a phrase such as "feature level 1 (max 1, held back by n2)", or null if unknown. */
+    @Nullable
+    String summary() {
+        if (node == null) {
+            return null;
+        }
+        List<String> ids =
+                node.getHeldBackByList().stream().map(Laggard::getNode).toList();
+        return "feature level " + node.getFeatureLevel() + " (max " + node.getMaxFeatureLevel()
+                + (ids.isEmpty() ? "" : ", held back by " + Phrases.and(ids)) + ")";
+    }
+
+    /** Names the members that are too old to take part. Wide output also explains the others. */
+    void details(TextPage page) {
         if (node == null) {
             return;
         }
-        page.heading("feature level " + node.getFeatureLevel() + ", highest possible "
-                + node.getMaxFeatureLevel());
         for (Laggard by : node.getHeldBackByList()) {
-            page.heading(line(by, node));
+            int level = by.getFeatureLevel();
+            String supports = by.getNode() + " supports only feature level " + level;
+            if (level > 0 && level < node.getFeatureLevel()) {
+                page.line(supports + ": upgrade raftd there");
+            } else if (page.style().wide()) {
+                page.line(
+                        level > 0
+                                ? supports
+                                : by.getNode() + " has not reported its feature level since "
+                                        + node.getNode() + " started");
+            }
         }
-    }
-
-    private static String line(Laggard by, Status node) {
-        int supported = by.getFeatureLevel();
-        if (supported == 0) {
-            return "held back by " + by.getNode() + ", which has not connected since "
-                    + node.getNode() + " started";
-        }
-        return supported < node.getFeatureLevel()
-                ? by.getNode() + " supports only level " + supported
-                        + ": install the newer release of raftd there"
-                : "held back by " + by.getNode() + ", which supports level " + supported;
     }
 
     /** Writes the keys {@code featureLevel}, {@code maxFeatureLevel} and {@code heldBackBy}. */

@@ -11,8 +11,8 @@ import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Progress;
 import io.raftd.client.view.Quorum;
+import io.raftd.client.view.Reason;
 import io.raftd.protocol.ErrorCode;
-
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -26,28 +26,31 @@ public final class HealthCommand extends Verb implements Callable<Integer> {
     private static final int NAGIOS_CRITICAL = 2;
     private static final int NAGIOS_UNKNOWN = 3;
 
-    private long maxLag = ClusterProbe.MAX_LAG;
+    private final MaxLagOption lagOption = new MaxLagOption();
     private boolean local;
     private boolean nagios;
 
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Tells whether the cluster is healthy.",
-                "It is when a leader serves linearizable reads and reaches "
-                        + "every member, no voter lags, none raises an alarm, and "
-                        + "replicas agree.",
-                "Exit code 0: healthy; 5: degraded; 4: unavailable, as there is "
-                        + "no quorum, or none that agrees on a leader, or none whose "
-                        + "disks have room; 3: no node answers; 9: replicas have "
-                        + "diverged.");
-        syntax.option("--max-lag")
-                .label("N")
-                .about("entries that a voter may be behind the leader (default 10000)")
-                .takes(Long.class, value -> maxLag = value);
-        syntax.option("--local").about("only of the first endpoint's node").flag(on -> local = on);
+                "Check whether the cluster is healthy",
+                "In a healthy cluster, the leader serves linearizable reads and reaches every"
+                        + " member. No voter lags, and all nodes agree on the data."
+                        + " No node reports an alarm or is low on disk space or memory.",
+                "",
+                "Exit codes:",
+                "  0  healthy",
+                "  3  no node answers",
+                "  4  unavailable: no quorum, no leader, or full disks block writes",
+                "  5  degraded: the cluster works, but has a problem",
+                "  9  diverged: nodes have conflicting data");
+        lagOption.describe(syntax);
+        syntax.option("--local")
+                .about("check only the node at the first endpoint")
+                .flag(on -> local = on);
         syntax.option("--nagios")
-                .about("one line with performance data, and exit codes 0, 1, 2 and 3")
+                .about("act as a Nagios plugin: print one line with performance data, and exit"
+                        + " with 0 (OK), 1 (warning), 2 (critical) or 3 (unknown)")
                 .flag(on -> nagios = on);
         syntax.examples(
                 "raftctl health",
@@ -58,12 +61,12 @@ public final class HealthCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (maxLag < 0) {
-            throw Failure.usage("--max-lag " + maxLag + " < 0");
-        }
+        long maxLag = lagOption.entries();
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
-            ClusterView view = local ? node(probe) : cluster(probe, timeout);
+            ClusterView view = local
+                    ? ClusterView.ofNode(probe.ask(globals().endpoints().get(0).toString()), maxLag)
+                    : probe.checkService(probe.view(maxLag, timeout), timeout);
             if (nagios) {
                 globals().output().print(nagiosLine(view), json -> jsonFields(json, view));
                 return nagiosCode(view);
@@ -74,18 +77,9 @@ public final class HealthCommand extends Verb implements Callable<Integer> {
             if (!nagios) {
                 throw e;
             }
-            globals().output().write("RAFTD UNKNOWN - " + e.getMessage() + "\n");
-            globals().output().flush();
+            printUnknown(e);
             return NAGIOS_UNKNOWN;
         }
-    }
-
-    private ClusterView node(ClusterProbe probe) {
-        return ClusterView.ofNode(probe.ask(globals().endpoints().get(0).toString()), maxLag);
-    }
-
-    private ClusterView cluster(ClusterProbe probe, Duration timeout) {
-        return probe.checkService(probe.view(maxLag, timeout), timeout);
     }
 
     private static ErrorCode code(ClusterView view) {
@@ -103,13 +97,9 @@ public final class HealthCommand extends Verb implements Callable<Integer> {
         return new Document() {
             @Override
             public void text(TextPage page) {
-                String health = StatusDocument.name(view.health());
-                Quorum quorum = view.quorum();
-                page.line(page.toned(StatusDocument.tone(view.health()), health)
-                        + (quorum == null || !quorum.isThere()
-                                ? ""
-                                : ": " + quorum + ", can lose " + view.canLose()));
-                view.reasons().forEach(reason -> page.line("  " + reason.message()));
+                ClusterSummary summary = ClusterSummary.of(view);
+                page.line(summary.tone(), summary.word(), summary.afterWord());
+                ClusterProblems.causes(view).forEach(problem -> page.line(problem.brief()));
             }
 
             @Override
@@ -124,17 +114,34 @@ public final class HealthCommand extends Verb implements Callable<Integer> {
         StatusDocument.quorum(json, view);
     }
 
+    /** Prints a failure to standard output, because Nagios does not read standard error. */
+    private void printUnknown(Failure failure) {
+        String message = String.valueOf(failure.getMessage());
+        globals()
+                .output()
+                .print(
+                        "RAFTD UNKNOWN - " + message.replace('|', '/'),
+                        json -> json.put("error", failure.code().name())
+                                .put("message", message)
+                                .put(
+                                        "next",
+                                        failure.next().isEmpty()
+                                                ? null
+                                                : String.join("\n", failure.next()))
+                                .put("exitCode", NAGIOS_UNKNOWN));
+    }
+
     private static String nagiosLine(ClusterView view) {
         String state = switch (nagiosCode(view)) {
             case 0 -> "OK";
             case NAGIOS_WARNING -> "WARNING";
             default -> "CRITICAL";
         };
-        String reasons = view.reasons().stream()
-                .map(reason -> ": " + reason.message())
-                .collect(Collectors.joining());
+        String reasons =
+                view.reasons().stream().map(Reason::message).collect(Collectors.joining("; "));
         return "RAFTD " + state + " - " + StatusDocument.name(view.health())
-                + reasons.replace('|', '/') + " | " + performance(view);
+                + (reasons.isEmpty() ? "" : ": ") + reasons.replace('|', '/') + " | "
+                + performance(view);
     }
 
     /** Returns the node's lag in entries, or 0 if the lag is unknown. */

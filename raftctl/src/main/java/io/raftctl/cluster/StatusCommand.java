@@ -6,7 +6,7 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.output.Output;
 import io.raftctl.output.OutputFormat;
-
+import io.raftd.client.view.ClusterView;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 
@@ -20,11 +20,19 @@ public final class StatusCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Shows the cluster at a glance.", "Exit code 0 if any node answered, else 3.");
-        syntax.option("--watch").about("go on showing it until interrupted").flag(on -> watch = on);
+        syntax.about(
+                "Show the cluster and its nodes",
+                "The first line shows the health, the leader, and how many more voters can fail."
+                        + " LAG is the number of log entries that a node still has to receive.",
+                "'state' is the memory that all keys and sessions use, and its limit."
+                        + " The feature level determines which features the cluster may use;"
+                        + " 'max' is the highest level that all members support.",
+                "Use -o wide to see the cluster id and more columns.",
+                "Exits with 0 if any node answers, and with 3 otherwise.");
+        syntax.option("--watch").about("refresh until interrupted").flag(on -> watch = on);
         syntax.option("--interval")
                 .label("DURATION")
-                .about("between two looks with --watch (default 1s)")
+                .about("time between refreshes with --watch (default 1s)")
                 .takes(Duration.class, value -> interval = value);
         syntax.examples(
                 "raftctl status",
@@ -40,24 +48,20 @@ public final class StatusCommand extends Verb implements Callable<Integer> {
             if (watch) {
                 return watch(probe, timeout);
             }
-            globals()
-                    .output()
-                    .print(new StatusDocument(
-                            probe.view(ClusterProbe.MAX_LAG, timeout), System.currentTimeMillis()));
+            globals().output().print(document(probe.view(ClusterProbe.MAX_LAG, timeout)));
             return 0;
         }
     }
 
     private int watch(ClusterProbe probe, Duration timeout) {
         if (globals().format() == OutputFormat.JSON) {
-            throw Failure.usage("an endless stream is no JSON document: use -o jsonl");
+            throw Failure.usage("--watch cannot be used with -o json").withNext("-o jsonl");
         }
         Output output = globals().output();
         boolean screen =
                 globals().console().isTerminal("STDOUT") && !globals().format().isJson();
         while (true) {
-            StatusDocument status = new StatusDocument(
-                    probe.tryView(ClusterProbe.MAX_LAG, timeout), System.currentTimeMillis());
+            StatusDocument status = document(probe.tryView(ClusterProbe.MAX_LAG, timeout));
             if (screen) {
                 output.write(CLEAR);
             }
@@ -67,5 +71,10 @@ public final class StatusCommand extends Verb implements Callable<Integer> {
             }
             globals().pause(interval);
         }
+    }
+
+    private StatusDocument document(ClusterView view) {
+        return new StatusDocument(
+                view, System.currentTimeMillis(), SuggestedCommands.of(globals()));
     }
 }

@@ -7,7 +7,6 @@ import io.raftctl.output.ProgressBar;
 import io.raftctl.output.Text;
 import io.raftctl.output.TextPage;
 import io.raftctl.output.TextStyle;
-import io.raftctl.output.Tone;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Health;
 import io.raftd.client.view.Lease;
@@ -17,30 +16,32 @@ import io.raftd.client.view.NodeView.Transfer;
 import io.raftd.client.view.Quorum;
 import io.raftd.client.view.StateSize;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Phrases;
+import io.raftd.text.TerminalText;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The output of {@code raftctl status}: a cluster summary and a row per node, as text or JSON. */
-public record StatusDocument(ClusterView view, long timeMs) implements Document {
+public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands commands)
+        implements Document {
     private static final int SHORT_ID_LENGTH = 8;
-    private static final List<Column<NodeView>> COLUMNS = List.of(
-            Column.of("ID", NodeView::id),
-            Column.of("ADDRESS", NodeView::address),
-            Column.of("ROLE", of(Status::getRole)),
-            Column.of("STATE", StatusDocument::state).toned(StatusDocument::tone),
-            Column.of("TERM", of(Status::getTerm)),
-            Column.of("COMMIT", of(Status::getCommitIndex)),
-            Column.of("APPLIED", of(Status::getAppliedIndex)),
-            Column.of("LAG", progress(Progress::lag)),
-            Column.of("CONTACT", progress(StatusDocument::contact)),
+    private static final List<Column<NodeView>> WIDE_COLUMNS = List.of(
+            Column.wide("TERM", of(Status::getTerm)),
+            Column.wide("COMMIT", of(Status::getCommitIndex)),
+            Column.wide("APPLIED", of(Status::getAppliedIndex)),
+            Column.wide("HEARD", StatusDocument::heard),
             Column.wide("LAST", of(Status::getLastIndex)),
             Column.wide("SNAPSHOT", of(status -> positive(status.getSnapshotIndex()))),
             Column.wide("RECEIVING", StatusDocument::received),
             Column.wide("LOG", of(status -> Text.size(status.getLogBytes()))),
-            Column.wide("DISK-FREE", of(status -> Text.size(status.getDiskFreeBytes()))),
-            Column.wide("FORCE-P99", of(StatusDocument::fsyncTime)),
+            Column.wide("FSYNC-P99", of(StatusDocument::fsyncTime)),
             Column.wide("OPS/S", of(status -> Math.round(status.getOpsPerSecond()))),
             Column.wide("DIGEST", of(StatusDocument::digest)),
             Column.wide("UPTIME", of(status -> Text.duration(status.getUptimeMs()))),
@@ -50,42 +51,84 @@ public record StatusDocument(ClusterView view, long timeMs) implements Document 
 
     /** Returns a one-line summary: the shortened cluster id, the leader and the health. */
     public static String glance(ClusterView view, boolean color) {
-        TextPage page = new TextPage(new TextStyle(false, false, color));
+        ClusterSummary summary = ClusterSummary.of(view);
+        String health = new TextPage(new TextStyle(false, false, color))
+                .line(summary.tone(), view.isAnswered() ? summary.word() : "unreachable", "")
+                .toString()
+                .stripTrailing();
         if (!view.isAnswered()) {
-            return page.toned(Tone.BAD, "unreachable");
+            return health;
         }
         String cluster = view.clusterId() == null
                 ? "not-formed"
                 : view.clusterId().toString().substring(0, SHORT_ID_LENGTH);
-        return cluster + " " + (view.leader() == null ? "no-leader" : view.leader()) + " "
-                + page.toned(tone(view.health()), name(view.health()));
+        String leader = view.leader() == null ? "no-leader" : TerminalText.escape(view.leader());
+        return cluster + " " + leader + " " + health;
     }
 
     @Override
     public void text(TextPage page) {
-        String health = name(view.health());
-        page.heading("cluster " + (view.clusterId() == null ? "not formed" : view.clusterId())
-                + ": " + page.toned(tone(view.health()), health));
-        page.heading("leader " + (view.leader() == null ? "none" : view.leader())
-                + (view.term() == null ? "" : ", term " + view.term())
-                + (view.commitIndex() == null ? "" : ", commit index " + view.commitIndex())
-                + (view.quorum() == null ? "" : "; " + view.quorum()));
-        Lease lease = view.lease();
-        if (lease != null) {
-            page.heading("lease " + Text.exactly(lease.durationMs())
-                    + ": a quorum's answer is good for the leader's reads for "
-                    + Text.exactly(lease.trustedMs()));
+        if (page.style().headers()) {
+            overview(page);
+        }
+        page.table(
+                columns(),
+                view.nodes().stream()
+                        .sorted(Comparator.comparing(NodeView::name))
+                        .toList());
+        if (page.style().headers() && view.health() != Health.HEALTHY) {
+            problems(page);
+        }
+    }
+
+    private void overview(TextPage page) {
+        ClusterSummary summary = ClusterSummary.of(view);
+        page.line(summary.tone(), summary.word(), summary.afterWord());
+        if (page.style().wide() && view.clusterId() != null) {
+            page.line("cluster " + view.clusterId() + ", commit index " + view.commitIndex());
         }
         StateSize size = StateSize.of(view);
-        if (size != null) {
-            page.heading("state " + size);
+        FeatureLevelStatus level = FeatureLevelStatus.of(view);
+        String limits = Stream.of(size == null ? null : "state " + size, level.summary())
+                .filter(Objects::nonNull)
+                .collect(Collectors.joining("; "));
+        if (!limits.isEmpty()) {
+            page.line(limits);
         }
-        FeatureLevelStatus.of(view).text(page);
-        page.heading("");
-        page.table(COLUMNS, view.nodes());
-        if (!view.reasons().isEmpty()) {
-            page.heading("");
-            view.reasons().forEach(reason -> page.heading(health + ": " + reason.message()));
+        level.details(page);
+        Lease lease = view.lease();
+        if (lease != null) {
+            page.line("read lease " + Text.exactly(lease.durationMs()) + " ("
+                    + Text.exactly(lease.trustedMs()) + " after allowing for clock drift)");
+        }
+        page.line("");
+    }
+
+    private List<Column<NodeView>> columns() {
+        List<Column<NodeView>> columns = new ArrayList<>();
+        columns.add(Column.of("NODE", NodeView::id));
+        columns.add(Column.of("ROLE", node -> NodeStateText.role(view, node)));
+        columns.add(Column.<NodeView>of("STATE", node -> NodeStateText.of(view, node))
+                .toned(node -> NodeStateText.tone(view, node)));
+        columns.add(Column.of("LAG", NodeStateText::lag));
+        columns.add(Column.of("DISK-FREE", of(status -> Text.size(status.getDiskFreeBytes()))));
+        columns.add(Column.of("ADDRESS", NodeView::address));
+        columns.addAll(WIDE_COLUMNS);
+        return columns;
+    }
+
+    /** Lists the problems. Only critical ones get their advice here; doctor has the rest. */
+    private void problems(TextPage page) {
+        page.line("");
+        List<ClusterProblem> problems = ClusterProblems.causes(view);
+        for (ClusterProblem problem : problems) {
+            page.line(problem.brief());
+            if (problem.critical()) {
+                problem.advice().forEach(line -> page.line("  " + commands.address(line)));
+            }
+        }
+        if (problems.stream().noneMatch(ClusterProblem::critical)) {
+            page.next(commands.address("raftctl doctor"));
         }
     }
 
@@ -235,17 +278,9 @@ public record StatusDocument(ClusterView view, long timeMs) implements Document 
         return node -> node.status() == null ? null : field.apply(node.status());
     }
 
-    private static Function<NodeView, @Nullable Object> progress(
-            Function<Progress, @Nullable Object> field) {
-        return node -> node.progress() == null ? null : field.apply(node.progress());
-    }
-
-    private static Object state(NodeView node) {
-        return node.status() == null ? "unreachable" : node.status().getState();
-    }
-
-    private static @Nullable Object contact(Progress progress) {
-        return progress.lastContactMs() == null ? null : Text.duration(progress.lastContactMs());
+    private static @Nullable Object heard(NodeView node) {
+        Long ms = node.progress() == null ? null : node.progress().lastContactMs();
+        return ms == null || !node.isReachable() ? null : Text.duration(ms);
     }
 
     /**
@@ -269,27 +304,19 @@ public record StatusDocument(ClusterView view, long timeMs) implements Document 
     }
 
     private static @Nullable Object fsyncTime(Status status) {
-        return status.hasForceP99Us() ? status.getForceP99Us() + "us" : null;
+        return status.hasForceP99Us()
+                ? Phrases.cell(Phrases.latency(status.getForceP99Us()))
+                : null;
     }
 
     private static @Nullable String digest(Status status) {
-        return status.getDigestIndex() == 0 ? null : "%016x".formatted(status.getStateDigest());
+        return status.getDigestIndex() == 0
+                ? null
+                : String.format(Locale.ROOT, "%016x", status.getStateDigest());
     }
 
     private static @Nullable Long digestIndex(Status status) {
         return status.getDigestIndex() == 0 ? null : status.getDigestIndex();
-    }
-
-    private static Tone tone(NodeView node) {
-        return node.status() == null ? Tone.BAD : Tone.PLAIN;
-    }
-
-    static Tone tone(Health health) {
-        return switch (health) {
-            case HEALTHY -> Tone.GOOD;
-            case DEGRADED -> Tone.WARNING;
-            case UNAVAILABLE -> Tone.BAD;
-        };
     }
 
     static String name(Enum<?> value) {

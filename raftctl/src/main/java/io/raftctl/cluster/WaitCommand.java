@@ -5,11 +5,11 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.client.view.ClusterView;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Phrases;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WaitCommand extends Verb implements Callable<Integer> {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration MIN_POLL_TIMEOUT = Duration.ofMillis(100);
+    private static final Duration MIN_POLL_TIMEOUT = Duration.ofMillis(500);
     private static final Duration MAX_POLL_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration INTERVAL = Duration.ofMillis(150);
 
@@ -29,25 +29,27 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Waits until all conditions hold at once.",
-                "Exit code 5 when the time runs out before. Nodes that do not answer"
-                        + " are asked again.",
+                "Wait until a condition is true",
+                "With several conditions, waits until all are true at the same time."
+                        + " Keeps trying if nodes do not answer."
+                        + " Exits with 5 when --timeout expires (default 60s).",
                 "",
                 "Conditions:",
-                "  leader           a leader that a quorum confirms answers",
-                "  healthy          as raftctl health has it",
+                "  leader           a leader is up and confirmed by a quorum",
+                "  healthy          raftctl health succeeds, ignoring low disk and memory",
                 "  voter=ID         the node is a voter",
-                "  member-count=N   there are so many members",
-                "  applied=N        the leader, --node or --all members have applied index N",
-                "  caught-up=ID     the node has applied all that was committed when it was asked");
+                "  member-count=N   the cluster has exactly N members, including learners",
+                "  applied=N        the leader has applied index N (see --node and --all)",
+                "  caught-up=ID     the node has applied all entries that were committed",
+                "                   when it first answered this command");
         syntax.parameters("COND", 1)
-                .about("what to wait for")
+                .about("one or more of the conditions above")
                 .takesAll(String.class, values -> texts = values);
         syntax.option("--node")
                 .label("ID")
-                .about("whom applied=N is about")
+                .about("check applied=N on this node instead of the leader")
                 .takes(String.class, value -> node = value);
-        syntax.option("--all").about("applied=N is about every member").flag(on -> all = on);
+        syntax.option("--all").about("check applied=N on every member").flag(on -> all = on);
         syntax.examples(
                 "raftctl wait leader",
                 "raftctl wait healthy member-count=3 --timeout 2m",
@@ -58,7 +60,7 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
         if (all && node != null) {
-            throw Failure.usage("--node and --all exclude each other");
+            throw Failure.usage("--node cannot be used with --all").withNext("omit one of them");
         }
         List<WaitCondition> conditions = new ArrayList<>();
         for (String text : texts) {
@@ -68,7 +70,7 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
     }
 
     private int await(List<WaitCondition> conditions, Duration timeout) {
-        boolean service = conditions.stream().anyMatch(c -> c.text().equals(WaitCondition.HEALTHY));
+        boolean service = conditions.stream().anyMatch(c -> c.name().equals(WaitCondition.HEALTHY));
         long deadline = System.nanoTime() + timeout.toNanos();
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
             while (true) {
@@ -84,20 +86,36 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
                     return 0;
                 }
                 if (System.nanoTime() - deadline > 0) {
-                    throw timedOut(missing, view);
+                    throw timedOut(probe, missing, view, timeout);
                 }
                 globals().pause(INTERVAL);
             }
         }
     }
 
-    private static Failure timedOut(List<WaitCondition> missing, ClusterView view) {
-        String conditions =
-                missing.stream().map(WaitCondition::text).collect(Collectors.joining(", "));
-        String reasons = view.reasons().stream()
-                .map(reason -> "; " + reason.message())
-                .collect(Collectors.joining());
-        return new Failure(
-                ErrorCode.WAIT_TIMED_OUT, "did not come true in time: " + conditions + reasons);
+    private Failure timedOut(
+            ClusterProbe probe, List<WaitCondition> missing, ClusterView view, Duration timeout) {
+        String after = " after " + Phrases.duration(timeout.toMillis());
+        if (!view.isAnswered()) {
+            return probe.noAnswer(view, ErrorCode.WAIT_TIMED_OUT)
+                    .withMessage("no node answers" + after);
+        }
+        String message = Phrases.and(missing.stream().map(WaitCondition::unmet).toList()) + after;
+        List<String> details = new ArrayList<>();
+        String next = "raftctl doctor";
+        if (view.quorum() != null && !view.quorum().isThere()) {
+            message += ": " + view.quorum();
+        } else {
+            ClusterProblems.causes(view).forEach(problem -> details.add(problem.brief()));
+        }
+        for (WaitCondition condition : missing) {
+            if (condition.node() != null && view.member(condition.node()) == null) {
+                details.add("no member '" + condition.node() + "'");
+                next = "raftctl member list";
+            }
+        }
+        return new Failure(ErrorCode.WAIT_TIMED_OUT, message)
+                .withDetails(details)
+                .withNext(SuggestedCommands.of(globals()).address(next));
     }
 }

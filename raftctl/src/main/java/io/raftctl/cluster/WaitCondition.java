@@ -4,16 +4,24 @@ import io.raftctl.cli.Failure;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Reason;
+import io.raftd.text.InvalidInputException;
+import io.raftd.text.Phrases;
+import io.raftd.text.Spelling;
+import io.raftd.units.Quantities;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A condition that {@code raftctl wait} can wait for, such as {@code voter=n2}.
  *
- * @param text the condition as typed on the command line
+ * @param name the part before the equals sign
+ * @param node the node that the condition is about, or null
+ * @param unmet a phrase which says that the condition is false, such as "n2 is not a voter"
  */
-public record WaitCondition(String text, Predicate<ClusterView> predicate) {
+public record WaitCondition(
+        String name, @Nullable String node, String unmet, Predicate<ClusterView> predicate) {
     static final String HEALTHY = "healthy";
 
     /** The supported conditions. Upper-case words are placeholders. */
@@ -29,36 +37,49 @@ public record WaitCondition(String text, Predicate<ClusterView> predicate) {
      */
     static WaitCondition parse(String text, boolean all, @Nullable String node) {
         int equals = text.indexOf('=');
-        String name = equals < 0 ? text : text.substring(0, equals);
-        String value = equals < 0 ? "" : text.substring(equals + 1);
+        String name =
+                (equals < 0 ? text : text.substring(0, equals)).strip().toLowerCase(Locale.ROOT);
+        String value = equals < 0 ? "" : text.substring(equals + 1).strip();
         if (name.equals("leader") || name.equals(HEALTHY) ? equals >= 0 : value.isEmpty()) {
-            throw unknown(text);
+            throw invalid(text, name, value);
         }
-        return new WaitCondition(
-                text,
-                switch (name) {
-                    case "leader" -> view -> view.leaderNode() != null;
-                    case HEALTHY -> WaitCondition::isHealthy;
-                    case "voter" -> isVoter(value);
-                    case "member-count" -> {
-                        long count = number(text, value);
-                        yield view -> view.members().size() == count;
-                    }
-                    case "applied" -> {
-                        long index = number(text, value);
-                        yield view -> hasApplied(subjects(view, all, node), index);
-                    }
-                    case "caught-up" -> new CaughtUp(value);
-                    default -> throw unknown(text);
-                });
+        return switch (name) {
+            case "leader" ->
+                new WaitCondition(name, null, "no leader", view -> view.leaderNode() != null);
+            case HEALTHY ->
+                new WaitCondition(
+                        name, null, "the cluster is not healthy", WaitCondition::isHealthy);
+            case "voter" ->
+                new WaitCondition(name, value, value + " is not a voter", isVoter(value));
+            case "member-count" -> {
+                long count = number(name, value);
+                String unmet = "the cluster does not have " + Phrases.count(count, "member");
+                yield new WaitCondition(
+                        name, null, unmet, view -> view.members().size() == count);
+            }
+            case "applied" -> {
+                long index = number(name, value);
+                String who = all ? "at least one member" : node == null ? "the leader" : node;
+                yield new WaitCondition(
+                        name,
+                        node,
+                        who + " has not applied index " + index,
+                        view -> hasApplied(subjects(view, all, node), index));
+            }
+            case "caught-up" ->
+                new WaitCondition(name, value, value + " has not caught up", new CaughtUp(value));
+            default -> throw invalid(text, name, value);
+        };
     }
 
     /**
-     * Returns whether the cluster is healthy. Warnings about the size of the state machine are
-     * ignored, because waiting cannot fix them.
+     * Returns whether the cluster is healthy. Warnings about low disk space or memory are ignored,
+     * because waiting cannot fix them.
      */
     private static boolean isHealthy(ClusterView view) {
-        return view.reasons().stream().allMatch(r -> r.code() == Reason.Code.STATE_SIZE);
+        return view.reasons().stream()
+                .allMatch(r ->
+                        r.code() == Reason.Code.STATE_SIZE || r.code() == Reason.Code.LOW_DISK);
     }
 
     boolean holds(ClusterView view) {
@@ -87,20 +108,36 @@ public record WaitCondition(String text, Predicate<ClusterView> predicate) {
                         .allMatch(status -> status != null && status.getAppliedIndex() >= index);
     }
 
-    private static long number(String text, String value) {
+    private static long number(String name, String value) {
+        String condition = "condition '" + name + "=" + value + "'";
+        long number;
         try {
-            long number = Long.parseLong(value);
-            if (number >= 0) {
-                return number;
-            }
-        } catch (NumberFormatException e) {
-            throw Failure.usage("condition '" + text + "': '" + value + "' is no whole number");
+            number = Quantities.integer(value);
+        } catch (InvalidInputException e) {
+            throw e.at(condition);
         }
-        throw Failure.usage("condition '" + text + "': " + value + " < 0");
+        if (number < 0) {
+            throw Failure.usage(condition + ": " + value + " is negative")
+                    .withNext("use 0 or more, such as " + name + "=3");
+        }
+        return number;
     }
 
-    private static Failure unknown(String text) {
-        return Failure.usage("condition '" + text + "' is none of " + String.join(", ", FORMS));
+    private static Failure invalid(String text, String name, String value) {
+        List<String> names = FORMS.stream().map(form -> form.split("=", 2)[0]).toList();
+        String meant = Spelling.closest(name, names);
+        Failure unknown = Failure.usage("no condition '" + text + "'");
+        if (meant == null) {
+            return unknown.withNext(Phrases.or(FORMS));
+        }
+        String form = FORMS.get(names.indexOf(meant));
+        boolean hasValue = !form.equals(meant);
+        Failure failure = meant.equals(name)
+                ? Failure.usage(
+                        "condition '" + text + (hasValue ? "' needs a value" : "' takes no value"))
+                : unknown;
+        return failure.withNext(
+                "raftctl wait " + (hasValue && !value.isEmpty() ? meant + "=" + value : form));
     }
 
     /**

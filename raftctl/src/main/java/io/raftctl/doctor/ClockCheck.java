@@ -1,5 +1,6 @@
 package io.raftctl.doctor;
 
+import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -35,10 +36,11 @@ final class ClockCheck implements DoctorCheck {
                         FindingCode.CLOCK_OFFSET,
                         clock.node(),
                         "the clock of " + clock.node() + " is "
-                                + ClusterFacts.duration(Math.abs(offset))
-                                + (offset > 0 ? " ahead of " : " behind ") + others
-                                + ": times in its journal and log mislead",
+                                + Phrases.duration(Math.abs(offset))
+                                + (offset > 0 ? " ahead of " : " behind ") + others,
                         "status -o json")
+                .first("synchronize that clock, for example with NTP")
+                .explained("Only the timestamps of events and log entries are affected.")
                 .with("offsetMs", offset)
                 .with("errorMs", clock.errorMs() + median.errorMs())
                 .with("limitMs", LIMIT_MS);

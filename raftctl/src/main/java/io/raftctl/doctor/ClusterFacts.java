@@ -9,7 +9,6 @@ import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Status;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -114,32 +113,9 @@ record ClusterFacts(
         return before == null ? null : before.status();
     }
 
-    /**
-     * Detects a member that was restarted on an empty data directory. Such a member appears
-     * unreachable, while a non-member answers with the same node id. Returns that non-member's
-     * answer, or null.
-     */
-    @Nullable
-    Answer onAnotherDisk(NodeView member) {
-        if (member.isReachable()) {
-            return null;
-        }
-        return answers().stream()
-                .filter(answer -> answer.node().membership() == Membership.NONE
-                        && Objects.equals(answer.node().id(), member.id())
-                        && answer.status().getCluster().isEmpty())
-                .findFirst()
-                .orElse(null);
-    }
-
     /** Formats a UUID, or returns "none" if the bytes are not a UUID. */
     static String id(ByteString id) {
         UUID uuid = id.size() == Uuids.BYTES ? Uuids.uuid(id) : null;
         return uuid == null ? "none" : uuid.toString();
-    }
-
-    /** Formats a duration, such as {@code 1.2 s} or {@code 250 ms}. */
-    static String duration(long ms) {
-        return ms < 1000 ? ms + " ms" : String.format(Locale.ROOT, "%.1f s", ms / 1000.0);
     }
 }

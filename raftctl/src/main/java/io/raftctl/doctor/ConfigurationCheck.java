@@ -1,12 +1,16 @@
 package io.raftctl.doctor;
 
+import io.raftctl.cluster.ClusterProblem;
+import io.raftctl.cluster.ClusterProblems;
 import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Quorum;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -30,16 +34,16 @@ final class ConfigurationCheck implements DoctorCheck {
             findings.add(Finding.of(
                             FindingCode.STAYS_JOINT,
                             List.of(),
-                            "a change of the voters has not come to its end within "
-                                    + ClusterFacts.duration(facts.elapsedMs())
-                                    + ": a majority of the voters before and after it is needed",
+                            "a member change is still in progress after "
+                                    + Phrases.duration(facts.elapsedMs()),
                             "member list")
+                    .explained("It needs a majority of both the old and the new voters.")
                     .with("configIndex", Objects.requireNonNull(facts.now().configIndex()))
                     .with("elapsedMs", facts.elapsedMs()));
         }
         Quorum quorum = facts.now().quorum();
         if (quorum != null) {
-            checkFaultTolerance(quorum, findings);
+            checkFaultTolerance(facts.now(), quorum, findings);
         }
         return findings;
     }
@@ -57,15 +61,13 @@ final class ConfigurationCheck implements DoctorCheck {
             return null;
         }
         if (memberIndex < first || memberIndex > now && before.getConfigIndex() > first) {
-            return "that of index " + memberIndex + ", and the leader by that of " + now;
+            return " has the member list of index " + memberIndex + ", not " + now;
         }
         Answer leader = facts.leader();
         boolean same = leader == null
                 || memberIndex != now
                 || voters(member.status()).equals(voters(leader.status()));
-        return same
-                ? null
-                : "one of index " + memberIndex + " that lists other voters than the leader's";
+        return same ? null : " and the leader list different voters at index " + memberIndex;
     }
 
     private static Set<Object> voters(Status status) {
@@ -78,7 +80,7 @@ final class ConfigurationCheck implements DoctorCheck {
         return Finding.of(
                         FindingCode.OTHER_CONFIGURATION,
                         member.name(),
-                        member.name() + " goes by another configuration: " + what,
+                        member.name() + what,
                         "-e " + member.node().address() + " member list")
                 .with("configIndex", member.status().getConfigIndex())
                 .with("leaderConfigIndex", Objects.requireNonNull(facts.now().configIndex()))
@@ -98,33 +100,33 @@ final class ConfigurationCheck implements DoctorCheck {
     }
 
     /** Reports weak fault tolerance. Unreachable voters are reported by {@link HealthCheck}. */
-    private static void checkFaultTolerance(Quorum quorum, List<Finding> findings) {
+    private static void checkFaultTolerance(
+            ClusterView view, Quorum quorum, List<Finding> findings) {
         int voters = quorum.voters();
+        String add = "raftctl member add ID HOST:PORT";
         if (voters == 1) {
-            findings.add(with(
-                    quorum,
-                    FindingCode.SINGLE_VOTER,
-                    "there is one voter: nothing is served without it, and its disk is the only"
-                            + " copy"));
+            findings.add(with(view, FindingCode.SINGLE_VOTER, "the cluster has only one voter")
+                    .advising(List.of(
+                            "If it fails, the cluster stops. If its disk fails, data is lost.",
+                            "next: add two more voters: " + add)));
         } else if (voters % 2 == 0) {
-            findings.add(with(
-                    quorum,
-                    FindingCode.EVEN_VOTERS,
-                    voters + " voters can lose no more than " + (voters - 1) + " could"));
+            String message = voters + " voters tolerate no more failures than " + (voters - 1);
+            findings.add(with(view, FindingCode.EVEN_VOTERS, message)
+                    .advising(List.of("next: add one more voter: " + add)));
         }
-        if (quorum.isThere() && quorum.reachable() < voters && quorum.canLose() == 0) {
-            findings.add(with(
-                    quorum,
-                    FindingCode.NO_SPARE,
-                    quorum + ": the next one that fails ends the service"));
+        ClusterProblem noSpare = ClusterProblems.noSpare(view);
+        if (noSpare != null) {
+            findings.add(with(view, FindingCode.NO_SPARE, noSpare.brief().toLowerCase(Locale.ROOT))
+                    .advising(noSpare.advice()));
         }
     }
 
-    private static Finding with(Quorum quorum, FindingCode code, String message) {
+    private static Finding with(ClusterView view, FindingCode code, String message) {
+        Quorum quorum = Objects.requireNonNull(view.quorum());
         return Finding.of(code, List.of(), message, "member list")
                 .with("voters", quorum.voters())
                 .with("needed", quorum.needed())
                 .with("reachable", quorum.reachable())
-                .with("canLose", quorum.canLose());
+                .with("canLose", view.canLose());
     }
 }

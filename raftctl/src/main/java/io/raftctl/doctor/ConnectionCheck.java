@@ -63,12 +63,10 @@ final class ConnectionCheck implements DoctorCheck {
         return Finding.of(
                         FindingCode.NO_CONNECTION,
                         List.of(from.name(), to),
-                        oneWay
-                                ? from.name() + " has no connection to " + to + ", and " + to
-                                        + " has one to " + from.name() + ": " + cause
-                                : from.name() + " and " + to + " have no connection to each other: "
-                                        + cause,
+                        from.name() + " cannot connect to " + to + ": " + cause,
                         "-e " + from.node().address() + " status -o wide")
+                .first("check the network and the firewalls between them")
+                .explained("The opposite direction " + (oneWay ? "works." : "fails too."))
                 .with("from", from.name())
                 .with("to", to)
                 .with("cause", cause)

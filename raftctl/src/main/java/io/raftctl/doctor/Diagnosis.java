@@ -1,5 +1,6 @@
 package io.raftctl.doctor;
 
+import io.raftd.client.view.ClusterView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -8,14 +9,14 @@ import java.util.Map;
 /**
  * The combined result of all checks of {@code raftctl doctor}.
  *
+ * @param view the result of the last poll
  * @param findings the findings, most severe first
  * @param checked the names of the checks that ran
  */
 record Diagnosis(
         long timeMs,
         DiagnosisVerdict verdict,
-        int nodesAsked,
-        int nodesAnswered,
+        ClusterView view,
         List<Finding> findings,
         List<String> checked) {
     static Diagnosis of(ClusterFacts facts) {
@@ -27,8 +28,7 @@ record Diagnosis(
         return new Diagnosis(
                 facts.timeMs(),
                 DiagnosisVerdict.of(findings),
-                facts.now().nodes().size(),
-                facts.answers().size(),
+                facts.now(),
                 List.copyOf(findings),
                 DoctorCheck.ALL.stream().map(Map.Entry::getKey).toList());
     }

@@ -1,12 +1,13 @@
 package io.raftctl.doctor;
 
 import io.raftctl.doctor.ClusterFacts.Answer;
-
+import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -81,9 +82,9 @@ final class DigestCheck implements DoctorCheck {
             findings.add(Finding.of(
                             FindingCode.NOT_COMPARED,
                             node,
-                            "the state of " + node + " could not be compared: no other was seen"
-                                    + " at its index " + index,
+                            "the data of " + node + " could not be compared with the others",
                             "log compare")
+                    .explained("No other node reported a checksum for index " + index + ".")
                     .with("digestIndex", index));
         }
         return findings;
@@ -94,13 +95,12 @@ final class DigestCheck implements DoctorCheck {
                 .map(replica -> table.names.getOrDefault(replica, replica))
                 .toList();
         List<String> digests = new ArrayList<>();
-        at.forEach((replica, digest) ->
-                digests.add(table.names.get(replica) + " %016x".formatted(digest)));
+        at.forEach((replica, digest) -> digests.add(
+                table.names.get(replica) + String.format(Locale.ROOT, " %016x", digest)));
         return Finding.of(
                         FindingCode.DIVERGED,
                         nodes,
-                        "at index " + index + " the states of " + String.join(", ", nodes)
-                                + " are not equal",
+                        Phrases.and(nodes) + " do not agree on the data at index " + index,
                         "log compare " + String.join(" ", nodes))
                 .with("digestIndex", index)
                 .with("stateDigests", digests);

@@ -1,19 +1,13 @@
 package io.raftctl.doctor;
 
 import io.raftctl.doctor.ClusterFacts.Answer;
-import io.raftctl.output.Text;
 import io.raftd.protocol.wire.Status;
-
+import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds members with little free disk space or slow fsyncs. */
+/** Finds members with slow fsyncs. {@link HealthCheck} reports low disk space. */
 final class DiskCheck implements DoctorCheck {
-    /**
-     * The space needed for new entries and a snapshot's temporary file. By default, the log grows
-     * by 256 MiB between snapshots.
-     */
-    private static final long SPARE_BYTES = 512L << 20;
 
     /** An fsync counts as slow if it takes longer than the default heartbeat interval. */
     private static final long SLOW_FSYNC_US = 100_000;
@@ -23,10 +17,7 @@ final class DiskCheck implements DoctorCheck {
         List<Finding> findings = new ArrayList<>();
         for (Answer member : facts.members()) {
             Status status = member.status();
-            long needed = status.getLogBytes() + SPARE_BYTES;
-            if (status.getDiskFreeBytes() < needed) {
-                findings.add(low(member, needed));
-            }
+
             if (status.hasForceP99Us() && status.getForceP99Us() > SLOW_FSYNC_US) {
                 findings.add(slow(member));
             }
@@ -34,32 +25,18 @@ final class DiskCheck implements DoctorCheck {
         return findings;
     }
 
-    private static Finding low(Answer member, long needed) {
-        long free = member.status().getDiskFreeBytes();
-        return Finding.of(
-                        FindingCode.LOW_DISK,
-                        member.name(),
-                        "the disk of " + member.name() + " has " + Text.size(free)
-                                + " left: as much again as its log takes, and "
-                                + Text.size(SPARE_BYTES)
-                                + " for new entries and a snapshot, are wanted",
-                        "log stats --node " + member.name())
-                .with("diskFreeBytes", free)
-                .with("logBytes", member.status().getLogBytes())
-                .with("wantedBytes", needed);
-    }
-
     private static Finding slow(Answer member) {
         long p99 = member.status().getForceP99Us();
         return Finding.of(
                         FindingCode.SLOW_DISK,
                         member.name(),
-                        "of the forces to the disk of " + member.name()
-                                + ", one in a hundred takes " + ClusterFacts.duration(p99 / 1000)
-                                + " or longer: more than a heartbeat, and whatever waits for"
-                                + " that disk waits so long; if leaders change, raise"
-                                + " --election-timeout",
+                        "1% of the fsyncs on " + member.name() + " take " + Phrases.latency(p99)
+                                + " or longer",
                         "status -o wide")
+                .advising(List.of(
+                        "That is longer than a heartbeat interval, and can delay writes.",
+                        "next: reduce other load on that disk, or use a faster disk",
+                        "if the leader changes often: raise --election-timeout of raftd"))
                 .with("forceP99Us", p99)
                 .with("limitUs", SLOW_FSYNC_US);
     }

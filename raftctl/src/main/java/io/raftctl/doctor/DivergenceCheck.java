@@ -1,7 +1,8 @@
 package io.raftctl.doctor;
 
+import io.raftd.client.view.AlarmText;
 import io.raftd.client.view.ClusterView.Alarm;
-
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -11,20 +12,18 @@ import java.util.List;
 final class DivergenceCheck implements DoctorCheck {
     @Override
     public List<Finding> examine(ClusterFacts facts) {
-        return facts.now().alarms().stream()
-                .filter(Alarm::isDiverged)
-                .map(alarm -> contradiction(alarm.node()))
-                .toList();
-    }
-
-    private static Finding contradiction(String node) {
-        return Finding.of(
-                FindingCode.DIVERGED,
-                node,
-                node + " holds entries that contradict the leader's, and ignores that leader:"
-                        + " the directory of a node was put back from an older copy. Compare the"
-                        + " logs; then give the node that is wrong an empty directory, and replace"
-                        + " it",
-                "member replace " + node + " " + node);
+        List<Finding> findings = new ArrayList<>();
+        for (ClusterFacts.Answer node : ClusterFacts.own(facts.now())) {
+            for (String code : node.status().getAlarmsList()) {
+                if (new Alarm(code, node.name()).isDiverged()) {
+                    AlarmText text = AlarmText.of(code, node.status());
+                    String replace = "member replace " + node.name() + " " + node.name();
+                    findings.add(
+                            Finding.of(FindingCode.DIVERGED, node.name(), text.message(), replace)
+                                    .advising(text.advice()));
+                }
+            }
+        }
+        return findings;
     }
 }

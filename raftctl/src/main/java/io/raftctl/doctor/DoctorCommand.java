@@ -1,52 +1,45 @@
 package io.raftctl.doctor;
 
-import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
-import io.raftctl.cluster.ClusterProbe;
-import io.raftctl.output.OutputFormat;
-
+import io.raftctl.cluster.MaxLagOption;
+import io.raftctl.cluster.SuggestedCommands;
 import java.util.concurrent.Callable;
 
 /** {@code raftctl doctor} diagnoses a cluster and suggests a command for each problem found. */
 public final class DoctorCommand extends Verb implements Callable<Integer> {
-    private long maxLag = ClusterProbe.MAX_LAG;
+    private final MaxLagOption lagOption = new MaxLagOption();
 
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Examines the cluster: asks every node twice, a second apart, compares"
-                        + " what they say,"
-                        + " and reads their journals. Changes nothing.",
-                "Each finding has a code that stays, its nodes, the numbers it rests on, and the"
-                        + " command to type next.",
-                "Exit code 0: nothing found, or nothing but notes; 5: degraded or"
-                        + " unavailable; 3: no"
-                        + " node answers; 9: replicas have diverged.");
-        syntax.option("--max-lag")
-                .label("N")
-                .about("entries that a voter may be behind the leader (default 10000)")
-                .takes(Long.class, value -> maxLag = value);
+                "Find problems and show what to do about them",
+                "Polls every node twice, one second apart, and compares the answers."
+                        + " Also reads the events that the nodes recorded. Changes nothing.",
+                "Each finding has a severity, a stable code for scripts, and a next step."
+                        + " Use -o wide to see the measured values and the list of checks.",
+                "",
+                "Exit codes:",
+                "  0  no findings, or only notes",
+                "  3  no node answers",
+                "  5  degraded or unavailable",
+                "  9  diverged: nodes have conflicting data");
+        lagOption.describe(syntax);
         syntax.examples(
                 "raftctl doctor",
-                "raftctl doctor -o wide                  also what was looked into",
+                "raftctl doctor -o wide",
                 "raftctl doctor --max-lag 100 -o json",
                 "raftctl -e 10.0.0.1:7001 doctor");
     }
 
     @Override
     public Integer call() {
-        if (maxLag < 0) {
-            throw Failure.usage("--max-lag " + maxLag + " < 0");
-        }
+        long maxLag = lagOption.entries();
         try (FactCollector collector = new FactCollector(globals(), maxLag)) {
             Diagnosis diagnosis = Diagnosis.of(collector.examine());
             globals()
                     .output()
-                    .print(new DiagnosisDocument(
-                            diagnosis,
-                            globals().endpointsOption(),
-                            globals().format() == OutputFormat.WIDE));
+                    .print(new DiagnosisDocument(diagnosis, SuggestedCommands.of(globals())));
             return diagnosis.verdict().exit();
         }
     }

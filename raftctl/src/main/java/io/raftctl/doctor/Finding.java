@@ -1,9 +1,11 @@
 package io.raftctl.doctor;
 
+import io.raftctl.cluster.SuggestedCommands;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param nodes the affected nodes, or empty if the finding concerns the whole cluster
  * @param message a self-contained description
  * @param next the arguments of the suggested raftctl command
+ * @param advice the lines that tell an operator what to do
  * @param evidence the supporting values by JSON key. Each is a String, Long, Boolean or list of
  *     strings.
  */
@@ -20,6 +23,7 @@ record Finding(
         List<String> nodes,
         String message,
         String next,
+        List<String> advice,
         Map<String, Object> evidence) {
     Finding {
         nodes = List.copyOf(nodes);
@@ -27,12 +31,26 @@ record Finding(
     }
 
     static Finding of(FindingCode code, List<String> nodes, String message, String next) {
-        return new Finding(code, nodes, message, next, Map.of());
+        return new Finding(code, nodes, message, next, List.of("next: raftctl " + next), Map.of());
     }
 
     /** Creates a finding about one node. */
     static Finding of(FindingCode code, String node, String message, String next) {
         return of(code, List.of(node), message, next);
+    }
+
+    /** Returns a copy whose advice is a manual step, followed by the suggested command. */
+    Finding first(String step) {
+        return advising(List.of("next: " + step, "then: raftctl " + next));
+    }
+
+    /** Returns a copy whose advice starts with a line that explains the message. */
+    Finding explained(String line) {
+        return advising(Stream.concat(Stream.of(line), advice.stream()).toList());
+    }
+
+    Finding advising(List<String> lines) {
+        return new Finding(code, nodes, message, next, lines, evidence);
     }
 
     Finding with(String name, long number) {
@@ -54,7 +72,7 @@ record Finding(
     private Finding and(String name, Object value) {
         Map<String, Object> more = new LinkedHashMap<>(evidence);
         more.put(name, value);
-        return new Finding(code, nodes, message, next, more);
+        return new Finding(code, nodes, message, next, advice, more);
     }
 
     /**
@@ -63,7 +81,6 @@ record Finding(
      * @param endpoints the user's {@code --endpoints} value, or null if none was given
      */
     String command(@Nullable String endpoints) {
-        boolean addressed = endpoints == null || next.startsWith("-e ");
-        return "raftctl " + (addressed ? "" : "-e " + endpoints + " ") + next;
+        return new SuggestedCommands(endpoints).address("raftctl " + next);
     }
 }

@@ -1,15 +1,21 @@
 package io.raftctl.doctor;
 
-import io.raftctl.doctor.ClusterFacts.Answer;
-import io.raftd.client.view.ClusterView.Alarm;
+import io.raftctl.cluster.ClusterProblem;
+import io.raftctl.cluster.ClusterProblems;
+import io.raftctl.cluster.MemberLookup;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.DiskHeadroom;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Progress;
 import io.raftd.client.view.Quorum;
 import io.raftd.client.view.Reason;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Phrases;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * {@link NonMemberCheck} handles nodes of other clusters.
  */
 final class HealthCheck implements DoctorCheck {
+    private static final String PROGRAM = "raftctl ";
     private static final Set<Reason.Code> HANDLED_ELSEWHERE =
             Set.of(Reason.Code.DIVERGED, Reason.Code.OTHER_CLUSTER);
 
@@ -32,28 +39,52 @@ final class HealthCheck implements DoctorCheck {
     }
 
     private static Finding finding(ClusterFacts facts, Reason reason) {
+        ClusterView view = facts.now();
+        ClusterProblem problem = ClusterProblems.explain(view, reason);
+        NodeView node = MemberLookup.subject(view, reason);
+        boolean unreachable = node != null && !node.isReachable();
+        // The code NO_QUORUM is printed just before the message.
+        String message = reason.message().replaceFirst("^no quorum: ", "");
+        Finding finding = Finding.of(
+                        FindingCode.valueOf(reason.code().name()),
+                        Stream.ofNullable(reason.node()).toList(),
+                        unreachable ? problem.message() : message,
+                        command(reason, problem))
+                .advising(problem.advice());
         return switch (reason.code()) {
-            case NOT_FORMED -> of(FindingCode.NOT_FORMED, reason, "status -o wide");
-            case NO_QUORUM -> noQuorum(facts, reason);
-            case NO_LEADER -> noLeader(facts, reason);
-            case WRITES_REFUSED -> of(FindingCode.WRITES_REFUSED, reason, "log stats");
-            case NOT_SERVING ->
-                of(FindingCode.NOT_SERVING, reason, "elections history --since 10m")
-                        .with("leader", String.valueOf(facts.now().leader()));
-            case UNREACHABLE -> unreachable(facts, reason);
-            case CUT_OFF -> cutOff(facts, reason);
-            case LAGGING -> lagging(facts, reason);
-            case REBUILDING -> of(FindingCode.REBUILDING, reason, untilCaughtUp(reason.node()));
-            case ALARM -> alarm(facts, reason);
-            case STATE_SIZE -> of(FindingCode.STATE_SIZE, reason, "status -o wide");
-            case DIVERGED, OTHER_CLUSTER ->
-                throw new IllegalArgumentException("left to another check");
+            case NO_QUORUM -> noQuorum(view, finding);
+            case NO_LEADER -> noLeader(view, finding);
+            case NOT_SERVING -> finding.with("leader", String.valueOf(view.leader()));
+            default -> node == null ? finding : withEvidence(facts, node, finding);
         };
     }
 
-    private static Finding of(FindingCode code, Reason reason, String next) {
-        List<String> nodes = reason.node() == null ? List.of() : List.of(reason.node());
-        return Finding.of(code, nodes, reason.message(), next);
+    /**
+     * Returns the arguments of the command for the JSON key {@code next}, which scripts may run.
+     */
+    private static String command(Reason reason, ClusterProblem problem) {
+        String advised = problem.advice().stream()
+                .filter(line -> line.contains(PROGRAM))
+                .map(line -> line.substring(line.indexOf(PROGRAM) + PROGRAM.length()))
+                .findFirst()
+                .orElse("wait caught-up=" + reason.node());
+        return switch (reason.code()) {
+            case NOT_FORMED, STATE_SIZE -> "status -o wide";
+            case WRITES_REFUSED -> "log stats";
+            case LOW_DISK -> "log stats --node " + reason.node();
+            default -> advised.startsWith("wait ") ? advised + " --timeout 10m" : advised;
+        };
+    }
+
+    private static Finding noQuorum(ClusterView view, Finding finding) {
+        Quorum quorum = Objects.requireNonNull(view.quorum());
+        return finding.advising(Stream.concat(
+                                finding.advice().stream(), ClusterProblems.notes(view).stream())
+                        .toList())
+                .with("voters", quorum.voters())
+                .with("needed", quorum.needed())
+                .with("reachable", quorum.reachable())
+                .with("missing", MemberLookup.missingVoters(view));
     }
 
     /**
@@ -61,123 +92,63 @@ final class HealthCheck implements DoctorCheck {
      * vote until a leader has resent them. If too many voters are rebuilding, no election can
      * succeed.
      */
-    private static Finding noLeader(ClusterFacts facts, Reason reason) {
-        List<NodeView> rebuilding = facts.now().nodes().stream()
-                .filter(node -> node.isVoter() && node.isRebuilding())
-                .toList();
-        Quorum quorum = facts.now().quorum();
-        if (quorum != null && quorum.reachable() - rebuilding.size() < quorum.needed()) {
-            return noneCanBeElected(facts, quorum, names(rebuilding));
+    private static Finding noLeader(ClusterView view, Finding finding) {
+        int votes = MemberLookup.missingVotes(view);
+        if (votes == 0) {
+            return finding;
         }
-        String events = "events --since 5m --type election_timeout,prevote,vote";
-        return of(FindingCode.NO_LEADER, reason, AddressCheck.next(facts, events));
-    }
-
-    private static Finding noneCanBeElected(
-            ClusterFacts facts, Quorum quorum, List<String> rebuilding) {
-        int able = quorum.reachable() - rebuilding.size();
-        List<String> missing = missing(facts);
-        String message = "no leader can be elected: " + able + " of " + quorum.voters()
-                + " voters can vote, " + quorum.needed() + " needed. "
-                + String.join(", ", rebuilding) + " can't before a leader has given the log back. "
-                + (missing.isEmpty()
-                        ? ""
-                        : "Start " + String.join(", ", missing) + "; if that is lost for good, ")
-                + "'recover survey', 'recover plan' and 'recover apply' make a new cluster of what"
-                + " is left";
+        Quorum quorum = Objects.requireNonNull(view.quorum());
+        List<String> rebuilding = MemberLookup.voters(view, NodeView::isRebuilding);
+        String message = "no leader can be elected: " + (quorum.needed() - votes) + " of "
+                + quorum.voters() + " voters can vote, " + quorum.needed() + " needed";
+        List<String> advice = new ArrayList<>(finding.advice());
+        advice.add("The last resort is 'recover survey', 'recover plan' and 'recover apply'.");
         return Finding.of(FindingCode.NO_LEADER, List.of(), message, "recover survey --help")
+                .advising(advice)
+                .explained(Phrases.and(rebuilding)
+                        + " cannot vote until a leader resends the lost log.")
                 .with("voters", quorum.voters())
                 .with("needed", quorum.needed())
                 .with("rebuilding", rebuilding)
-                .with("missing", missing);
+                .with("missing", MemberLookup.missingVoters(view));
     }
 
-    private static List<String> missing(ClusterFacts facts) {
-        return names(facts.now().nodes().stream()
-                .filter(node -> node.isVoter() && !node.isReachable())
-                .toList());
-    }
-
-    private static List<String> names(List<NodeView> nodes) {
-        return nodes.stream().map(NodeView::name).toList();
-    }
-
-    private static Finding noQuorum(ClusterFacts facts, Reason reason) {
-        Quorum quorum = Objects.requireNonNull(facts.now().quorum());
-        return of(
-                        FindingCode.NO_QUORUM,
-                        reason,
-                        AddressCheck.next(facts, "wait leader --timeout 10m"))
-                .with("voters", quorum.voters())
-                .with("needed", quorum.needed())
-                .with("reachable", quorum.reachable())
-                .with("missing", missing(facts));
-    }
-
-    private static Finding unreachable(ClusterFacts facts, Reason reason) {
-        NodeView node = member(facts, reason.node(), false);
-        String back = untilCaughtUp(reason.node());
-        if (node == null) {
-            return of(FindingCode.UNREACHABLE, reason, back);
+    private static Finding withEvidence(ClusterFacts facts, NodeView node, Finding finding) {
+        Status status = node.status();
+        if (status == null) {
+            return finding.with("address", node.address())
+                    .with("voter", node.isVoter())
+                    .with("unreachableFrom", ConnectionCheck.unconnectedTo(facts, node.name()));
         }
-        Answer wiped = facts.onAnotherDisk(node);
-        String next = wiped == null
-                ? AddressCheck.next(facts, node, back)
-                : NonMemberCheck.replacing(wiped);
-        return of(FindingCode.UNREACHABLE, reason, next)
-                .with("address", node.address())
-                .with("voter", node.isVoter())
-                .with("unreachableFrom", ConnectionCheck.unconnectedTo(facts, node.name()));
+        return switch (finding.code()) {
+            case CUT_OFF ->
+                withContact(
+                        finding.with("leader", String.valueOf(facts.now().leader())),
+                        node.progress());
+            case LAGGING -> withLag(finding.with("maxLagEntries", facts.maxLag()), node.progress());
+            case ALARM -> withDisk(finding.with("alarms", status.getAlarmsList()), status);
+            case LOW_DISK ->
+                withDisk(finding, status)
+                        .with("wantedBytes", DiskHeadroom.of(status).neededBytes());
+            default -> finding;
+        };
     }
 
-    private static Finding cutOff(ClusterFacts facts, Reason reason) {
-        NodeView node = member(facts, reason.node(), true);
-        String ask = "-e " + (node == null ? "" : node.address()) + " health --local";
-        String next = node == null ? ask : AddressCheck.next(facts, node, ask);
-        Finding finding = of(FindingCode.CUT_OFF, reason, next)
-                .with("leader", String.valueOf(facts.now().leader()));
-        Progress progress = node == null ? null : node.progress();
+    private static Finding withContact(Finding finding, @Nullable Progress progress) {
         return progress == null || progress.lastContactMs() == null
                 ? finding
                 : finding.with("lastContactMs", progress.lastContactMs());
     }
 
-    private static Finding lagging(ClusterFacts facts, Reason reason) {
-        NodeView node = member(facts, reason.node(), true);
-        Finding finding = of(FindingCode.LAGGING, reason, untilCaughtUp(reason.node()))
-                .with("maxLagEntries", facts.maxLag());
-        Progress progress = node == null ? null : node.progress();
+    private static Finding withLag(Finding finding, @Nullable Progress progress) {
         return progress == null
                 ? finding
                 : finding.with("lagEntries", progress.lagEntries())
                         .with("matchIndex", progress.matchIndex());
     }
 
-    private static Finding alarm(ClusterFacts facts, Reason reason) {
-        NodeView node = member(facts, reason.node(), true);
-        Status status = node == null ? null : node.status();
-        Finding finding = of(FindingCode.ALARM, reason, "log stats --node " + reason.node())
-                .with(
-                        "alarms",
-                        facts.now().alarms().stream()
-                                .filter(alarm -> alarm.node().equals(reason.node()))
-                                .map(Alarm::code)
-                                .toList());
-        return status == null
-                ? finding
-                : finding.with("diskFreeBytes", status.getDiskFreeBytes())
-                        .with("logBytes", status.getLogBytes());
-    }
-
-    private static @Nullable NodeView member(
-            ClusterFacts facts, @Nullable String id, boolean answers) {
-        return facts.now().members().stream()
-                .filter(node -> node.name().equals(id) && node.isReachable() == answers)
-                .findFirst()
-                .orElse(null);
-    }
-
-    private static String untilCaughtUp(@Nullable String node) {
-        return "wait caught-up=" + node + " --timeout 10m";
+    private static Finding withDisk(Finding finding, Status status) {
+        return finding.with("diskFreeBytes", status.getDiskFreeBytes())
+                .with("logBytes", status.getLogBytes());
     }
 }

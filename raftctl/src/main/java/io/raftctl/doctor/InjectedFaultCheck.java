@@ -3,7 +3,7 @@ package io.raftctl.doctor;
 import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.protocol.wire.Faults;
 import io.raftd.protocol.wire.Faults.Link;
-
+import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -25,10 +25,14 @@ final class InjectedFaultCheck implements DoctorCheck {
         }
         if (!enabled.isEmpty()) {
             findings.add(Finding.of(
-                    FindingCode.FAULT_INJECTION,
-                    enabled,
-                    "fault injection is on: whoever reaches these nodes may cut them off",
-                    "playground status"));
+                            FindingCode.FAULT_INJECTION,
+                            enabled,
+                            "fault injection is on: any client can cut nodes off",
+                            "playground status")
+                    .advising(List.of(
+                            "This is normal for a playground.",
+                            "next: in production, restart " + Phrases.and(enabled)
+                                    + " without --enable-fault-injection")));
         }
         return findings;
     }
@@ -37,7 +41,7 @@ final class InjectedFaultCheck implements DoctorCheck {
         return Finding.of(
                         FindingCode.FAULTS_INJECTED,
                         node,
-                        "faults are in force in " + node + " that somebody put there",
+                        node + " runs with injected faults",
                         "playground heal")
                 .with("forceDelayMs", faults.getForceDelayMs())
                 .with("nothingSentTo", peers(faults, Link::getDropSent))

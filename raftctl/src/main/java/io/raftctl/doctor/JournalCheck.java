@@ -6,7 +6,7 @@ import io.raftctl.events.timeline.ElectionHistory;
 import io.raftctl.events.timeline.LeaderChange;
 import io.raftctl.events.timeline.LeaderChange.Cause;
 import io.raftctl.events.timeline.NodeEvent;
-
+import io.raftd.text.Phrases;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,8 +51,7 @@ final class JournalCheck implements DoctorCheck {
             findings.add(Finding.of(
                             FindingCode.UNSTABLE_LEADERSHIP,
                             List.of(),
-                            "the leadership changed " + changes.size()
-                                    + " times in ten minutes, and nobody asked for it",
+                            changes.size() + " unplanned leader changes in 10 minutes",
                             "elections history --since 10m")
                     .with("changes", changes.size())
                     .with("limit", MAX_CHANGES)
@@ -75,9 +74,9 @@ final class JournalCheck implements DoctorCheck {
             findings.add(Finding.of(
                             recovered ? FindingCode.STORAGE_RECOVERED : FindingCode.STORAGE_FAULT,
                             node,
-                            node + " had a fault of its disk "
-                                    + ClusterFacts.duration(ageMs(facts, fault)) + " ago"
-                                    + (recovered ? ", which went by: " : ": ")
+                            node + " had a disk error "
+                                    + Phrases.duration(ageMs(facts, fault)) + " ago"
+                                    + (recovered ? " and has recovered: " : ": ")
                                     + fault.text("message"),
                             "events --since 1h --type " + FAULT + "," + RECOVERED)
                     .with("kind", String.valueOf(fault.text("kind")))
@@ -102,7 +101,7 @@ final class JournalCheck implements DoctorCheck {
                     findings.add(Finding.of(
                                     FindingCode.JOURNAL_UNREAD,
                                     member.name(),
-                                    "the journal of " + member.name() + " was not read: "
+                                    "the events of " + member.name() + " are missing: "
                                             + unread.cause(),
                                     "events --since 1h")
                             .with("cause", unread.cause()));
@@ -117,7 +116,7 @@ final class JournalCheck implements DoctorCheck {
                 .forEach((node, flaws) -> findings.add(Finding.of(
                                 FindingCode.JOURNAL_FLAWED,
                                 node,
-                                "a part of the journal of " + node + " can't be read: "
+                                "some events of " + node + " cannot be read: "
                                         + String.join("; ", flaws),
                                 "events --since 1h")
                         .with("flaws", flaws)));

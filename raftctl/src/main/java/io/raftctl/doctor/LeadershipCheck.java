@@ -2,6 +2,7 @@ package io.raftctl.doctor;
 
 import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -51,8 +52,7 @@ final class LeadershipCheck implements DoctorCheck {
                 findings.add(Finding.of(
                                 FindingCode.TWO_LEADERS,
                                 List.copyOf(names),
-                                "term " + term + " has more than one leader: "
-                                        + String.join(", ", names),
+                                "term " + term + " has more than one leader: " + Phrases.and(names),
                                 "log compare")
                         .with("term", term)
                         .with("leaders", List.copyOf(names)));
@@ -75,22 +75,24 @@ final class LeadershipCheck implements DoctorCheck {
         Finding finding = null;
         if (leads(status) && status.getTerm() < leader.getTerm()) {
             finding = Finding.of(
-                    FindingCode.OLD_LEADER,
-                    name,
-                    name + " still leads term " + status.getTerm() + ", and " + actualLeader
-                            + ": what it accepts is never acknowledged",
-                    "-e " + member.node().address() + " health --local");
+                            FindingCode.OLD_LEADER,
+                            name,
+                            name + " still claims to lead term " + status.getTerm() + ", but "
+                                    + actualLeader,
+                            "-e " + member.node().address() + " health --local")
+                    .first("check the network of " + name)
+                    .explained(name + " cannot commit any write.");
         } else if (status.getTerm() != leader.getTerm()) {
             finding = Finding.of(
                     FindingCode.OTHER_TERM,
                     name,
-                    name + " is in term " + status.getTerm() + ", and " + actualLeader,
+                    name + " is in term " + status.getTerm() + ", but " + actualLeader,
                     HISTORY);
         } else if (status.getLeader().isEmpty()) {
             finding = Finding.of(
                     FindingCode.KNOWS_NO_LEADER,
                     name,
-                    name + " knows no leader, and " + actualLeader,
+                    name + " has no leader, but " + actualLeader,
                     "-e " + member.node().address() + " health --local");
         }
         return finding == null
@@ -108,9 +110,9 @@ final class LeadershipCheck implements DoctorCheck {
             findings.add(Finding.of(
                             FindingCode.TERM_RISES,
                             List.of(),
-                            "the term rose from " + before + " to " + now + " within "
-                                    + ClusterFacts.duration(facts.elapsedMs())
-                                    + ": elections are going on",
+                            "the term rose from " + before + " to " + now + " in "
+                                    + Phrases.duration(facts.elapsedMs())
+                                    + ": elections are in progress",
                             HISTORY)
                     .with("termBefore", before)
                     .with("term", now)

@@ -1,10 +1,10 @@
 package io.raftctl.doctor;
 
+import io.raftctl.cluster.MemberLookup;
 import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.client.view.ClusterView.Removed;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Membership;
-
 import java.util.List;
 
 /**
@@ -23,30 +23,25 @@ final class NonMemberCheck implements DoctorCheck {
                 .toList();
     }
 
-    /** Returns the command that lets a node rejoin after losing its disk. */
-    static String replacing(Answer wiped) {
-        return "member replace " + wiped.name() + " " + wiped.name();
-    }
-
     private static Finding finding(ClusterFacts facts, Answer nonMember) {
         String name = nonMember.name();
         String address = nonMember.node().address();
         if (isRemoved(facts, nonMember)) {
             return Finding.of(
-                    FindingCode.REMOVED_ANSWERS,
-                    name,
-                    name + " was removed from the cluster, and still runs: it may be stopped, and"
-                            + " its directory deleted",
-                    "-e " + address + " health --local");
+                            FindingCode.REMOVED_ANSWERS,
+                            name,
+                            name + " was removed from the cluster, but is still running",
+                            "-e " + address + " health --local")
+                    .advising(List.of("next: stop raftd at " + address
+                            + "; you can then delete its data directory"));
         }
         for (NodeView member : facts.now().members()) {
-            if (nonMember.equals(facts.onAnotherDisk(member))) {
-                return Finding.of(
-                                FindingCode.LOST_DISK,
-                                name,
-                                name + " runs on another disk than the member's, which it may"
-                                        + " have lost: it neither votes nor acknowledges",
-                                replacing(nonMember))
+            if (nonMember.node().equals(MemberLookup.onEmptyDisk(facts.now(), member))) {
+                String replace = "member replace " + name + " " + name;
+                return Finding.of(FindingCode.LOST_DISK, name, name + " has an empty disk", replace)
+                        .advising(List.of(
+                                "It does not vote or store writes.",
+                                "next: mount the old one, or raftctl " + replace))
                         .with("memberDiskId", String.valueOf(member.diskId()));
             }
         }
@@ -62,7 +57,7 @@ final class NonMemberCheck implements DoctorCheck {
                                 ? name + " at " + address + " belongs to another cluster, "
                                         + cluster
                                 : name + " at " + address
-                                        + " is of this cluster, and no member of it",
+                                        + " has this cluster's data, but is not a member",
                         "-e " + address + " status")
                 .with("clusterId", cluster);
     }
@@ -80,12 +75,20 @@ final class NonMemberCheck implements DoctorCheck {
         String name = nonMember.name();
         boolean forming = nonMember.status().getState().equals("forming");
         String hint = nonMember.status().getHint();
-        return Finding.of(
-                forming ? FindingCode.FORMING : FindingCode.WAITING,
-                name,
-                name + (hint.isEmpty() ? " belongs to no cluster yet" : ": " + hint),
-                forming
-                        ? "-e " + nonMember.node().address() + " status"
-                        : "member add " + name + " " + nonMember.node().address());
+        String address = nonMember.node().address();
+        Finding finding = forming
+                ? Finding.of(
+                        FindingCode.FORMING,
+                        name,
+                        name + " is waiting for the other nodes of its --bootstrap list",
+                        "-e " + address + " status")
+                : Finding.of(
+                        FindingCode.WAITING,
+                        name,
+                        name + " is not a member yet",
+                        "member add " + name + " " + address);
+        return hint.isEmpty() || hint.contains(finding.next())
+                ? finding
+                : finding.explained(name + " reports: " + hint);
     }
 }

@@ -5,6 +5,7 @@ import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Progress;
 import io.raftd.client.view.NodeView.Transfer;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -65,9 +66,10 @@ final class ReplicationCheck implements DoctorCheck {
         return Finding.of(
                         FindingCode.LATE_CONTACT,
                         member.name(),
-                        "the leader hears " + member.name() + " late: its last answer is "
-                                + ClusterFacts.duration(contact) + " old",
+                        member.name() + " last answered the leader " + Phrases.duration(contact)
+                                + " ago",
                         "-e " + member.address() + " status -o wide")
+                .first("check the load on " + member.name() + " and its network")
                 .with("lastContactBeforeMs", contactBefore)
                 .with("lastContactMs", contact)
                 .with("limitMs", LATE_MS);
@@ -102,9 +104,8 @@ final class ReplicationCheck implements DoctorCheck {
             return Finding.of(
                             FindingCode.LEARNER_BEHIND,
                             member.name(),
-                            member.name() + " is " + now.lagEntries() + " entries behind, and took "
-                                    + more + " within "
-                                    + ClusterFacts.duration(facts.elapsedMs()),
+                            member.name() + behind(now) + "; it received " + more + " in "
+                                    + Phrases.duration(facts.elapsedMs()),
                             "wait caught-up=" + member.name() + " --timeout 10m")
                     .with("lagEntries", now.lagEntries())
                     .with("matchIndex", now.matchIndex())
@@ -117,13 +118,12 @@ final class ReplicationCheck implements DoctorCheck {
     private static @Nullable Finding stalled(
             ClusterFacts facts, @Nullable Transfer before, NodeView member, Progress now) {
         Transfer transfer = member.transfer();
-        String elapsed = ClusterFacts.duration(facts.elapsedMs());
+        String elapsed = Phrases.duration(facts.elapsedMs());
         if (transfer == null && before == null) {
             return Finding.of(
                             FindingCode.STALLED,
                             member.name(),
-                            member.name() + " is " + now.lagEntries()
-                                    + " entries behind, and took none within " + elapsed,
+                            member.name() + behind(now) + "; it received none in " + elapsed,
                             "snapshot install " + member.name())
                     .with("lagEntries", now.lagEntries())
                     .with("matchIndex", now.matchIndex())
@@ -138,8 +138,9 @@ final class ReplicationCheck implements DoctorCheck {
         return Finding.of(
                         FindingCode.TRANSFER_STALLED,
                         member.name(),
-                        "the snapshot for " + member.name() + " has not moved within " + elapsed,
+                        member.name() + " has received no snapshot data for " + elapsed,
                         "-e " + member.address() + " status -o wide")
+                .first("check the disk and the network of " + member.name())
                 .with("doneBytes", transfer.doneBytes())
                 .with("totalBytes", transfer.totalBytes())
                 .with("elapsedMs", facts.elapsedMs());
@@ -154,11 +155,15 @@ final class ReplicationCheck implements DoctorCheck {
         return Finding.of(
                         FindingCode.SLOW_APPLY,
                         member.name(),
-                        member.name() + " has not applied what was committed "
-                                + ClusterFacts.duration(facts.elapsedMs()) + " ago",
+                        member.name() + " has not applied entries that were committed "
+                                + Phrases.duration(facts.elapsedMs()) + " ago",
                         "wait caught-up=" + member.name() + " --timeout 10m")
                 .with("commitIndexBefore", before.getCommitIndex())
                 .with("commitIndex", now.getCommitIndex())
                 .with("appliedIndex", now.getAppliedIndex());
+    }
+
+    private static String behind(Progress progress) {
+        return " is " + Phrases.count(progress.lagEntries(), "entry", "entries") + " behind";
     }
 }

@@ -1,9 +1,9 @@
 package io.raftctl.doctor;
 
+import io.raftctl.cluster.MemberLookup;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
-import io.raftd.protocol.Endpoint;
-
+import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -38,14 +38,19 @@ final class SharedHostCheck implements DoctorCheck {
     }
 
     private static Finding shared(String host, List<String> nodes, Quorum without) {
-        String beginning = String.join(", ", nodes) + " run on one host, " + host;
+        String message = Phrases.and(nodes) + " run on the same host, " + host;
         return Finding.of(
                         without.isThere() ? FindingCode.SHARED_HOST : FindingCode.HOST_HOLDS_QUORUM,
                         nodes,
-                        without.isThere()
-                                ? beginning
-                                : beginning + ", without which there is no quorum",
+                        message,
                         "member list")
+                .advising(List.of(
+                        "If that host fails, "
+                                + (without.isThere()
+                                        ? "they fail together."
+                                        : "the cluster loses its quorum."),
+                        "next: move one to another host: raftctl member replace " + nodes.get(0)
+                                + " NEW HOST:PORT"))
                 .with("host", host)
                 .with("voters", without.voters())
                 .with("needed", without.needed())
@@ -53,7 +58,7 @@ final class SharedHostCheck implements DoctorCheck {
     }
 
     private static String host(NodeView node) {
-        return Endpoint.parse(node.address()).host().toLowerCase(Locale.ROOT);
+        return MemberLookup.host(node).toLowerCase(Locale.ROOT);
     }
 
     private static boolean isLoopback(String host) {

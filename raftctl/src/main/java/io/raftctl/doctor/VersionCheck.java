@@ -1,7 +1,6 @@
 package io.raftctl.doctor;
 
 import io.raftctl.doctor.ClusterFacts.Answer;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +25,10 @@ final class VersionCheck implements DoctorCheck {
         return List.of(Finding.of(
                         FindingCode.VERSIONS_DIFFER,
                         List.of(),
-                        "the members run different versions: an upgrade is not at its end",
+                        "the members run different versions of raftd",
                         "status -o wide")
+                .first("finish the upgrade, one node at a time")
+                .explained(String.join("; ", words))
                 .with("versions", words));
     }
 }

@@ -55,6 +55,10 @@ public final class TextPage {
         return style.color() ? tone.of(word) : word;
     }
 
+    public TextStyle style() {
+        return style;
+    }
+
     @Override
     public String toString() {
         return text.toString();

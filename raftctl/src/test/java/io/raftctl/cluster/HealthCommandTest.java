@@ -36,7 +36,7 @@ class HealthCommandTest {
         Result result = cluster.cli().run("health");
         assertThat(result.exit()).isZero();
         assertThat(result.out())
-                .isEqualTo("healthy: 3 of 3 voters reachable, 2 needed, can lose 1\n");
+                .isEqualTo("healthy: leader n1, term 7; 3 of 3 voters up, can lose 1\n");
         assertThat(cluster.cli().run("health", "-o", "json").out())
                 .isEqualTo("{\"schema\":1,\"health\":\"healthy\",\"reasons\":[],\"quorum\":"
                         + "{\"voters\":3,\"needed\":2,\"reachable\":3,\"canLose\":1}}\n");
@@ -47,8 +47,9 @@ class HealthCommandTest {
         cluster.node(2).close();
         Result result = cluster.cli().run("health");
         assertThat(result.exit()).isEqualTo(5);
-        assertThat(result.out()).startsWith("degraded: 2 of 3 voters reachable, 2 needed");
-        assertThat(result.out()).contains("  n2 is unreachable: ");
+        assertThat(result.out())
+                .startsWith("degraded: leader n1, term 7; 2 of 3 voters up, can lose none");
+        assertThat(result.out()).contains("\nn2 is unreachable: ");
     }
 
     @Test
@@ -68,7 +69,7 @@ class HealthCommandTest {
                 (node, request, body) -> Answer.failed(ErrorCode.NO_QUORUM, "no quorum confirmed"));
         Result result = cluster.cli().run("health");
         assertThat(result.exit()).isEqualTo(4);
-        assertThat(result.out()).contains("no linearizable read is served");
+        assertThat(result.out()).contains("Linearizable reads fail");
     }
 
     private void stateOf(int mib, int twiceMib) {
@@ -88,12 +89,12 @@ class HealthCommandTest {
         stateOf(80, 100);
         Result near = cluster.cli().run("health");
         assertThat(near.exit()).isEqualTo(5);
-        assertThat(near.out()).contains("\n  the state takes 80.0 of 100.0 MiB (80%): delete keys");
+        assertThat(near.out()).contains("\nThe state uses 80 of 100 MiB (80%); at 100%");
         assertThat(cluster.cli().run("health", "--local").exit()).isEqualTo(5);
         assertThat(cluster.cli().run("wait", "healthy").exit()).isZero();
         stateOf(50, 49);
         assertThat(cluster.cli().run("health").out())
-                .contains("\n  the heap of n2 has no room for a second copy of the state");
+                .contains("\nThe heap of n2 has no room for a second copy of the state");
     }
 
     @Test
@@ -106,7 +107,7 @@ class HealthCommandTest {
         assertThat(cluster.cli().run("health", "--max-lag", "20").exit()).isZero();
         Result result = cluster.cli().run("health", "--max-lag", "19");
         assertThat(result.exit()).isEqualTo(5);
-        assertThat(result.out()).contains("n3 is 20 entries behind, more than 19");
+        assertThat(result.out()).contains("n3 is 20 entries behind the leader; the limit is 19");
     }
 
     @Test
@@ -114,7 +115,7 @@ class HealthCommandTest {
         change("n3", status -> status.setStateDigest(1));
         Result result = cluster.cli().run("health");
         assertThat(result.exit()).isEqualTo(9);
-        assertThat(result.out()).contains("at index 100 the state of n3 is not that of n1");
+        assertThat(result.out()).contains("n1 and n3 have different data at index 100");
     }
 
     @Test
@@ -126,7 +127,7 @@ class HealthCommandTest {
         change("n1", Status.Builder::clearLeader);
         Result result = cluster.cli().run("health", "--local", "-e", n1);
         assertThat(result.exit()).isEqualTo(4);
-        assertThat(result.out()).contains("n1 knows no leader");
+        assertThat(result.out()).contains("n1 has no leader");
         change("n1", status -> status.addAlarms("NO_SPACE"));
         assertThat(cluster.cli().run("health", "--local", "-e", n1).exit()).isEqualTo(5);
     }
@@ -147,7 +148,9 @@ class HealthCommandTest {
         cluster.node(1).close();
         Result unknown = cluster.cli().run("health", "--nagios", "--timeout", "500ms");
         assertThat(unknown.exit()).isEqualTo(3);
-        assertThat(unknown.out()).isEqualTo("RAFTD UNKNOWN - no node answers\n");
+        assertThat(unknown.out())
+                .isEqualTo("RAFTD UNKNOWN - no node answers this machine;"
+                        + " the cluster may still serve others\n");
     }
 
     @Test
@@ -175,6 +178,24 @@ class HealthCommandTest {
         assertThat(cluster.cli().run("health", "--max-lag", "many").exit()).isEqualTo(2);
         Result negative = cluster.cli().run("health", "--max-lag", "-1");
         assertThat(negative.exit()).isEqualTo(2);
-        assertThat(negative.err()).contains("--max-lag -1 < 0");
+        assertThat(negative.err()).contains("--max-lag -1 is negative");
+    }
+
+    @Test
+    void nagiosModeReportsFailuresAsJsonOnRequest() {
+        cluster.close();
+        Result result = cluster.cli().run("health", "--nagios", "-o", "json");
+        assertThat(result.exit()).isEqualTo(3);
+        assertThat(result.json().get("error").getAsString()).isEqualTo("UNREACHABLE");
+    }
+
+    @Test
+    void lowDiskDegradesHealthButDoesNotBlockWait() {
+        change("n1", status -> status.setDiskFreeBytes(0));
+        Result result = cluster.cli().run("health", "-o", "json");
+        assertThat(result.exit()).isEqualTo(5);
+        assertThat(result.out()).contains("low_disk", "n1 has 0 B of disk left; it needs 512 MiB");
+        assertThat(cluster.cli().run("health", "--local").exit()).isEqualTo(5);
+        assertThat(cluster.cli().run("wait", "healthy").exit()).isZero();
     }
 }

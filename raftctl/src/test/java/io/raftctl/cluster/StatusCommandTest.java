@@ -32,12 +32,13 @@ class StatusCommandTest {
         assertThat(result.err()).isEmpty();
         assertThat(result.out().lines())
                 .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
-        assertThat(result.out()).contains(": healthy\n", "leader n1, term 7, commit index 120");
+        assertThat(result.out())
+                .startsWith("healthy: leader n1, term 7; 3 of 3 voters up, can lose 1\n");
         assertThat(result.out().lines().filter(line -> line.startsWith("n")))
                 .hasSize(3)
                 .first()
                 .asString()
-                .matches("n1  127.0.0.1:\\d+ +leader +member +7 +120 +120 +0 +0ms");
+                .matches("n1 +leader +up +0 +1GiB +127.0.0.1:\\d+");
     }
 
     @Test
@@ -49,7 +50,9 @@ class StatusCommandTest {
     @Test
     void wideOutputHasMoreColumns() {
         assertThat(cluster.cli().run("status", "-o", "wide").out())
-                .contains("DISK-FREE", "1.0GiB", "FORCE-P99", "1500us", "000000000000feed");
+                .contains("74686520-636c-7573-7465-722773206964, commit index 120")
+                .containsPattern(" 7 +120 +120 +0ms ")
+                .contains("DISK-FREE", "1GiB", "FSYNC-P99", "1.5ms", "000000000000feed");
     }
 
     @Test
@@ -100,8 +103,8 @@ class StatusCommandTest {
                                 .setStateLimit(node.id().equals("n3") ? 10 << 20 : 20 << 20)
                                 .setStateTwice(20 << 20))));
         assertThat(cluster.cli().run("status").out())
-                .contains("\nstate 6.0 of 10.0 MiB (60%)\n\nID ");
-        assertThat(cluster.cli().run("status", "-o", "wide").out()).contains(" 6.0MiB ", " 20MiB");
+                .contains("\nstate 6 of 10 MiB (60%)\n\nNODE ");
+        assertThat(cluster.cli().run("status", "-o", "wide").out()).contains(" 6MiB ", " 20MiB");
         JsonObject n1 = cluster.cli()
                 .run("status", "-o", "json")
                 .json()
@@ -128,8 +131,7 @@ class StatusCommandTest {
                 .hasToString("{\"durationMs\":600000,\"maxDriftPpm\":500}");
         Result table = cluster.cli().run("status");
         assertThat(table.out())
-                .contains("\nlease 10m: a quorum's answer is good for the leader's reads for"
-                        + " 599700ms\n\nID ");
+                .contains("\nread lease 10m (599700ms after allowing for clock drift)\n\nNODE ");
         assertThat(table.out().lines())
                 .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
     }
@@ -146,12 +148,12 @@ class StatusCommandTest {
             status.addHeldBackByBuilder().setNode("n3");
             return Answer.of(Response.newBuilder().setStatus(status));
         });
-        assertThat(cluster.cli().run("status").out()).contains("""
-
-                        feature level 1, highest possible 1
-                        held back by n2, which supports level 1
-                        held back by n3, which has not connected since n1 started
-                        """);
+        assertThat(cluster.cli().run("status").out())
+                .contains("\nfeature level 1 (max 1, held back by n2 and n3)\n\n");
+        assertThat(cluster.cli().run("status", "-o", "wide").out())
+                .contains(
+                        "n2 supports only feature level 1\n",
+                        "n3 has not reported its feature level since n1 started\n");
         JsonObject status = cluster.cli().run("status", "-o", "json").json();
         assertThat(status.get("maxFeatureLevel").getAsInt()).isEqualTo(1);
         assertThat(status.get("heldBackBy"))
@@ -168,8 +170,8 @@ class StatusCommandTest {
         });
         assertThat(cluster.cli().run("status").out()).contains("""
 
-                        feature level 2, highest possible 2
-                        n2 supports only level 1: install the newer release of raftd there
+                        feature level 2 (max 2, held back by n2)
+                        n2 supports only feature level 1: upgrade raftd there
                         """);
     }
 
@@ -204,8 +206,8 @@ class StatusCommandTest {
                         .lines()
                         .map(line -> line.replaceAll(" +", " ")))
                 .anyMatch(line -> line.contains(" LAST SNAPSHOT RECEIVING LOG "))
-                .anyMatch(line -> line.matches("n1 .* 120 90 - 4.0KiB .*"))
-                .anyMatch(line -> line.matches("n3 .* 120 - 25% 4.0KiB .*"));
+                .anyMatch(line -> line.matches("n1 .* 120 90 - 4KiB .*"))
+                .anyMatch(line -> line.matches("n3 .* 120 - 25% 4KiB .*"));
     }
 
     @Test
@@ -220,7 +222,7 @@ class StatusCommandTest {
         assertThat(n3.get("role").isJsonNull()).isTrue();
         assertThat(n3.get("matchIndex").getAsLong()).isEqualTo(120);
         assertThat(cluster.cli().run("status").out())
-                .contains("unreachable", "degraded: n3 is unreachable: ");
+                .contains("unreachable", "degraded: ", "\nn3 is unreachable: ");
     }
 
     @Test
@@ -231,7 +233,7 @@ class StatusCommandTest {
                         ? Answer.failed(ErrorCode.BUSY, "too much is waiting")
                         : Answer.of(Response.newBuilder().setStatus(node.status())));
         assertThat(cluster.cli().run("status").out())
-                .contains("degraded: n2 is unreachable: too much is waiting");
+                .contains("degraded: ", "\nn2 is unreachable: too much is waiting");
     }
 
     @Test
@@ -241,21 +243,24 @@ class StatusCommandTest {
         Result text = new Cli().run("status", "-e", endpoints, "--timeout", "1s");
         assertThat(text.exit()).isEqualTo(3);
         assertThat(text.out()).isEmpty();
-        assertThat(text.err()).startsWith("raftctl: no node answers\n  127.0.0.1:");
+        assertThat(text.err())
+                .startsWith("raftctl: no node answers this machine;"
+                        + " the cluster may still serve others\n  127.0.0.1:");
         Result json = new Cli().run("-o", "jsonl", "status", "-e", endpoints, "--timeout", "1s");
         assertThat(json.exit()).isEqualTo(3);
         assertThat(json.error().get("error").getAsString()).isEqualTo("UNREACHABLE");
         assertThat(json.error().get("exitCode").getAsInt()).isEqualTo(3);
         assertThat(json.error().getAsJsonArray("endpoints")).hasSize(3);
         assertThat(json.error().keySet())
-                .containsExactly("schema", "error", "message", "exitCode", "endpoints");
+                .containsExactly(
+                        "schema", "error", "message", "details", "next", "exitCode", "endpoints");
     }
 
     @Test
     void watchRejectsJsonOutput() {
         Result result = cluster.cli().run("status", "--watch", "-o", "json");
         assertThat(result.exit()).isEqualTo(2);
-        assertThat(result.error().get("message").getAsString()).contains("use -o jsonl");
+        assertThat(result.error().get("next").getAsString()).contains("-o jsonl");
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the conditions and timeouts of {@code raftctl wait} against a fake cluster. */
@@ -40,11 +41,16 @@ class WaitCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"voter=n9", "member-count=4", "applied=121", "caught-up=n9"})
-    void timesOutOnUnmetCondition(String condition) {
+    @CsvSource({
+        "voter=n9, n9 is not a voter",
+        "member-count=4, the cluster does not have 4 members",
+        "applied=121, the leader has not applied index 121",
+        "caught-up=n9, n9 has not caught up"
+    })
+    void timesOutOnUnmetCondition(String condition, String message) {
         Result result = cluster.cli().run("wait", "leader", condition, "--timeout", "1s");
         assertThat(result.exit()).isEqualTo(5);
-        assertThat(result.err()).contains("did not come true in time: " + condition);
+        assertThat(result.err()).contains("raftctl: " + message + " after 1 s");
     }
 
     @ParameterizedTest

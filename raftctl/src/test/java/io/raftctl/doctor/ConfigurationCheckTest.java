@@ -39,7 +39,7 @@ class ConfigurationCheckTest {
     void reportsDifferentVotersAtSameIndex() {
         FactsFixture fixture = new FactsFixture().node("n2", status -> status.removeVoters(2));
         assertThat(fixture.finding(FindingCode.OTHER_CONFIGURATION).message())
-                .contains("lists other voters");
+                .contains("list different voters");
     }
 
     @Test
@@ -55,7 +55,7 @@ class ConfigurationCheckTest {
         FactsFixture fixture = new FactsFixture(4);
         assertThat(fixture.codes()).containsExactly(FindingCode.EVEN_VOTERS);
         assertThat(fixture.finding(FindingCode.EVEN_VOTERS).message())
-                .isEqualTo("4 voters can lose no more than 3 could");
+                .isEqualTo("4 voters tolerate no more failures than 3");
         assertThat(DiagnosisVerdict.of(fixture.findings())).isEqualTo(DiagnosisVerdict.HEALTHY);
     }
 
@@ -77,5 +77,15 @@ class ConfigurationCheckTest {
                         .evidence())
                 .containsEntry("reachable", 3L)
                 .containsEntry("canLose", 0L);
+    }
+
+    @Test
+    void voterWithFullDiskIsNotASpare() {
+        Finding finding = new FactsFixture()
+                .node("n3", status -> status.addAlarms("NO_SPACE"))
+                .finding(FindingCode.NO_SPARE);
+        assertThat(finding.evidence()).containsEntry("reachable", 3L).containsEntry("canLose", 0L);
+        assertThat(finding.advice())
+                .containsExactly("next: do not stop n1 or n2 until n3 works again");
     }
 }

@@ -14,9 +14,8 @@ class ConnectionCheckTest {
                 .node("n2", status -> status.addProblems("n3: no answer to the call"));
         Finding finding = fixture.finding(FindingCode.NO_CONNECTION);
         assertThat(finding.nodes()).containsExactly("n2", "n3");
-        assertThat(finding.message())
-                .isEqualTo(
-                        "n2 has no connection to n3, and n3 has one to n2: no answer to the call");
+        assertThat(finding.message()).isEqualTo("n2 cannot connect to n3: no answer to the call");
+        assertThat(finding.advice()).startsWith("The opposite direction works.");
         assertThat(finding.evidence())
                 .containsEntry("from", "n2")
                 .containsEntry("to", "n3")
@@ -24,7 +23,9 @@ class ConnectionCheckTest {
                 .containsEntry("oneWay", true);
         fixture.node("n3", status -> status.addProblems("n2: connection refused"));
         assertThat(fixture.finding(FindingCode.NO_CONNECTION).message())
-                .isEqualTo("n2 and n3 have no connection to each other: no answer to the call");
+                .isEqualTo("n2 cannot connect to n3: no answer to the call");
+        assertThat(fixture.finding(FindingCode.NO_CONNECTION).advice())
+                .startsWith("The opposite direction fails too.");
         assertThat(fixture.finding(FindingCode.NO_CONNECTION).evidence())
                 .containsEntry("oneWay", false);
         fixture.at(0, "n2", Status.Builder::clearProblems);

@@ -65,8 +65,9 @@ class DoctorCommandTest {
         Result result = cli().run("doctor", "-o", "wide");
         assertThat(result.exit()).as(result.toString()).isZero();
         assertThat(result.out())
-                .isEqualTo("healthy: nothing found; 3 nodes asked, all answered\n\n"
-                        + "checked: health, addresses, leader, state, history, configuration, "
+                .isEqualTo("healthy: leader n1, term 7; 3 of 3 voters up, can lose 1\n"
+                        + "No problems found\n\n3 of 3 nodes answered\n"
+                        + "Checks: health, addresses, leader, state, history, configuration, "
                         + "hosts, strangers, replication, connections, disks, clocks, "
                         + "journals, versions, faults\n");
         assertThat(result.err()).isEmpty();
@@ -79,11 +80,12 @@ class DoctorCommandTest {
         assertThat(result.exit()).isEqualTo(5);
         assertThat(result.out().lines())
                 .first()
-                .isEqualTo("degraded: 2 warnings; 3 nodes asked, 2 answered");
+                .isEqualTo("degraded: leader n1, term 7; 2 of 3 voters up, can lose none");
         assertThat(result.out())
-                .contains("\nWARNING  n3  UNREACHABLE  n3 is unreachable: ")
-                .contains("\n  try: raftctl wait caught-up=n3 --timeout 10m\n")
-                .contains("\nWARNING  NO_SPARE  2 of 3 voters reachable, 2 needed: ");
+                .contains("\nWARNING UNREACHABLE: n3 (" + cluster.node(3).address()
+                        + ") is unreachable: ")
+                .contains(", then: raftctl wait caught-up=n3\n")
+                .contains("\nWARNING NO_SPARE: one more failure stops all writes\n");
         assertThat(result.out().lines())
                 .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
     }
@@ -96,13 +98,13 @@ class DoctorCommandTest {
         JsonObject json = result.json();
         assertThat(json.get("time").getAsString()).matches("\\d{4}-.*\\.\\d{3}Z");
         json.remove("time");
+        JsonObject finding = json.getAsJsonArray("findings").get(0).getAsJsonObject();
+        assertThat(finding.remove("advice").toString()).contains("next: ", "--election-timeout");
         assertThat(json)
                 .hasToString("{\"schema\":1,\"verdict\":\"degraded\",\"nodesAsked\":3,"
                         + "\"nodesAnswered\":3,\"findings\":[{\"code\":\"SLOW_DISK\","
-                        + "\"severity\":\"WARNING\",\"nodes\":[\"n2\"],\"message\":\"of the forces"
-                        + " to the disk of n2, one in a hundred takes 152 ms or longer: more than"
-                        + " a heartbeat, and whatever waits for that disk waits so long; if"
-                        + " leaders change, raise --election-timeout\","
+                        + "\"severity\":\"WARNING\",\"nodes\":[\"n2\"],\"message\":\"1% of the"
+                        + " fsyncs on n2 take 152 ms or longer\","
                         + "\"evidence\":"
                         + "{\"forceP99Us\":152000,\"limitUs\":100000},\"next\":\"raftctl status -o"
                         + " wide\"}],\"checks\":[\"health\",\"addresses\",\"leader\",\"state\","
@@ -117,8 +119,8 @@ class DoctorCommandTest {
         Result result = cli().run("doctor");
         assertThat(result.exit()).isEqualTo(9);
         assertThat(result.out())
-                .startsWith("diverged: 1 error; ")
-                .contains("  try: raftctl log compare n1 n2 n3\n");
+                .startsWith("diverged: leader n1, term 7; ")
+                .contains("  next: raftctl log compare n1 n2 n3\n");
     }
 
     @Test
@@ -147,7 +149,8 @@ class DoctorCommandTest {
         Result result = cli().run("doctor");
         assertThat(result.exit()).as(result.toString()).isZero();
         assertThat(result.out())
-                .startsWith("healthy: 1 note; 4 nodes asked, all answered\n\nNOTE  n4  WAITING  ");
+                .startsWith("healthy: leader n1, term 7; 3 of 3 voters up, can lose 1\n\n"
+                        + "NOTE WAITING: n4 ");
     }
 
     @Test
@@ -168,7 +171,7 @@ class DoctorCommandTest {
         Result result = cli().run("doctor", "-o", "json");
         assertThat(codes(result))
                 .containsExactly("JOURNAL_FLAWED", "JOURNAL_FLAWED", "JOURNAL_FLAWED");
-        assertThat(result.out()).contains("the journal of n1 can't be read: 9 bytes of a file");
+        assertThat(result.out()).contains("some events of n1 cannot be read: 9 bytes of a file");
         cluster.on(
                 OpCase.EVENTS_READ,
                 (node, request, body) -> Answer.failed(ErrorCode.INVALID, "unknown"));
@@ -203,7 +206,7 @@ class DoctorCommandTest {
         change("n3", status -> status.setStateDigest(1));
         String n1 = cluster.node(1).address();
         Result result = cli().run("doctor", "-e", n1);
-        assertThat(result.out()).contains("  try: raftctl -e " + n1 + " log compare n1 n2 n3\n");
+        assertThat(result.out()).contains("  next: raftctl -e " + n1 + " log compare n1 n2 n3\n");
     }
 
     @Test
@@ -221,7 +224,7 @@ class DoctorCommandTest {
         assertThat(cli().run("doctor", "--max-lag", "many").exit()).isEqualTo(2);
         Result negative = cli().run("doctor", "--max-lag", "-1");
         assertThat(negative.exit()).isEqualTo(2);
-        assertThat(negative.err()).contains("--max-lag -1 < 0");
+        assertThat(negative.err()).contains("--max-lag -1 is negative");
     }
 
     @Test
@@ -232,5 +235,20 @@ class DoctorCommandTest {
         });
         Result result = cli().run("doctor", "--max-lag", "19", "-o", "json");
         assertThat(codes(result)).containsExactly("LAGGING", "STALLED");
+    }
+
+    @Test
+    void survivesInvalidAddressesAndEscapesControlCharacters() {
+        String junk = "x\033[2J\n\u009b";
+        change("n1", status -> {
+            status.getVotersBuilder(0).setAddress(junk);
+            return status.setAddress(junk).setVersion(junk).addAlarms(junk).setDiskFreeBytes(1);
+        });
+        for (String verb : List.of("doctor", "status", "health")) {
+            assertThat(cluster.cli().run(verb, "-o", "wide").out())
+                    .startsWith("degraded: ")
+                    .contains("x\\x1b[2J\\x0a")
+                    .doesNotContain("\033", "\u009b");
+        }
     }
 }

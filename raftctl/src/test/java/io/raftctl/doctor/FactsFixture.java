@@ -245,6 +245,12 @@ final class FactsFixture {
             String command = finding.command(null);
             assertThat(command).as(finding.toString()).startsWith("raftctl ");
             CommandSpecs.parse(List.of(command.substring("raftctl ".length()).split(" ", -1)));
+            for (String line : finding.advice()) {
+                String[] parts = line.split("raftctl ", 2);
+                if (parts.length == 2 && !line.endsWith("--help")) {
+                    CommandSpecs.parse(List.of(parts[1].split(" ", -1)));
+                }
+            }
         }
         return findings;
     }

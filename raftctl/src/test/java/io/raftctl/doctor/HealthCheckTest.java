@@ -46,7 +46,8 @@ class HealthCheckTest {
         });
         Finding finding = fixture.finding(FindingCode.UNREACHABLE);
         assertThat(finding.nodes()).containsExactly("n3");
-        assertThat(finding.message()).isEqualTo("n3 is unreachable: connection refused");
+        assertThat(finding.message())
+                .isEqualTo("n3 (127.0.0.1:7003) is unreachable: connection refused");
         assertThat(finding.evidence())
                 .containsEntry("address", "127.0.0.1:7003")
                 .containsEntry("voter", true)
@@ -104,7 +105,7 @@ class HealthCheckTest {
     void reportsRebuildingMember() {
         FactsFixture fixture =
                 new FactsFixture().node("n2", status -> status.setState("rebuilding"));
-        assertThat(fixture.codes()).containsExactly(FindingCode.REBUILDING);
+        assertThat(fixture.codes()).containsExactly(FindingCode.REBUILDING, FindingCode.NO_SPARE);
     }
 
     /**
@@ -119,8 +120,12 @@ class HealthCheckTest {
                 .silent("n3");
         Finding finding = fixture.finding(FindingCode.NO_LEADER);
         assertThat(finding.message())
-                .startsWith("no leader can be elected: 1 of 3 voters can vote, 2 needed. n2 can't")
-                .contains("Start n3", "'recover survey', 'recover plan' and 'recover apply'");
+                .isEqualTo("no leader can be elected: 1 of 3 voters can vote, 2 needed");
+        assertThat(String.join(" ", finding.advice()))
+                .contains(
+                        "n2 cannot vote",
+                        "start raftd on n3",
+                        "'recover survey', 'recover plan' and 'recover apply'");
         assertThat(finding.next()).isEqualTo("recover survey --help");
     }
 
@@ -143,8 +148,8 @@ class HealthCheckTest {
                         .setHint("still to be heard: n2"));
         assertThat(fixture.codes()).containsExactly(FindingCode.NOT_FORMED, FindingCode.FORMING);
         assertThat(DiagnosisVerdict.of(fixture.findings())).isEqualTo(DiagnosisVerdict.UNAVAILABLE);
-        assertThat(fixture.finding(FindingCode.FORMING).message())
-                .contains("still to be heard: n2");
+        assertThat(fixture.finding(FindingCode.FORMING).advice())
+                .contains("n1 reports: still to be heard: n2");
     }
 
     @Test

@@ -33,7 +33,8 @@ class LeadershipCheckTest {
                 .node("n3", status -> status.setLeader("n2"));
         Finding finding = fixture.finding(FindingCode.OLD_LEADER);
         assertThat(finding.nodes()).containsExactly("n1");
-        assertThat(finding.message()).contains("n1 still leads term 6, and n2 leads term 7");
+        assertThat(finding.message())
+                .contains("n1 still claims to lead term 6, but n2 leads term 7");
         assertThat(finding.evidence()).containsEntry("term", 6L).containsEntry("leaderTerm", 7L);
         assertThat(fixture.codes()).doesNotContain(FindingCode.TWO_LEADERS, FindingCode.OTHER_TERM);
     }
@@ -68,6 +69,6 @@ class LeadershipCheckTest {
         }
         assertThat(fixture.codes()).containsExactly(FindingCode.TERM_RISES);
         assertThat(fixture.finding(FindingCode.TERM_RISES).message())
-                .isEqualTo("the term rose from 5 to 7 within 1.0 s: elections are going on");
+                .isEqualTo("the term rose from 5 to 7 in 1 s: elections are in progress");
     }
 }

@@ -33,7 +33,8 @@ class MachineChecksTest {
         assertThat(fixture.codes()).containsExactly(FindingCode.SLOW_DISK);
         Finding finding = fixture.finding(FindingCode.SLOW_DISK);
         assertThat(finding.nodes()).containsExactly("n3");
-        assertThat(finding.message()).contains("152 ms or longer: more than a heartbeat");
+        assertThat(finding.message()).contains("152 ms or longer");
+        assertThat(finding.advice().get(0)).contains("longer than a heartbeat");
         assertThat(finding.evidence()).containsEntry("forceP99Us", 152_000L);
     }
 

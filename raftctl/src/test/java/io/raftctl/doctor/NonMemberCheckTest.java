@@ -48,7 +48,8 @@ class NonMemberCheckTest {
                         "n4",
                         nonMember("n4", 1, "waiting").setHint("to be admitted").build());
         Finding finding = fixture.finding(FindingCode.WAITING);
-        assertThat(finding.message()).isEqualTo("n4: to be admitted");
+        assertThat(finding.message()).isEqualTo("n4 is not a member yet");
+        assertThat(finding.advice()).startsWith("n4 reports: to be admitted");
         assertThat(finding.next()).isEqualTo("member add n4 127.0.0.1:7004");
         assertThat(DiagnosisVerdict.of(fixture.findings())).isEqualTo(DiagnosisVerdict.HEALTHY);
     }

@@ -21,8 +21,7 @@ class ReplicationCheckTest {
         FactsFixture fixture = new FactsFixture().peer("n3", peer -> peer.setMatchIndex(250));
         assertThat(fixture.codes()).containsExactly(FindingCode.STALLED);
         Finding finding = fixture.finding(FindingCode.STALLED);
-        assertThat(finding.message())
-                .isEqualTo("n3 is 50 entries behind, and took none within 1.0 s");
+        assertThat(finding.message()).isEqualTo("n3 is 50 entries behind; it received none in 1 s");
         assertThat(finding.next()).isEqualTo("snapshot install n3");
     }
 
@@ -72,7 +71,7 @@ class ReplicationCheckTest {
                 .peer(1, "n4", peer -> peer.setMatchIndex(150));
         assertThat(fixture.codes()).containsExactly(FindingCode.LEARNER_BEHIND);
         assertThat(fixture.finding(FindingCode.LEARNER_BEHIND).message())
-                .isEqualTo("n4 is 150 entries behind, and took 50 within 1.0 s");
+                .isEqualTo("n4 is 150 entries behind; it received 50 in 1 s");
         assertThat(fixture.maxLag(150).codes()).isEmpty();
         assertThat(fixture.peer(0, "n4", peer -> peer.setMatchIndex(150)).codes())
                 .containsExactly(FindingCode.STALLED);

@@ -175,11 +175,12 @@ public record ClusterView(
      * full disk.
      */
     public int canLose() {
-        int usable = 0;
-        for (NodeView node : nodes) {
-            usable += node.isVoter() && isUsable(node) ? 1 : 0;
-        }
-        return quorum == null ? 0 : new Quorum(quorum.voters(), usable).canLose();
+        return quorum == null ? 0 : new Quorum(quorum.voters(), usableVoters().size()).canLose();
+    }
+
+    /** Returns the voters that answered, are not rebuilding a log, and do not have a full disk. */
+    public List<NodeView> usableVoters() {
+        return nodes.stream().filter(node -> node.isVoter() && isUsable(node)).toList();
     }
 
     private boolean isUsable(NodeView node) {

@@ -10,6 +10,7 @@ import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.PeerStatus;
 import io.raftd.protocol.wire.SnapshotTransfer;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -79,7 +80,7 @@ final class ClusterViewBuilder {
         Status status = Objects.requireNonNull(sighting.status(), "no answer");
         builder.addOthers();
         List<ClusterView.Alarm> alarms = builder.alarms();
-        builder.checkSingleNode(status, alarms);
+        builder.checkSingleNode(status);
         return new ClusterView(
                 uuid(builder.cluster),
                 builder.reasons,
@@ -229,11 +230,17 @@ final class ClusterViewBuilder {
             if (s.address().equals(member.getAddress())) {
                 return s.status() == null
                         ? String.valueOf(s.error())
-                        : "another answers at its address: " + s.status().getNode() + " with disk "
-                                + text(s.status().getDisk());
+                        : otherReplica(member, s.status());
             }
         }
         return "was not asked";
+    }
+
+    /** Describes the node that answers at a member's address in place of that member. */
+    private static String otherReplica(MemberInfo member, Status other) {
+        return other.getNode().equals(member.getNode())
+                ? "it runs with a different data directory"
+                : other.getNode() + " answers at its address";
     }
 
     private @Nullable Progress progress(MemberInfo member) {
@@ -338,17 +345,18 @@ final class ClusterViewBuilder {
 
     private void check(@Nullable Quorum quorum, List<ClusterView.Alarm> alarms) {
         if (quorum == null) {
-            add(Code.NOT_FORMED, null, "no node that answers belongs to a cluster yet");
+            add(Code.NOT_FORMED, null, "no reachable node belongs to a cluster yet");
         } else if (!quorum.isThere()) {
-            add(Code.NO_QUORUM, null, "no quorum: " + quorum);
-        } else if (claim == null) {
             add(
-                    Code.NO_LEADER,
+                    Code.NO_QUORUM,
                     null,
-                    "no leader that " + quorum.needed() + " of " + quorum.voters()
-                            + " voters confirm");
+                    "no quorum: writes and linearizable reads fail until " + quorum.needed()
+                            + " of " + quorum.voters()
+                            + (quorum.voters() == 1 ? " voter is up" : " voters are up"));
+        } else if (claim == null) {
+            add(Code.NO_LEADER, null, "enough voters are up, but they have not elected a leader");
         } else {
-            checkDiskSpace(quorum, claim.leader, alarms);
+            checkFullDisks(quorum, claim.leader, alarms);
         }
         for (NodeView node : nodes) {
             if (node.membership() != Membership.NONE) {
@@ -360,13 +368,13 @@ final class ClusterViewBuilder {
                         node.name() + " at " + node.address() + " " + otherCluster(node.status()));
             }
         }
-        check(alarms);
+        own.forEach(this::checkAlarms);
         reasons.addAll(StateSize.reasons(own));
         checkDigests();
     }
 
     /** Checks for full disks. A write needs space on the leader and on a quorum of voters. */
-    private void checkDiskSpace(Quorum quorum, String leading, List<ClusterView.Alarm> alarms) {
+    private void checkFullDisks(Quorum quorum, String leading, List<ClusterView.Alarm> alarms) {
         List<String> full = alarms.stream()
                 .filter(ClusterView.Alarm::isFull)
                 .map(ClusterView.Alarm::node)
@@ -378,35 +386,45 @@ final class ClusterViewBuilder {
             add(
                     Code.WRITES_REFUSED,
                     null,
-                    "writes are refused: no disk space left on " + String.join(", ", full));
+                    "writes are refused: no disk space left on " + Phrases.and(full));
         }
     }
 
-    private void checkSingleNode(Status status, List<ClusterView.Alarm> alarms) {
+    private void checkSingleNode(Status status) {
         String node = status.getNode();
         long behind = status.getCommitIndex() - status.getAppliedIndex();
         if (cluster.isEmpty()) {
-            add(Code.NOT_FORMED, node, node + " belongs to no cluster yet");
+            add(Code.NOT_FORMED, node, node + " does not belong to a cluster yet");
         } else if (status.getLeader().isEmpty()) {
-            add(Code.NO_LEADER, node, node + " knows no leader");
+            add(Code.NO_LEADER, node, node + " has no leader");
         } else if (behind > maxLag) {
-            add(Code.LAGGING, node, node + " has " + behind + " committed entries yet to apply");
+            add(
+                    Code.LAGGING,
+                    node,
+                    node + " still has to apply " + Phrases.count(behind, "entry", "entries"));
         }
         if (status.getState().equals("rebuilding")) {
             add(Code.REBUILDING, node, rebuilding(node));
         }
         reasons.addAll(StateSize.reasons(own));
-        check(alarms);
+        checkLowDisk(status);
+        own.forEach(this::checkAlarms);
     }
 
-    private void check(List<ClusterView.Alarm> alarms) {
-        for (ClusterView.Alarm alarm : alarms) {
-            Code code = alarm.isDiverged() ? Code.DIVERGED : Code.ALARM;
+    private void checkAlarms(Status node) {
+        for (String alarm : node.getAlarmsList()) {
+            boolean diverged = new ClusterView.Alarm(alarm, node.getNode()).isDiverged();
             add(
-                    code,
-                    alarm.node(),
-                    alarm.node() + " raises " + alarm.code()
-                            + (alarm.isFull() ? ": free some space on its disk" : ""));
+                    diverged ? Code.DIVERGED : Code.ALARM,
+                    node.getNode(),
+                    AlarmText.of(alarm, node).message());
+        }
+    }
+
+    private void checkLowDisk(Status node) {
+        DiskHeadroom space = DiskHeadroom.of(node);
+        if (space.isLow()) {
+            reasons.add(space.reason(node.getNode()));
         }
     }
 
@@ -420,21 +438,25 @@ final class ClusterViewBuilder {
             add(
                     Code.CUT_OFF,
                     node.id(),
-                    "the leader does not hear from " + node.name()
+                    node.name() + " is cut off from the leader"
                             + (hint.isEmpty() ? "" : ": " + hint));
         } else if (node.isVoter() && lag != null && lag > maxLag) {
             add(
                     Code.LAGGING,
                     node.id(),
-                    node.name() + " is " + lag + " entries behind, more than " + maxLag);
+                    node.name() + " is " + Phrases.count(lag, "entry", "entries")
+                            + " behind the leader; the limit is " + maxLag);
         }
         if (node.isRebuilding()) {
             add(Code.REBUILDING, node.id(), rebuilding(node.name()));
         }
+        if (node.status() != null) {
+            checkLowDisk(node.status());
+        }
     }
 
     private static String rebuilding(String node) {
-        return node + " is rebuilding its log, and does not vote until it has caught up";
+        return node + " is rebuilding its log and cannot vote until it has caught up";
     }
 
     /** Checks that replicas at the same index have the same state digest. */
@@ -448,9 +470,8 @@ final class ClusterViewBuilder {
                 add(
                         Code.DIVERGED,
                         status.getNode(),
-                        "at index " + status.getDigestIndex()
-                                + " the state of " + status.getNode() + " is not that of "
-                                + other.getNode());
+                        other.getNode() + " and " + status.getNode()
+                                + " have different data at index " + status.getDigestIndex());
             }
         }
     }

@@ -1,5 +1,7 @@
 package io.raftd.client.view;
 
+import io.raftd.text.Phrases;
+
 /**
  * The number of voters in a cluster and how many of them are reachable. A quorum is more than half
  * of the voters.
@@ -23,7 +25,6 @@ public record Quorum(int voters, int reachable) {
 
     @Override
     public String toString() {
-        return reachable + " of " + voters + (voters == 1 ? " voter" : " voters") + " reachable, "
-                + needed() + " needed";
+        return reachable + " of " + Phrases.count(voters, "voter") + " up, " + needed() + " needed";
     }
 }

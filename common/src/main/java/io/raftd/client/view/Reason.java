@@ -30,10 +30,12 @@ public record Reason(Code code, @Nullable String node, String message) {
          * fit in a node's heap. The cluster still works normally.
          */
         STATE_SIZE,
-        OTHER_CLUSTER;
+        OTHER_CLUSTER,
+        /** A disk is nearly full; see {@link DiskHeadroom}. The node still works normally. */
+        LOW_DISK;
 
         /** Returns whether this problem makes the cluster unavailable. */
-        boolean isFatal() {
+        public boolean isFatal() {
             return compareTo(NOT_SERVING) <= 0;
         }
     }

@@ -2,9 +2,9 @@ package io.raftd.client.view;
 
 import io.raftd.client.view.Reason.Code;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -55,29 +55,23 @@ public record StateSize(long bytes, long limit) {
             reasons.add(new Reason(
                     Code.STATE_SIZE,
                     null,
-                    "the state takes " + size + ": delete keys, or give all nodes more heap or a"
-                            + " larger --max-state, before writes are refused"));
+                    "the state uses " + size + "; at 100%, writes that grow it fail"));
         }
         for (Status node : nodes) {
             if (node.getStateLimit() > 0 && node.getStateSize() > node.getStateTwice()) {
                 reasons.add(new Reason(
                         Code.STATE_SIZE,
                         node.getNode(),
-                        "the heap of " + node.getNode() + " has no room for a second copy of the"
-                                + " state, which a snapshot or a restore may need: give it more"));
+                        "the heap of " + node.getNode()
+                                + " has no room for a second copy of the state"));
             }
         }
         return reasons;
     }
 
-    /** Formats the size like {@code 31.0 of 38.0 MiB (81%)}. */
+    /** Formats the size like {@code 31 of 38 MiB (81%)}. */
     @Override
     public String toString() {
-        return String.format(
-                Locale.ROOT, "%.1f of %.1f MiB (%d%%)", mib(bytes), mib(limit), percent());
-    }
-
-    private static double mib(long bytes) {
-        return bytes / (double) (1 << 20);
+        return Phrases.sizeOf(bytes, limit) + " (" + percent() + "%)";
     }
 }

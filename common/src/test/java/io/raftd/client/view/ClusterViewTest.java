@@ -146,8 +146,10 @@ class ClusterViewTest {
         leader.addPeers(peer("n3", 99).setRecentlyActive(true).setLastContactMs(1));
         ClusterView view = viewOf(answer(leader), follower("n2", 3, "n1"), follower("n3", 3, "n1"));
         assertThat(view.reasons())
-                .containsExactly(
-                        new Reason(Code.LAGGING, "n3", "n3 is 101 entries behind, more than 100"));
+                .containsExactly(new Reason(
+                        Code.LAGGING,
+                        "n3",
+                        "n3 is 101 entries behind the leader; the limit is 100"));
     }
 
     @Test
@@ -181,7 +183,7 @@ class ClusterViewTest {
                 .contains(new Reason(
                         Code.WRITES_REFUSED,
                         null,
-                        "writes are refused: no disk space left on n2, n3"));
+                        "writes are refused: no disk space left on n2 and n3"));
     }
 
     @Test
@@ -225,7 +227,7 @@ class ClusterViewTest {
         assertThat(view.nodes()).hasSize(4);
         NodeView member = requireNonNull(view.member("n3"));
         assertThat(member.isReachable()).isFalse();
-        assertThat(member.error()).contains("another answers at its address", "n3");
+        assertThat(member.error()).isEqualTo("it runs with a different data directory");
         NodeView nonMember = view.nodes().get(3);
         assertThat(nonMember.membership()).isEqualTo(Membership.NONE);
         assertThat(nonMember.error()).isEqualTo("run: raftctl member replace n3 n3");
@@ -453,8 +455,8 @@ class ClusterViewTest {
         for (int voters = 1; voters <= needed.length; voters++) {
             assertThat(new Quorum(voters, 0).needed()).isEqualTo(needed[voters - 1]);
         }
-        assertThat(new Quorum(3, 2)).hasToString("2 of 3 voters reachable, 2 needed");
-        assertThat(new Quorum(1, 1)).hasToString("1 of 1 voter reachable, 1 needed");
+        assertThat(new Quorum(3, 2)).hasToString("2 of 3 voters up, 2 needed");
+        assertThat(new Quorum(1, 1)).hasToString("1 of 1 voter up, 1 needed");
     }
 
     private static ClusterView viewOf(Sighting... sightings) {

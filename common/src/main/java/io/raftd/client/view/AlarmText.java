@@ -1,0 +1,49 @@
+package io.raftd.client.view;
+
+import io.raftd.protocol.wire.Status;
+import java.util.List;
+
+/**
+ * Explains a node's alarm to an operator. This is the only place with the texts of alarms.
+ *
+ * @param state a few words for a table cell, such as "disk full"
+ * @param critical whether the node has stopped doing its work
+ * @param advice lines that say what to do. One of them starts with {@code next:}.
+ */
+public record AlarmText(String state, boolean critical, String message, List<String> advice) {
+    /** Explains each alarm that the node reports. */
+    public static List<AlarmText> of(Status node) {
+        return node.getAlarmsList().stream().map(code -> of(code, node)).toList();
+    }
+
+    /** Explains one alarm of the node. */
+    public static AlarmText of(String code, Status node) {
+        String id = node.getNode();
+        return switch (code) {
+            case "NO_SPACE" ->
+                new AlarmText(
+                        "disk full",
+                        true,
+                        "the disk of " + id + " is full",
+                        List.of("next: free space on that disk, then: raftctl wait caught-up="
+                                + id));
+            case "DIVERGED" ->
+                new AlarmText(
+                        "diverged",
+                        true,
+                        id + " ignores the leader, because their logs conflict",
+                        List.of(
+                                "A data directory was probably restored from an old copy.",
+                                "next: raftctl log compare",
+                                "if the log of " + id
+                                        + " is wrong: restart it on an empty directory",
+                                "then: raftctl member replace " + id + " " + id));
+            default ->
+                new AlarmText(
+                        "alarm",
+                        false,
+                        id + " reports the alarm " + code,
+                        List.of("next: raftctl events --since 1h"));
+        };
+    }
+}

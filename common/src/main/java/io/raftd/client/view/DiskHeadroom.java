@@ -1,0 +1,30 @@
+package io.raftd.client.view;
+
+import io.raftd.protocol.wire.Status;
+import io.raftd.text.Phrases;
+
+/** The free space on a node's disk, and how much free space the node should have. */
+public record DiskHeadroom(long freeBytes, long neededBytes) {
+    /**
+     * The space for new entries and a snapshot's temporary file. A node needs this much in addition
+     * to the size of its log. By default, the log grows by 256 MiB between snapshots.
+     */
+    public static final long SPARE_BYTES = 512L << 20;
+
+    public static DiskHeadroom of(Status node) {
+        return new DiskHeadroom(node.getDiskFreeBytes(), node.getLogBytes() + SPARE_BYTES);
+    }
+
+    /** Returns whether space is short. A status with neither a log nor free space has no data. */
+    public boolean isLow() {
+        return freeBytes < neededBytes && (freeBytes > 0 || neededBytes > SPARE_BYTES);
+    }
+
+    Reason reason(String node) {
+        return new Reason(
+                Reason.Code.LOW_DISK,
+                node,
+                node + " has " + Phrases.size(freeBytes) + " of disk left; it needs "
+                        + Phrases.size(neededBytes));
+    }
+}

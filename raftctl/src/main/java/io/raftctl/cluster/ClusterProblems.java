@@ -1,0 +1,155 @@
+package io.raftctl.cluster;
+
+import io.raftd.client.view.AlarmText;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.DiskHeadroom;
+import io.raftd.client.view.Health;
+import io.raftd.client.view.NodeView;
+import io.raftd.client.view.Quorum;
+import io.raftd.client.view.Reason;
+import io.raftd.text.Phrases;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists the problems of a cluster for {@code status}, {@code health}, {@code doctor} and the
+ * dashboard. The list is empty exactly when {@link ClusterSummary} says "healthy".
+ */
+public final class ClusterProblems {
+    private ClusterProblems() {}
+
+    /** Returns all problems, critical ones first. */
+    public static List<ClusterProblem> of(ClusterView view) {
+        return all(new ProblemAdvice(view));
+    }
+
+    /**
+     * Returns all problems with advice for the dashboard, which has keys and a memory of past
+     * polls.
+     *
+     * @param silentMs gives the time since a node last answered, or null if that is unknown
+     */
+    public static List<ClusterProblem> forDashboard(
+            ClusterView view, Function<NodeView, @Nullable Long> silentMs) {
+        return all(new ProblemAdvice(view, true, silentMs));
+    }
+
+    private static List<ClusterProblem> all(ProblemAdvice advice) {
+        return Stream.concat(causes(advice).stream(), Stream.ofNullable(noSpare(advice.view())))
+                .toList();
+    }
+
+    /** Returns all problems except {@link #noSpare}, which is only a consequence of the others. */
+    static List<ClusterProblem> causes(ClusterView view) {
+        return causes(new ProblemAdvice(view));
+    }
+
+    private static List<ClusterProblem> causes(ProblemAdvice advice) {
+        if (!advice.view().isAnswered()) {
+            String message = "No node answers this machine. The cluster may still serve others.";
+            return List.of(new ClusterProblem(true, message, message, advice.noAnswer()));
+        }
+        return advice.view().reasons().stream()
+                .sorted(Comparator.comparing(
+                        reason -> Objects.requireNonNullElse(reason.node(), "")))
+                .map(reason -> explain(advice, reason))
+                .sorted(Comparator.comparing(problem -> !problem.critical()))
+                .toList();
+    }
+
+    /** Returns the problem for one of the view's reasons. */
+    public static ClusterProblem explain(ClusterView view, Reason reason) {
+        return explain(new ProblemAdvice(view), reason);
+    }
+
+    private static ClusterProblem explain(ProblemAdvice advice, Reason reason) {
+        ClusterView view = advice.view();
+        String brief = capitalize(view, reason.message());
+        AlarmText alarm = alarm(view, reason);
+        if (alarm != null) {
+            return new ClusterProblem(alarm.critical(), brief, brief, alarm.advice());
+        }
+        NodeView node = MemberLookup.subject(view, reason);
+        String message = switch (reason.code()) {
+            case UNREACHABLE ->
+                node == null
+                        ? brief
+                        : node.name() + " (" + node.address() + ") is unreachable: " + node.error();
+            case LOW_DISK ->
+                brief + " (its log, plus " + Phrases.size(DiskHeadroom.SPARE_BYTES) + ")";
+            default -> brief;
+        };
+        boolean critical = reason.code().isFatal() || reason.code() == Reason.Code.DIVERGED;
+        return new ClusterProblem(critical, brief, message, advice.of(reason));
+    }
+
+    /** Returns the alarm that the reason reports, or null if the reason is not about an alarm. */
+    private static @Nullable AlarmText alarm(ClusterView view, Reason reason) {
+        return view.nodes().stream()
+                .flatMap(node -> Stream.ofNullable(node.status()))
+                .flatMap(status -> AlarmText.of(status).stream())
+                .filter(alarm -> alarm.message().equals(reason.message()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Makes the first letter upper case, unless the message starts with a node's id. */
+    private static String capitalize(ClusterView view, String message) {
+        boolean keep = message.isEmpty()
+                || view.nodes().stream().anyMatch(node -> message.startsWith(node.name() + " "));
+        return keep ? message : Character.toUpperCase(message.charAt(0)) + message.substring(1);
+    }
+
+    /**
+     * Returns a warning if voters have failed and a working cluster can lose no more, or else null.
+     */
+    public static @Nullable ClusterProblem noSpare(ClusterView view) {
+        Quorum quorum = view.quorum();
+        int usable = view.usableVoters().size();
+        if (quorum == null
+                || view.health() != Health.DEGRADED
+                || usable == quorum.voters()
+                || view.canLose() > 0) {
+            return null;
+        }
+        String brief = "One more failure stops all writes";
+        String count = usable + " of " + quorum.voters() + " voters "
+                + (usable == quorum.reachable() ? "are up" : "work");
+        return new ClusterProblem(
+                false,
+                brief,
+                brief + ": " + count + ", " + quorum.needed() + " are needed",
+                new ProblemAdvice(view).noSpare());
+    }
+
+    /** Returns the lines that follow the list of problems during an outage. */
+    public static List<String> notes(ClusterView view) {
+        if (!view.isAnswered()) {
+            boolean silent = view.nodes().stream()
+                    .anyMatch(node -> String.valueOf(node.error()).startsWith("no answer"));
+            return silent
+                    ? List.of("No answer means: the host or the network is down,"
+                            + " or a firewall drops packets.")
+                    : List.of();
+        }
+        Quorum quorum = view.quorum();
+        if (quorum == null || quorum.isThere()) {
+            return List.of();
+        }
+        List<String> missing = MemberLookup.missingVoters(view);
+        int fatal = quorum.voters() - quorum.needed() + 1;
+        String disks = missing.size() > fatal
+                ? fatal + " of the disks are"
+                : fatal == 1
+                        ? "the disk of " + missing.get(0) + " is"
+                        : "the disks of " + Phrases.and(missing)
+                                + (fatal == 2 ? " are both" : " are all");
+        return List.of(
+                "Stale reads still work: raftctl kv get KEY --stale",
+                "Only if " + disks + " lost for good: raftctl recover --help");
+    }
+}

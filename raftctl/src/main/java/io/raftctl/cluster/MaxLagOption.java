@@ -1,0 +1,25 @@
+package io.raftctl.cluster;
+
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Syntax;
+
+/** The option {@code --max-lag} of {@code health} and {@code doctor}. */
+public final class MaxLagOption {
+    private long entries = ClusterProbe.MAX_LAG;
+
+    public void describe(Syntax syntax) {
+        syntax.option("--max-lag")
+                .label("N")
+                .about("maximum lag of a healthy voter, in log entries (default 10000)")
+                .takes(Long.class, value -> entries = value);
+    }
+
+    /** Returns the option's value. Fails if the value is negative. */
+    public long entries() {
+        if (entries < 0) {
+            throw Failure.usage("--max-lag " + entries + " is negative")
+                    .withNext("use 0 or more, such as --max-lag 1000");
+        }
+        return entries;
+    }
+}

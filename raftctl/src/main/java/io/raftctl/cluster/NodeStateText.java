@@ -1,0 +1,120 @@
+package io.raftctl.cluster;
+
+import io.raftctl.output.ProgressBar;
+import io.raftctl.output.Text;
+import io.raftctl.output.Tone;
+import io.raftd.client.view.AlarmText;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.DiskHeadroom;
+import io.raftd.client.view.NodeView;
+import io.raftd.client.view.Reason;
+import io.raftd.protocol.wire.Status;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The ROLE, STATE and LAG cells of a node in {@code status} and the dashboard. */
+public final class NodeStateText {
+    private NodeStateText() {}
+
+    /** Returns the STATE cell without a symbol, such as "up", "disk low" or "unreachable 4m12s". */
+    public static String of(ClusterView view, NodeView node) {
+        Status status = node.status();
+        NodeView.Progress progress = node.progress();
+        if (status == null) {
+            return unreachable(progress == null ? null : progress.lastContactMs());
+        }
+        if (node.membership() == NodeView.Membership.NONE) {
+            return nonMember(view, node, status);
+        }
+        if (isOldLeader(view, status)) {
+            return "old leader";
+        }
+        List<AlarmText> alarms = AlarmText.of(status);
+        for (AlarmText alarm : alarms) {
+            if (alarm.critical()) {
+                return alarm.state();
+            }
+        }
+        if (progress != null && !progress.reachable()) {
+            return "cut off";
+        }
+        NodeView.Transfer transfer = node.transfer();
+        if (transfer != null) {
+            return "snapshot " + ProgressBar.percent(transfer.doneBytes(), transfer.totalBytes())
+                    + "%";
+        }
+        if (!status.getState().equals("member")) {
+            return status.getState();
+        }
+        if (DiskHeadroom.of(status).isLow()) {
+            return "disk low";
+        }
+        if (!alarms.isEmpty()) {
+            return alarms.get(0).state();
+        }
+        if (has(view, node, Reason.Code.LAGGING)) {
+            return "lagging";
+        }
+        return view.leader() == null ? "up, no leader" : "up";
+    }
+
+    /** Returns the STATE cell of a node that has not answered for {@code silentMs}, if known. */
+    public static String unreachable(@Nullable Long silentMs) {
+        return silentMs == null || silentMs < 1000
+                ? "unreachable"
+                : "unreachable " + Text.duration(silentMs / 1000 * 1000);
+    }
+
+    /** Returns BAD if the node is unreachable, WARNING if it has another problem, or else PLAIN. */
+    public static Tone tone(ClusterView view, NodeView node) {
+        if (!node.isReachable()) {
+            return Tone.BAD;
+        }
+        boolean problem = view.reasons().stream()
+                .anyMatch(reason -> node.name().equals(reason.node())
+                        && reason.code() != Reason.Code.UNREACHABLE);
+        return problem ? Tone.WARNING : Tone.PLAIN;
+    }
+
+    /**
+     * Returns the ROLE cell, or null if unknown. Only a leader that a quorum confirms has that
+     * role.
+     */
+    public static @Nullable String role(ClusterView view, NodeView node) {
+        Status status = node.status();
+        if (status == null) {
+            return null;
+        }
+        return switch (status.getRole()) {
+            case "" -> null;
+            case "leader" -> node.equals(view.leaderNode()) ? "leader" : null;
+            case "precandidate" -> "candidate";
+            default -> status.getRole();
+        };
+    }
+
+    /** Returns the LAG cell, or null if the lag is unknown or the node does not answer. */
+    public static @Nullable Long lag(NodeView node) {
+        return node.progress() == null || !node.isReachable()
+                ? null
+                : node.progress().lag();
+    }
+
+    private static String nonMember(ClusterView view, NodeView node, Status status) {
+        if (has(view, node, Reason.Code.OTHER_CLUSTER)) {
+            return "other cluster";
+        }
+        return status.getState().equals("member") ? "not a member" : status.getState();
+    }
+
+    private static boolean isOldLeader(ClusterView view, Status status) {
+        return status.getRole().equals("leader")
+                && view.term() != null
+                && status.getTerm() < view.term();
+    }
+
+    private static boolean has(ClusterView view, NodeView node, Reason.Code code) {
+        return view.reasons().stream()
+                .anyMatch(reason -> reason.code() == code && node.name().equals(reason.node()));
+    }
+}
