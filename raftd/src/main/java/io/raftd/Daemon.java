@@ -1,5 +1,6 @@
 package io.raftd;
 
+import io.raftd.text.Advice;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
 import io.raftd.kv.KeyValueStore;
@@ -73,7 +74,8 @@ final class Daemon {
     /** How long a stopping node waits for its event journal to be written. */
     private static final long JOURNAL_FLUSH_MS = 300;
 
-    private final EventLoop loop;
+    private final DaemonConfig config;
+private final EventLoop loop;
     private final Consumer<Throwable> fatal;
     private final DataDirectory storage;
     private final DiskThread disk;
@@ -84,7 +86,8 @@ final class Daemon {
     private final EventJournal journal;
     private final Listener listener;
     private final SlowDiskDetector slowDisk;
-    private final UpgradeGrace grace;
+    private final DiskWarnings diskWarnings;
+private final UpgradeGrace grace;
     private final String version;
 
     /** Describes the repairs that were made when the data directory was opened. */
@@ -93,7 +96,6 @@ final class Daemon {
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private Phase phase = Phase.RUNNING;
     private @Nullable String lastHint;
-    private boolean wasFull;
     private boolean wasSlow;
 
     /** The node's latest term, for use by other threads. */
@@ -139,7 +141,9 @@ final class Daemon {
         DataDirectory.Opened opened = start.opened;
         loop = sockets.loop();
         storage = opened.storage();
-        journal = journal(start, fatal);
+        this.config = config;
+journal = journal(start, fatal);
+diskWarnings = new DiskWarnings((type, values) -> journal.record(type, term, values));
         this.fatal = cause -> fail(cause, fatal);
         disk = new DiskThread("raftd-disk", this.fatal);
         ExecutorService background =
@@ -234,25 +238,19 @@ final class Daemon {
      */
     private void fail(Throwable cause, Consumer<Throwable> then) {
         if (cause instanceof StorageFailure failure) {
-            recordFault(failure.kind().name().toLowerCase(Locale.ROOT), failure.getMessage());
+            diskWarnings.recordFault(failure.kind().name().toLowerCase(Locale.ROOT), failure.getMessage());
         }
         journal.written()
                 .orTimeout(JOURNAL_FLUSH_MS, TimeUnit.MILLISECONDS)
                 .whenComplete((done, late) -> then.accept(cause));
     }
 
-    private void recordFault(String kind, @Nullable String message) {
-        Map<String, @Nullable Object> values = new LinkedHashMap<>();
-        values.put("kind", kind);
-        values.put("message", message);
-        journal.record("storage_fault", term, values);
-    }
 
     private static Endpoint address(DaemonConfig config, boolean member) {
         Endpoint address = config.address(member);
         if (!address.equals(config.address(true))) {
             log.warn(
-                    "--bootstrap lists {} at {}, where the others dial it, but it listens at {}",
+                    "--bootstrap lists {} at {}, but it listens on {}; next: correct one of them," + " unless the port is forwarded",
                     config.id(),
                     address,
                     config.listen());
@@ -332,10 +330,7 @@ final class Daemon {
         if (node.isRemoved()) {
             nodeLoop.stop();
             journal.record("removed", term, Map.of());
-            fatal.accept(new ExitException(
-                    ExitCode.REMOVED,
-                    "the cluster has removed this node; delete --data, start the node anew"
-                            + " and run `raftctl member add` to have it back"));
+            fatal.accept(ExitException.removed(config));
         }
         if (phase == Phase.TRANSFERRING_LEADERSHIP && !leads()) {
             drain();
@@ -357,15 +352,7 @@ final class Daemon {
             log.warn(slow);
         }
         wasSlow = slow != null;
-        boolean full = status().alarms().full();
-        if (full && !wasFull) {
-            log.warn("no disk space left for new entries; free some space");
-            recordFault("no_space", "the disk has no room for new entries");
-        } else if (wasFull && !full) {
-            log.info("the disk has room for new entries again");
-            journal.record("storage_recovered", term, Map.of("kind", "no_space"));
-        }
-        wasFull = full;
+        diskWarnings.observe(status().alarms().full(), node.snapshotProblem());
     }
 
     /**
@@ -406,12 +393,12 @@ final class Daemon {
     private final class TransferReply implements Reply<Long> {
         @Override
         public void done(Long term) {
-            log.info("leadership is handed over");
+            log.info("handed leadership over");
         }
 
         @Override
         public void refused(Refusal refusal) {
-            log.info("leadership is not handed over: {}", refusal.message());
+            log.info("could not hand leadership over: {}", Advice.split(refusal.message()).problem());
             drain();
         }
     }

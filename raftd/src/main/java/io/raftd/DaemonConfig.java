@@ -1,5 +1,8 @@
 package io.raftd;
 
+import io.raftd.text.Advice;
+import io.raftd.text.TypedText;
+import io.raftd.text.InvalidInputException;
 import io.raftd.node.NodeOptions.Listed;
 import io.raftd.node.SnapshotPolicy;
 import io.raftd.node.StateBudget;
@@ -73,13 +76,13 @@ record DaemonConfig(
 
     /** Parses and validates the settings. Throws ExitException for the first invalid setting. */
     static DaemonConfig of(SettingValues options) {
-        String id = options.get(Setting.ID, NodeId::parse);
+        String id = options.get(Setting.ID, text -> NodeId.parse(TypedText.strip(text)));
         Endpoint listen = options.get(Setting.LISTEN, Endpoint::parse);
         List<Listed> bootstrap = orEmpty(options.find(Setting.BOOTSTRAP, DaemonConfig::members));
         List<Endpoint> join = orEmpty(options.find(Setting.JOIN, Endpoint::parseList));
         if (!bootstrap.isEmpty() && !join.isEmpty()) {
             throw ExitException.usage(
-                    "--bootstrap and --join: a node is born with its cluster, or joins one");
+                    "--bootstrap and --join cannot be used together", "keep --bootstrap for a new cluster, or --join for an existing one");
         }
         Endpoint advertise = advertise(options, id, listen, bootstrap);
         Duration electionTimeout = options.get(
@@ -103,8 +106,8 @@ record DaemonConfig(
                                         : 0,
                                 Runtime.getRuntime().maxMemory())),
                 new Logging(
-                        options.get(Setting.LOG_LEVEL, DaemonConfig::level),
-                        options.get(Setting.LOG_FORMAT, LogFormat::parse)),
+                        level(options),
+                        options.choice(Setting.LOG_FORMAT, List.of(LogFormat.values()))),
                 new Markers(
                         options.find(Setting.PID_FILE, DaemonConfig::path),
                         options.find(Setting.READY_FILE, DaemonConfig::path)),
@@ -147,50 +150,41 @@ record DaemonConfig(
     @Nullable
     String missingSeeds() {
         return seeds.bootstrap.isEmpty() && seeds.join.isEmpty()
-                ? "--data " + data + " holds no cluster's data:"
-                        + " say --bootstrap to found a cluster, or --join to be admitted to one"
+                ? Advice.join(data + " is empty", "--bootstrap ID=HOST:PORT,... (new cluster) or --join HOST:PORT")
                 : null;
     }
 
     /** Parses the value of {@code --log-level}. */
-    static Level level(String text) {
-        for (Level level : Level.values()) {
-            if (level.name().equalsIgnoreCase(text)) {
-                return level;
-            }
-        }
-        throw new IllegalArgumentException(
-                "'" + text + "' is not one of error, warn, info, debug, trace");
+    static Level level(SettingValues options) {
+return options.choice(Setting.LOG_LEVEL, List.of(Level.values()));
     }
 
     private static Endpoint advertise(
             SettingValues options, String id, Endpoint listen, List<Listed> bootstrap) {
         InetAddress host = host(listen);
-        if (!host.isLoopbackAddress() && !options.isOn(Setting.INSECURE)) {
-            throw ExitException.usage("--listen " + listen
-                    + " is reached from beyond this machine and nothing is encrypted:"
-                    + " listen on 127.0.0.1, or say --insecure");
+        boolean insecure = options.isOn(Setting.INSECURE);
+if (!insecure && !host.isLoopbackAddress()) {
+throw ExitException.usage(listen + " would be unencrypted", "--insecure allows it");
         }
         Endpoint given = options.find(Setting.ADVERTISE, DaemonConfig::address);
         if (given == null && host.isAnyLocalAddress()) {
-            throw ExitException.usage("--listen " + listen
-                    + " is no address to be reached at: say --advertise HOST:PORT as well");
+            throw ExitException.usage("other nodes cannot connect to the wildcard address " + listen, "add --advertise HOST:" + listen.port());
         }
         if (given != null && isWildcard(given.host())) {
-            throw ExitException.usage("--advertise " + given + " is no address to be reached at");
+            throw ExitException.usage("--advertise " + given + " is a wildcard address", "use the name or IP address at which other nodes reach this host");
         }
         if (bootstrap.isEmpty()) {
-            return given == null ? listen : given;
+            return given == null ? options.get(Setting.LISTEN, DaemonConfig::address) : given;
         }
         String listed = bootstrap.stream()
                 .filter(member -> member.node().equals(id))
                 .map(Listed::address)
                 .findFirst()
                 .orElseThrow(
-                        () -> ExitException.usage("--bootstrap does not list this node, " + id));
+                        () -> ExitException.usage("--bootstrap does not list this node, " + id, "correct --id, or add " + id + "=" + (given == null ? listen : given) + " to --bootstrap"));
         if (given != null && !given.toString().equals(listed)) {
             throw ExitException.usage(
-                    "--bootstrap lists " + id + " at " + listed + ", --advertise says " + given);
+                    "--bootstrap lists " + id + " at " + listed + ", but --advertise is " + given, "use the same address in both");
         }
         return Endpoint.parse(listed);
     }
@@ -202,8 +196,7 @@ record DaemonConfig(
     private static boolean faultInjection(SettingValues options, Endpoint listen) {
         boolean on = options.isOn(Setting.ENABLE_FAULT_INJECTION);
         if (on && !host(listen).isLoopbackAddress()) {
-            throw ExitException.usage("--enable-fault-injection is for the loopback interface, and"
-                    + " --listen " + listen + " is reached from beyond it");
+            throw ExitException.usage("--enable-fault-injection needs a loopback address, not " + listen, "--listen 127.0.0.1:" + listen.port());
         }
         return on;
     }
@@ -216,38 +209,38 @@ record DaemonConfig(
         try {
             return InetAddress.getByName(endpoint.host());
         } catch (UnknownHostException e) {
-            throw ExitException.usage("--listen " + endpoint + ": unknown host " + endpoint.host());
+            throw ExitException.usage("--listen " + endpoint + ": unknown host " + endpoint.host(), "use a name or an IP address of this machine");
         }
     }
 
     private static Endpoint address(String text) {
         if (text.length() > MAX_ADDRESS) {
-            throw new IllegalArgumentException(
-                    "address of " + text.length() + " characters > " + MAX_ADDRESS);
-        }
-        return Endpoint.parse(text);
+            throw new InvalidInputException(
+                    "the address has " + text.length() + " characters", "use at most " + MAX_ADDRESS);
+}
+return Endpoint.parseStored(Endpoint.parse(text).toString());
     }
 
     private static List<Listed> members(String text) {
         List<Listed> members = new ArrayList<>();
         Set<String> taken = new HashSet<>();
-        for (String part : text.split(",", -1)) {
+        for (String part : TypedText.items(text)) {
             int equals = part.indexOf('=');
             if (equals < 0) {
-                throw new IllegalArgumentException("'" + part + "' is not ID=HOST:PORT");
+                throw new InvalidInputException(part.isEmpty() ? "'" + text + "' has an empty item" : "'" + part + "' is not ID=HOST:PORT", "a list such as n1=10.0.0.1:7001,n2=10.0.0.2:7001,n3=10.0.0.3:7001");
             }
-            String node = NodeId.parse(part.substring(0, equals).strip());
-            String address = address(part.substring(equals + 1).strip()).toString();
+            String node = NodeId.parse(part.substring(0, equals));
+            String address = address(part.substring(equals + 1)).toString();
             if (!taken.add(node)) {
-                throw new IllegalArgumentException(node + " is listed twice");
+                throw new InvalidInputException(node + " is listed twice", "give each node its own id");
             }
             if (!taken.add(address)) {
-                throw new IllegalArgumentException(address + " is listed twice");
+                throw new InvalidInputException(address + " is listed twice", "give each node its own address");
             }
             members.add(new Listed(node, address));
         }
         if (members.size() > MAX_MEMBERS) {
-            throw new IllegalArgumentException(members.size() + " nodes > " + MAX_MEMBERS);
+            throw new InvalidInputException(members.size() + " nodes are too many", "list at most " + MAX_MEMBERS);
         }
         return List.copyOf(members);
     }
@@ -262,19 +255,17 @@ record DaemonConfig(
         return options.get(Setting.HEARTBEAT, text -> {
             Duration heartbeat = Quantities.duration(text);
             if (heartbeat.isZero() || heartbeat.compareTo(most) > 0) {
-                throw new IllegalArgumentException("'" + text
-                        + "' is not above 0 and at most a third of the election timeout of "
-                        + electionTimeout.toMillis() + "ms");
+                throw new InvalidInputException("'" + text
+                        + "' is out of range", "use 1ms to " + most.toMillis() + "ms, a third of the election timeout");
             }
             return heartbeat;
         });
     }
 
     private static Long entries(String text) {
-        if (!text.matches("[1-9][0-9]{0,17}")) {
-            throw new IllegalArgumentException("'" + text + "' is not a number from 1");
-        }
-        return Long.valueOf(text);
+        long entries = Quantities.integer(text);
+if (entries < 1) { throw new InvalidInputException("'" + text + "' is out of range", "use 1 or more"); }
+return entries;
     }
 
     private static long size(SettingValues options, Setting setting) {

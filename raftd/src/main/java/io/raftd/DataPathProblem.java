@@ -1,5 +1,6 @@
 package io.raftd;
 
+import io.raftd.text.Advice;
 import io.raftd.files.FileProblem;
 import io.raftd.storage.directory.DirectoryLayout;
 import java.io.IOException;
@@ -23,7 +24,7 @@ final class DataPathProblem {
         if (e instanceof AccessDeniedException denied) {
             return denied(data.toAbsolutePath(), Path.of(denied.getFile()).toAbsolutePath());
         }
-        return "--data " + data + " cannot be used: " + FileProblem.reason(data, e);
+        return Advice.join("--data " + data + " cannot be used: " + FileProblem.reason(data, e), "give --data a directory that raftd can write to");
     }
 
     private static String denied(Path data, Path file) {
@@ -35,12 +36,12 @@ final class DataPathProblem {
         String owner = owner(place);
         String permission = "no permission to write in " + place + ": ";
         if (owner.equals(user)) {
-            return permission + "its owner " + user + " has none; chmod -R u+rwX " + place;
+            return permission + "its mode denies access to its owner " + user + "; next: chmod -R u+rwX " + place;
         }
-        String why = permission + "it belongs to " + owner + ", raftd runs as " + user + "; ";
+        String why = permission + "it belongs to " + owner + ", raftd runs as " + user + "; next: ";
         return place.startsWith(data)
                 ? why + "chown -R " + user + " " + data
-                : why + "create " + data + " and chown it to " + user;
+                : why + "install -d -m 700 -o " + user + " " + data;
     }
 
     /**
@@ -52,8 +53,8 @@ final class DataPathProblem {
         String owner = owner(file);
         String problem = "other users can read " + file + ", and raftd cannot change that: ";
         return owner.equals(user)
-                ? problem + "its file system keeps no permissions; mount it for " + user + " only"
-                : problem + "it belongs to " + owner + ", raftd runs as " + user + "; chown -R "
+                ? problem + "its file system has no permissions; next: mount it for " + user + " only"
+                : problem + "it belongs to " + owner + ", raftd runs as " + user + "; next: chown -R "
                         + user + " " + data;
     }
 
@@ -85,8 +86,8 @@ final class DataPathProblem {
         }
         String names = foreign.stream().limit(MAX_NAMES_SHOWN).collect(Collectors.joining(", "));
         int more = foreign.size() - MAX_NAMES_SHOWN;
-        return "--data " + config.data() + " is not a node's directory and holds other files: "
+        return config.data() + " is not a raftd data directory and holds other files: "
                 + names + (more > 0 ? " and " + more + " more" : "")
-                + "; move them away, or name an empty directory";
+                + "; next: move them away, or give --data an empty directory";
     }
 }

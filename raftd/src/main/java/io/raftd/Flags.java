@@ -1,10 +1,16 @@
 package io.raftd;
 
+import java.util.List;
+import io.raftd.text.InvalidInputException;
+import io.raftd.text.Spelling;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
+import picocli.CommandLine.UnmatchedArgumentException;
+import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.OverwrittenOptionException;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
@@ -22,8 +28,8 @@ final class Flags {
         "Examples:",
         "  raftd --id n1 --listen 127.0.0.1:7001 --data /var/lib/raftd \\",
         "        --bootstrap n1=127.0.0.1:7001,n2=127.0.0.1:7002,n3=127.0.0.1:7003",
-        "  raftd --id n4 --listen 127.0.0.1:7004 --data /var/lib/raftd4 --join 127.0.0.1:7001",
-        "  raftd --config /etc/raftd.toml        # key = flag name",
+        "  raftd --id n4 --listen 127.0.0.1:7004 --data n4 --join 127.0.0.1:7001",
+"  raftd --config /etc/raftd.toml",
         "  raftd check --config /etc/raftd.toml"
     };
 
@@ -41,8 +47,8 @@ final class Flags {
             @Nullable Path config) {}
 
     Flags(String version) {
-        CommandSpec check = spec(version, "Checks configuration, directory, port, clock and disk.");
-        CommandSpec raftd = spec(version, "Runs one node of a Raft cluster.")
+        CommandSpec check = spec(version, "Check the configuration, directory, port, clock and disk.");
+        CommandSpec raftd = spec(version, "Run one node of a Raft cluster.")
                 .name("raftd")
                 .addSubcommand(CHECK, check);
         line = new CommandLine(raftd).setExpandAtFiles(false);
@@ -55,18 +61,18 @@ final class Flags {
                         .usageHelp(true)
                         .arity("0")
                         .type(boolean.class)
-                        .description("Show this help message and exit.")
+                        .description("Show this help.")
                         .build())
                 .addOption(OptionSpec.builder("-V", "--version")
                         .versionHelp(true)
                         .arity("0")
                         .type(boolean.class)
-                        .description("Print version information and exit.")
+                        .description("Print the version.")
                         .build())
                 .addOption(OptionSpec.builder(CONFIG)
                         .paramLabel("FILE.toml")
                         .type(String.class)
-                        .description("Read settings from a file; flags and environment go first.")
+                        .description("Read settings from a TOML file, or from stdin for -." + " Its keys are the names of these options. Options and " + SettingValues.LOG_LEVEL_VARIABLE + " override the file.")
                         .build());
         for (Setting setting : Setting.values()) {
             spec.addOption(option(setting));
@@ -74,7 +80,7 @@ final class Flags {
         spec.usageMessage()
                 .description(description)
                 .abbreviateSynopsis(true)
-                .sortOptions(false)
+                .sortOptions(false).longOptionsMaxWidth(28).optionListHeading("%nOptions:%n").commandListHeading("%nCommands:%n")
                 .footer(EXAMPLES);
         return spec;
     }
@@ -98,22 +104,17 @@ final class Flags {
         try {
             parsed = line.parseArgs(args);
         } catch (ParameterException e) {
-            throw ExitException.usage(e.getMessage() + "; see raftd --help");
+            throw explain(e);
         }
         boolean check = parsed.hasSubcommand();
         ParseResult own = check ? parsed.subcommand() : parsed;
         CommandLine command = own.commandSpec().commandLine();
         Map<Setting, String> flags = new EnumMap<>(Setting.class);
         for (Setting setting : Setting.values()) {
-            if (own.hasMatchedOption(setting.flag())) {
-                flags.put(
-                        setting,
-                        String.valueOf(own.matchedOption(setting.flag()).<Object>getValue()));
-            } else if (parsed.hasMatchedOption(setting.flag())) {
-                throw ExitException.usage(setting.flag() + " belongs behind check");
-            }
-        }
-        String config = own.matchedOptionValue(CONFIG, (String) null);
+            String value = value(parsed, setting.flag());
+if (value != null) { flags.put(setting, value); }
+}
+String config = value(parsed, CONFIG);
         String text = null;
         if (parsed.isUsageHelpRequested() || own.isUsageHelpRequested()) {
             text = command.getUsageMessage();
@@ -123,11 +124,46 @@ final class Flags {
         return new Invocation(text, check, flags, config == null ? null : file(config));
     }
 
-    private static Path file(String name) {
-        try {
-            return FileNames.parse(name);
-        } catch (IllegalArgumentException e) {
-            throw ExitException.usage(CONFIG + ": " + e.getMessage());
+    /** Returns the value of a flag, which may stand before or after {@code check}. */
+private static @Nullable String value(ParseResult parsed, String flag) {
+String after = parsed.hasSubcommand() ? value(parsed.subcommand(), flag) : null;
+if (!parsed.hasMatchedOption(flag)) { return after; }
+if (after != null) { throw repeated(flag); }
+return String.valueOf(parsed.matchedOption(flag).<Object>getValue());
+}
+
+private static ExitException explain(ParameterException e) {
+if (e instanceof UnmatchedArgumentException unmatched && !unmatched.getUnmatched().isEmpty()) {
+return unknown(unmatched.getUnmatched().get(0));
+}
+if (e instanceof MissingParameterException missing && missing.getMissing().get(0) instanceof OptionSpec option) {
+return ExitException.usage(option.longestName() + " needs a value", option.longestName() + " " + option.paramLabel());
+}
+if (e instanceof OverwrittenOptionException twice && twice.getOverwritten() instanceof OptionSpec option) {
+return repeated(option.longestName());
+}
+return ExitException.usage(String.valueOf(e.getMessage()), "raftd --help");
+}
+
+private static ExitException repeated(String flag) {
+return ExitException.usage(flag + " is given twice", "give it once, with commas between the items of a list");
+}
+
+private static ExitException unknown(String argument) {
+boolean isOption = argument.startsWith("-");
+String word = isOption ? argument.split("=", 2)[0] : argument;
+String problem = (isOption ? "no option '" : "unexpected argument '") + word + "'";
+if (word.endsWith(".toml")) { return ExitException.usage(problem, CONFIG + " " + word); }
+Setting setting = Setting.similarTo(word);
+String similar = setting != null ? setting.flag() : Spelling.closest(word, List.of(CHECK, CONFIG, "--help", "--version"));
+return ExitException.usage(problem, similar == null ? "raftd --help" : similar);
+}
+
+private static Path file(String name) {
+try {
+return name.equals("-") ? ConfigFile.STDIN : FileNames.parse(name);
+} catch (InvalidInputException e) {
+throw ExitException.usage(e.at(CONFIG));
         }
     }
 }

@@ -1,8 +1,12 @@
 package io.raftd;
 
+import java.util.Locale;
+import io.raftd.text.Advice;
+import io.raftd.text.TerminalText;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import ch.qos.logback.classic.Level;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -11,17 +15,18 @@ import org.slf4j.event.KeyValuePair;
 
 /** The line formats of the daemon's diagnostic log. */
 enum LogFormat {
-    /** Writes {@code time level logger: message key=value...}, followed by any stack trace. */
+    /** Writes {@code time level logger: message key=value...}, followed by the advice of an error and by any stack trace. */
     TEXT {
         @Override
         String line(ILoggingEvent event) {
             StringBuilder line = new StringBuilder(160);
             line.append(time(event)).append(' ').append(event.getLevel()).append(' ');
             line.append(part(event)).append(": ");
-            escape(line, event.getFormattedMessage());
+            String message = event.getFormattedMessage();
+line.append(event.getLevel().equals(Level.ERROR) ? Advice.split(message).text() : TerminalText.escape(message));
             for (KeyValuePair pair : pairs(event)) {
                 line.append(' ').append(pair.key).append('=');
-                escape(line, String.valueOf(pair.value));
+                line.append(TerminalText.escape(String.valueOf(pair.value)));
             }
             line.append('\n');
             IThrowableProxy thrown = event.getThrowableProxy();
@@ -57,13 +62,7 @@ enum LogFormat {
 
     abstract String line(ILoggingEvent event);
 
-    static LogFormat parse(String text) {
-        return switch (text) {
-            case "text" -> TEXT;
-            case "json" -> JSON;
-            default -> throw new IllegalArgumentException("'" + text + "' is not text or json");
-        };
-    }
+    
 
     private static String time(ILoggingEvent event) {
         return TIME.format(Instant.ofEpochMilli(event.getTimeStamp()));
@@ -99,8 +98,8 @@ enum LogFormat {
     private static void escape(StringBuilder line, String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
-            if (c < ' ' || c == 0x7f) {
-                line.append(String.format("\\u%04x", (int) c));
+            if (TerminalText.isControl(c)) {
+                line.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
             } else {
                 line.append(c);
             }

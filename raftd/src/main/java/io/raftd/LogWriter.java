@@ -91,7 +91,7 @@ final class LogWriter extends UnsynchronizedAppenderBase<ILoggingEvent> {
 
     private static ILoggingEvent dropped(long lines) {
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
-        String message = "... " + lines + " lines dropped here, for stderr was too slow";
+        String message = "... " + lines + " lines dropped here, because stderr was too slow";
         return new LoggingEvent(
                 LogWriter.class.getName(),
                 context.getLogger(LogWriter.class),

@@ -1,10 +1,13 @@
 package io.raftd;
 
+import java.util.List;
+import io.raftd.text.Advice;
 import io.raftd.node.StorageFailure;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.security.Security;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,30 +31,42 @@ public final class Main {
         String version = version();
         DaemonConfig config;
         Flags.Invocation invocation;
-        try {
+SettingValues options;
+List<String> warnings = List.of();
+try {
             invocation = new Flags(version).parse(args);
             if (invocation.text() != null) {
                 System.out.print(invocation.text());
                 return ExitCode.STOPPED;
             }
-            config = DaemonConfig.of(options(invocation));
-            if (invocation.check()) {
+            options = options(invocation);
+warnings = options.warnings();
+config = DaemonConfig.of(options);
+if (invocation.check()) {
+warnings.forEach(Main::warn);
                 return new StartupCheck(config, System.out, System.err).run();
             }
         } catch (ExitException e) {
-            System.err.println("raftd: " + e.getMessage());
+            warnings.forEach(Main::warn);
+System.err.println(e.text());
             return e.code();
         }
         LogWriter logs = LogWriter.install(
                 config.logging().format(),
                 config.logging().level(),
                 new FileOutputStream(FileDescriptor.err));
-        ExitCode code = serve(config, new Service(config, version, () -> options(invocation)));
+        warnings.forEach(LoggerFactory.getLogger(Main.class)::warn);
+Supplier<SettingValues> reread = () -> ConfigFile.STDIN.equals(invocation.config()) ? options : options(invocation);
+ExitCode code = serve(config, new Service(config, version, options, reread));
         logs.flush(FLUSH_MS);
         return code;
     }
 
-    private static SettingValues options(Flags.Invocation invocation) {
+    private static void warn(String warning) {
+System.err.println("raftd: warning: " + Advice.split(warning).text());
+}
+
+private static SettingValues options(Flags.Invocation invocation) {
         return SettingValues.of(invocation.flags(), System.getenv(), invocation.config());
     }
 
@@ -63,9 +78,11 @@ public final class Main {
             Logger log = LoggerFactory.getLogger(Main.class);
             ExitCode code = ExitCode.of(e);
             if (code == ExitCode.FAILED) {
-                log.error("stopped by an error in the program itself", e);
-            } else if (e instanceof StorageFailure f && f.kind() != StorageFailure.Kind.IN_USE) {
-                log.error("data directory {}: {}", config.data(), e.getMessage());
+                log.error("stopped by an internal error; next: report it with this stack trace", e);
+            } else if (e instanceof StorageFailure failure) {
+log.error(ExitException.of(failure, config.data()).getMessage());
+} else if (code == ExitCode.OUT_OF_MEMORY) {
+log.error("out of memory: {}; next: raise -Xmx in RAFTD_JAVA_OPTS", e.getMessage());
             } else {
                 log.error(String.valueOf(e.getMessage()));
             }

@@ -9,7 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A file that exists only while the node runs, such as a pid file. It is written atomically. */
 final class MarkerFile {
-    private final @Nullable Path path;
+    private static final String NEXT = "put --pid-file and --ready-file in an existing directory that raftd can write to";
+
+private final @Nullable Path path;
 
     /**
      * Removes any file left by an earlier process. If {@code path} is null, all methods do nothing.
@@ -32,7 +34,7 @@ final class MarkerFile {
                     StandardCopyOption.ATOMIC_MOVE,
                     StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            throw ExitException.usage("cannot write " + path + ": " + FileProblem.reason(e));
+            throw ExitException.usage("cannot write " + path + ": " + FileProblem.reason(e), NEXT);
         }
     }
 
@@ -43,7 +45,7 @@ final class MarkerFile {
         try {
             Files.deleteIfExists(path);
         } catch (IOException e) {
-            throw ExitException.usage("cannot remove " + path + ": " + FileProblem.reason(e));
+            throw ExitException.usage("cannot remove " + path + ": " + FileProblem.reason(e), NEXT);
         }
     }
 }

@@ -35,7 +35,7 @@ final class NativeLibraries {
             Files.delete(directory);
         } catch (IOException e) {
             throw ExitException.usage(
-                    "cannot remove " + directory + ": " + FileProblem.reason(directory, e));
+                    "cannot remove " + directory + ": " + FileProblem.reason(directory, e), "remove it, then start raftd again");
         }
     }
 }

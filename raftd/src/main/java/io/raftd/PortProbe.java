@@ -1,6 +1,10 @@
 package io.raftd;
 
+import org.jspecify.annotations.Nullable;
+import io.raftd.text.Advice;
+import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Frame;
+import io.raftd.transport.Listener;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.FrameLimits;
 import io.raftd.protocol.FramePrefix;
@@ -17,16 +21,30 @@ import java.net.Socket;
  * use it.
  */
 final class PortProbe {
-    private PortProbe() {}
+    private static final int TIMEOUT_MS = 2000;
 
-    /**
-     * Returns the id of the node. Throws IOException on a timeout or if the listener is not raftd.
-     */
-    static String node(InetSocketAddress address, int timeoutMs) throws IOException {
+private PortProbe() {}
+
+/** Returns the id of the node, or null if no raftd answers in time. */
+static @Nullable String node(InetSocketAddress address) {
+try { return greet(address); } catch (IOException notRaftd) { return null; }
+}
+
+/** Explains a failure to bind. {@code node} is the result of {@link #node}. */
+static String explain(Endpoint listen, Throwable cause, @Nullable String node) {
+if (node != null) {
+return Advice.join(listen + " is in use by raftd " + node, "stop it, or change --listen");
+}
+return Listener.isAddressInUse(cause)
+? Advice.join(listen + " is in use by another process", "stop it, or change --listen", "to find it: ss -ltnp sport = :" + listen.port())
+: Advice.join("cannot listen on " + listen + ": " + String.valueOf(cause.getMessage()).replaceFirst("^bind.*?: ", ""), "give --listen an address of this machine and a port above 1023");
+}
+
+private static String greet(InetSocketAddress address) throws IOException {
         Hello hello = Hello.newBuilder().setPurpose(Hello.Purpose.CLIENT).build();
         try (Socket socket = new Socket()) {
-            socket.connect(address, timeoutMs);
-            socket.setSoTimeout(timeoutMs);
+            socket.connect(address, TIMEOUT_MS);
+            socket.setSoTimeout(TIMEOUT_MS);
             socket.getOutputStream().write(Frame.encode(FrameKind.HELLO, 0, hello, Frame.EMPTY));
             DataInputStream in = new DataInputStream(socket.getInputStream());
             FramePrefix prefix = FramePrefix.of(

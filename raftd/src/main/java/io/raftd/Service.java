@@ -1,5 +1,6 @@
 package io.raftd;
 
+import io.raftd.text.Phrases;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
 import io.raftd.metrics.Counters;
@@ -29,6 +30,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Runs a node as a system service. It opens the data directory, starts and stops the node, handles
@@ -44,7 +46,8 @@ final class Service {
 
     private final DaemonConfig config;
     private final String version;
-    private final Supplier<SettingValues> options;
+    private final SettingValues options;
+private final Supplier<SettingValues> reread;
     private final CompletableFuture<ExitCode> exit = new CompletableFuture<>();
     private final Histogram fsyncs = new Histogram(TimeUnit.SECONDS.toNanos(10));
     private final Counters counters = new Counters();
@@ -57,11 +60,12 @@ final class Service {
     /** The pid file, or null until the data directory is locked. */
     private @Nullable MarkerFile pid;
 
-    /** Creates the service. {@code options} rereads the settings, and is called on SIGHUP. */
-    Service(DaemonConfig config, String version, Supplier<SettingValues> options) {
+    /** Creates the service. On SIGHUP, it calls {@code reread} and compares with {@code options}. */
+    Service(DaemonConfig config, String version, SettingValues options, Supplier<SettingValues> reread) {
         this.config = config;
         this.version = version;
         this.options = options;
+this.reread = reread;
         this.faults = config.faultInjection() ? new InjectedFaults() : null;
     }
 
@@ -163,23 +167,19 @@ final class Service {
         }
         daemon = made;
         String line = readyLine(loop.submit(made::status).get());
-        log.info("ready, on {}, with {}", config.listen(), sockets.kind());
+        log.info("ready, listening on {} with {}", config.listen(), sockets.kind());
         Identity.Parent parent = found.opened().storage().parent();
         if (parent != null) {
-            log.info("this directory was founded with the state {}", parent);
+            log.info("this directory was created from the state {}", parent);
         }
         System.out.println(line);
         ready.write(line);
     }
 
     private ExitException notBound(Throwable cause) {
-        return Listener.isAddressInUse(cause)
-                ? new ExitException(
-                        ExitCode.ADDRESS_IN_USE,
-                        config.listen() + " is in use by another process;"
-                                + " stop it, or choose another --listen")
-                : ExitException.usage(
-                        "--listen " + config.listen() + " cannot be bound: " + cause.getMessage());
+        boolean inUse = Listener.isAddressInUse(cause);
+String node = inUse ? PortProbe.node(config.bindAddress()) : null;
+return new ExitException(inUse ? ExitCode.ADDRESS_IN_USE : ExitCode.USAGE, PortProbe.explain(config.listen(), cause, node));
     }
 
     private String readyLine(NodeStatus status) {
@@ -213,7 +213,7 @@ final class Service {
         }
         running.stop().orTimeout(STOP_MS, TimeUnit.MILLISECONDS).whenComplete((done, late) -> {
             if (late != null) {
-                log.warn("the disk is not done after {} ms; stopping without it", STOP_MS);
+                log.warn("the disk is still busy after {} ms; exiting anyway", STOP_MS);
             }
             exit.complete(ExitCode.STOPPED);
         });
@@ -230,10 +230,22 @@ final class Service {
 
     private void reload() {
         try {
-            LogWriter.setLevel(options.get().get(Setting.LOG_LEVEL, DaemonConfig::level));
-            log.info("log level reloaded");
+            SettingValues current = reread.get();
+Level level = DaemonConfig.level(current);
+LogWriter.setLevel(level);
+log.info("log level reloaded: {}", level.name().toLowerCase(Locale.ROOT));
+warnOfChanges(current);
         } catch (ExitException e) {
-            log.error("log level not reloaded: {}", e.getMessage());
-        }
-    }
+            log.error("log level not reloaded: {}", e.getMessage()); } }
+
+/** Names the changed settings that need a restart, unless that restart would fail. */
+private void warnOfChanges(SettingValues current) {
+List<String> changed = current.needRestart(options);
+if (changed.isEmpty()) { return; }
+try {
+DaemonConfig.of(current);
+log.warn("{} changed; next: restart raftd to apply the change", Phrases.and(changed));
+} catch (ExitException e) {
+log.error("the next start will fail: {}", e.getMessage());
+}}
 }

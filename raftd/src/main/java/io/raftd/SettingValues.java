@@ -1,5 +1,13 @@
 package io.raftd;
 
+import java.util.ArrayList;
+import java.util.Objects;
+import java.util.Locale;
+import io.raftd.text.Advice;
+import io.raftd.text.TypedText;
+import io.raftd.text.InvalidInputException;
+import io.raftd.text.Spelling;
+import io.raftd.text.Phrases;
 import io.raftd.files.FileProblem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,14 +34,17 @@ final class SettingValues {
 
     private final Map<Setting, Given> given = new EnumMap<>(Setting.class);
 
-    private record Given(String value, String origin) {}
+    private final List<String> warnings = new ArrayList<>();
 
-    /** Merges the sources. Throws ExitException if the file is unreadable or has an unknown key. */
+/** A value, and the flag, variable or line that it came from. */
+record Given(String value, String origin) {}
+
+    /** Merges the sources. Throws ExitException if the file is unreadable or invalid. */
     static SettingValues of(
             Map<Setting, String> flags, Map<String, String> environment, @Nullable Path file) {
         SettingValues options = new SettingValues();
         if (file != null) {
-            options.read(file);
+            options.given.putAll(ConfigFile.read(file));
         }
         String level = environment.get(LOG_LEVEL_VARIABLE);
         if (level != null && !level.isEmpty()) {
@@ -41,79 +52,64 @@ final class SettingValues {
         }
         flags.forEach(
                 (setting, value) -> options.given.put(setting, new Given(value, setting.flag())));
-        return options;
-    }
+        for (Setting setting : Setting.values()) {
+if (setting != Setting.LOG_LEVEL && !flags.containsKey(setting)) {
+options.warnIfIgnored(environment, "RAFTD_" + setting.name(), setting.flag());
+}}
+if (file == null) { options.warnIfIgnored(environment, "RAFTD_CONFIG", "--config"); }
+return options;
+}
 
-    private void read(Path file) {
-        TomlParseResult toml;
-        try {
-            toml = Toml.parse(Files.readString(file));
-        } catch (NoSuchFileException e) {
-            throw ExitException.usage("--config " + file + ": there is no such file");
-        } catch (IOException e) {
-            throw ExitException.usage("--config " + file + ": " + FileProblem.reason(e));
-        }
-        if (toml.hasErrors()) {
-            throw ExitException.usage(toml.errors().stream()
-                    .map(e -> file + ":" + e.position().line() + ": " + e.getMessage())
-                    .collect(Collectors.joining("\n")));
-        }
-        for (String key : toml.keySet()) {
-            String where = file + ":" + line(toml, key) + ": " + key;
-            Setting setting = Arrays.stream(Setting.values())
-                    .filter(s -> s.key().equals(key))
-                    .findFirst()
-                    .orElseThrow(() -> ExitException.usage(where + ": there is no such setting"));
-            given.put(setting, new Given(text(where, toml.get(List.of(key))), where));
-        }
-    }
+private void warnIfIgnored(Map<String, String> environment, String variable, String flag) {
+if (!environment.getOrDefault(variable, "").isEmpty()) {
+warnings.add(Advice.join("the variable " + variable + " is ignored", "use " + flag));
+}}
 
-    private static int line(TomlParseResult toml, String key) {
-        var position = toml.inputPositionOf(List.of(key));
-        return position == null ? 0 : position.line();
-    }
+/** Returns a warning for each environment variable that only looks like a setting. */
+List<String> warnings() { return List.copyOf(warnings); }
 
-    private static String text(String where, @Nullable Object value) {
-        if (value instanceof TomlArray array) {
-            return array.toList().stream()
-                    .map(item -> text(where, item))
-                    .collect(Collectors.joining(","));
-        }
-        if (value instanceof String || value instanceof Long || value instanceof Boolean) {
-            return value.toString();
-        }
-        throw ExitException.usage(where + ": neither a text nor a number, true, false, or a list");
-    }
+/** Returns the keys whose values differ from {@code running} and are not reloaded. */
+List<String> needRestart(SettingValues running) {
+return Arrays.stream(Setting.values()).filter(setting -> setting != Setting.LOG_LEVEL)
+.filter(setting -> !Objects.equals(text(setting), running.text(setting))).map(Setting::key).toList();
+}
 
-    boolean has(Setting setting) {
+private @Nullable String text(Setting setting) {
+Given value = given.get(setting);
+return value == null ? setting.fallback() : value.value;
+}
+
+boolean has(Setting setting) {
         return given.containsKey(setting);
     }
 
     boolean isOn(Setting setting) {
-        return has(setting)
-                && get(setting, value -> switch (value) {
-                    case "true" -> true;
-                    case "false" -> false;
-                    default ->
-                        throw new IllegalArgumentException(
-                                "'" + value + "' is neither true nor false");
-                });
-    }
+        return has(setting) && choice(setting, List.of(true, false));
+}
+
+/** Returns the choice that the value names, in any letter case. */
+<T> T choice(Setting setting, List<T> choices) {
+List<String> names = choices.stream().map(choice -> choice.toString().toLowerCase(Locale.ROOT)).toList();
+return get(setting, text -> {
+int index = names.indexOf(TypedText.strip(text).toLowerCase(Locale.ROOT));
+if (index < 0) {
+throw new InvalidInputException("'" + text + "' is not a valid value", Objects.requireNonNullElse(Spelling.closest(text, names), Phrases.or(names)));
+}
+return choices.get(index);
+});
+}
 
     /** Returns the parsed value. Throws ExitException if the value is missing or invalid. */
     <T> T get(Setting setting, Function<String, T> parser) {
         Given value = given.get(setting);
-        String fallback = setting.fallback();
-        if (value == null && fallback == null) {
-            throw ExitException.usage(setting.flag() + " is missing");
-        }
-        String text = value == null ? String.valueOf(fallback) : value.value;
+        String text = text(setting);
+if (text == null) {
+throw ExitException.usage(setting.flag() + " is missing", "add " + setting.flag() + " " + setting.parameter() + ", or see raftd --help");
+}
         String origin = value == null ? setting.flag() : value.origin;
         try {
             return parser.apply(text);
-        } catch (IllegalArgumentException e) {
-            throw ExitException.usage(origin + ": " + e.getMessage());
-        }
+        } catch (InvalidInputException e) { throw ExitException.usage(e.at(origin)); }
     }
 
     <T> @Nullable T find(Setting setting, Function<String, T> parser) {

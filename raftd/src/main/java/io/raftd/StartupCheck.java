@@ -1,5 +1,7 @@
 package io.raftd;
 
+import io.raftd.text.TerminalText;
+import io.raftd.text.Phrases;
 import io.raftd.files.FileProblem;
 import io.raftd.node.StorageFailure;
 import io.raftd.raft.Entry;
@@ -31,7 +33,6 @@ import java.util.concurrent.TimeUnit;
  */
 final class StartupCheck {
     private static final int PROBE_BYTES = 4096;
-    private static final int PROBE_TIMEOUT_MS = 2000;
 
     /** A system clock that shows an earlier time has presumably never been set. */
     private static final Instant EARLIEST_PLAUSIBLE_TIME = Instant.parse("2024-01-01T00:00:00Z");
@@ -57,13 +58,15 @@ final class StartupCheck {
     }
 
     private void good(String what) {
-        out.println("ok: " + what);
+        out.println("ok: " + TerminalText.escape(what));
     }
 
-    private void bad(ExitCode code, String what) {
-        err.println("raftd: " + what);
-        exitCode = exitCode == ExitCode.STOPPED ? code : exitCode;
-    }
+    private void bad(ExitCode code, String problem, String... next) { bad(new ExitException(code, problem, next)); }
+
+private void bad(ExitException error) {
+err.println(error.text());
+exitCode = exitCode == ExitCode.STOPPED ? error.code() : exitCode;
+}
 
     private void directory() {
         Path data = config.data();
@@ -91,7 +94,7 @@ final class StartupCheck {
             if (e.kind() == StorageFailure.Kind.IN_USE) {
                 good("data directory " + data + " is in use by a running node");
             } else {
-                bad(ExitCode.of(e), String.valueOf(e.getMessage()));
+                bad(ExitException.of(e, data));
             }
         } catch (IOException e) {
             bad(ExitCode.USAGE, DataPathProblem.unusable(data, e));
@@ -111,17 +114,14 @@ final class StartupCheck {
         Identity identity = DataDirectory.inspect(files, new DefectReporter()).identity();
         if (identity != null && !identity.node().equals(config.id())) {
             String owner = identity.node();
-            bad(ExitCode.FOREIGN, config.data() + " is of node " + owner + ", not " + config.id());
+            bad(ExitCode.FOREIGN, config.data() + " belongs to node " + owner + ", not " + config.id(), "--id " + owner + ", or another --data");
         } else if (identity != null && identity.removed()) {
-            String cluster = String.valueOf(identity.cluster());
-            bad(
-                    ExitCode.REMOVED,
-                    config.data() + " is of a replica that was removed from cluster " + cluster);
+            bad(ExitException.removed(config));
         } else if (identity != null && identity.cluster() == null) {
-            withoutCluster("data directory " + config.data() + " of a node without a cluster");
+            withoutCluster("data directory " + config.data() + " belongs to no cluster yet");
         } else if (exitCode == ExitCode.STOPPED) {
             Identity.Parent parent = identity == null ? null : identity.parent();
-            String lineage = parent == null ? "" : ", founded with the state " + parent;
+            String lineage = parent == null ? "" : ", created from the state " + parent;
             good("data directory " + config.data() + lineage);
         }
     }
@@ -132,25 +132,16 @@ final class StartupCheck {
             socket.bind(address);
             good("address " + config.listen() + " is free");
         } catch (IOException notBound) {
-            try {
-                String node = PortProbe.node(address, PROBE_TIMEOUT_MS);
-                if (node.equals(config.id())) {
-                    good("address " + config.listen() + " is held by this node, which runs");
-                } else {
-                    bad(ExitCode.ADDRESS_IN_USE, config.listen() + " is in use by node " + node);
-                }
-            } catch (IOException noNode) {
-                bad(
-                        ExitCode.ADDRESS_IN_USE,
-                        config.listen() + " cannot be bound: " + notBound.getMessage());
-            }
+            String node = PortProbe.node(address);
+if (config.id().equals(node)) { good("address " + config.listen() + " is in use by this node, which is running"); }
+else { bad(ExitCode.ADDRESS_IN_USE, PortProbe.explain(config.listen(), notBound, node)); }
         }
     }
 
     private void clock() {
         Instant now = Instant.now();
         if (now.isBefore(EARLIEST_PLAUSIBLE_TIME)) {
-            bad(ExitCode.FAILED, "the clock says " + now + "; set it");
+            bad(ExitCode.FAILED, "the system clock is wrong: " + now, "set the clock");
         } else {
             good("clock " + now);
         }
@@ -171,7 +162,7 @@ final class StartupCheck {
                 channel.write(ByteBuffer.allocate(PROBE_BYTES));
                 channel.force(true);
                 long us = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - start);
-                good("disk of " + directory + ": a write and its fsync took " + us + " us");
+                good("disk of " + directory + ": a write and its fsync took " + Phrases.latency(us));
             } finally {
                 Files.delete(probe);
             }
@@ -180,7 +171,7 @@ final class StartupCheck {
         } catch (IOException e) {
             bad(
                     ExitCode.DISK_FAILED,
-                    "cannot write and fsync in " + directory + ": " + FileProblem.reason(e));
+                    "cannot write and fsync in " + directory + ": " + FileProblem.reason(e), "check the disk, or change --data");
         }
     }
 
@@ -201,10 +192,9 @@ final class StartupCheck {
         @Override
         public void defect(Defect defect) {
             switch (defect.kind()) {
-                case DAMAGE -> bad(ExitCode.CORRUPT, config.data() + ": " + defect);
-                case FOREIGN -> bad(ExitCode.FOREIGN, config.data() + ": " + defect);
-                case TORN, LEFTOVER ->
-                    good(config.data() + ": " + defect + "; the next start mends it");
+                case DAMAGE, FOREIGN -> bad(ExitException.of(defect.failure(), config.data()));
+case TORN, LEFTOVER ->
+                    good(config.data() + ": " + defect + "; the next start repairs it");
             }
         }
     }

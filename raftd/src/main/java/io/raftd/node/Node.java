@@ -489,7 +489,10 @@ public final class Node {
         return raft.isRebuilding() ? State.REBUILDING : State.MEMBER;
     }
 
-    private static NodeStatus.@Nullable SnapshotProgress incoming(Cluster c) {
+    /** Returns why the last attempt to take or receive a snapshot failed, or null. */
+public @Nullable String snapshotProblem() { return cluster == null ? null : cluster.snapshots.problem(); }
+
+private static NodeStatus.@Nullable SnapshotProgress incoming(Cluster c) {
         NodeStatus.SnapshotProgress incoming = c.snapshots.incoming();
         return incoming == null || incoming.snapshot().index() <= c.raft.commit() ? null : incoming;
     }

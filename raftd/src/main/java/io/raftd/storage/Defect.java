@@ -63,7 +63,7 @@ public record Defect(Kind kind, String file, long offset, String reason, boolean
     }
 
     /** Returns the failure that stops the node, including advice on how to recover. */
-    StorageFailure failure() {
+    public StorageFailure failure() {
         if (kind == Kind.FOREIGN) {
             return new StorageFailure(
                     StorageFailure.Kind.FOREIGN,

@@ -1,0 +1,54 @@
+package io.raftd;
+
+import java.util.Map;
+import java.util.LinkedHashMap;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reports the disk problems that do not stop a node: a full disk and failed snapshots. The start
+ * and the end of each problem go to the log and to the event journal, where {@code raftctl doctor}
+ * finds them.
+ */
+final class DiskWarnings {
+    private static final Logger log = LoggerFactory.getLogger(Daemon.class);
+
+    private final BiConsumer<String, Map<String, @Nullable Object>> journal;
+    private boolean wasFull;
+    private boolean snapshotFailed;
+
+    /** Creates the reporter. {@code journal} records an event, given its type and its fields. */
+    DiskWarnings(BiConsumer<String, Map<String, @Nullable Object>> journal) {
+        this.journal = journal;
+    }
+
+    /** Reports what has changed since the last call. */
+    void observe(boolean full, @Nullable String snapshotProblem) {
+        if (snapshotProblem != null && !snapshotFailed) {
+            log.warn("{}; next: check the disk, then: raftctl snapshot take", snapshotProblem);
+            recordFault("snapshot", snapshotProblem);
+        } else if (snapshotFailed && snapshotProblem == null) {
+            log.info("snapshots succeed again");
+            journal.accept("storage_recovered", Map.of("kind", "snapshot"));
+        }
+        snapshotFailed = snapshotProblem != null;
+        if (full && !wasFull) {
+            log.warn("no disk space left for new entries; next: free some space");
+            recordFault("no_space", "no disk space left for new entries");
+        } else if (wasFull && !full) {
+            log.info("the disk has room for new entries again");
+            journal.accept("storage_recovered", Map.of("kind", "no_space"));
+        }
+        wasFull = full;
+    }
+
+    /** Records a storage fault in the event journal. Any thread may call this method. */
+    void recordFault(String kind, @Nullable String message) {
+        Map<String, @Nullable Object> values = new LinkedHashMap<>();
+        values.put("kind", kind);
+        values.put("message", message);
+        journal.accept("storage_fault", values);
+    }
+}
