@@ -57,7 +57,8 @@ final class ConfigFile {
         } catch (IOException e) {
             throw ExitException.usage(
                     "cannot read " + file + ": " + FileProblem.reason(e),
-                    "give --config a TOML file that " + System.getProperty("user.name") + " can read");
+                    "give --config a TOML file that " + System.getProperty("user.name")
+                            + " can read");
         }
     }
 
@@ -71,7 +72,8 @@ final class ConfigFile {
         }
         Map<Setting, Given> settings = new EnumMap<>(Setting.class);
         for (String key : toml.keySet()) {
-            int number = Objects.requireNonNull(toml.inputPositionOf(List.of(key))).line();
+            int number =
+                    Objects.requireNonNull(toml.inputPositionOf(List.of(key))).line();
             String line = lines.get(number - 1).strip();
             String where = name + ":" + number;
             try {
@@ -107,7 +109,8 @@ final class ConfigFile {
 
     /** Converts a TOML value to the text that the setting's flag would have. */
     private static String text(Setting setting, Object value, String line) {
-        if (value instanceof TomlArray array && setting.isList()
+        if (value instanceof TomlArray array
+                && setting.isList()
                 && array.toList().stream().allMatch(String.class::isInstance)) {
             return array.toList().stream().map(String::valueOf).collect(Collectors.joining(","));
         }
@@ -157,7 +160,8 @@ final class ConfigFile {
         String reason = String.valueOf(error.getMessage());
         if (reason.contains("previously defined")) {
             return new InvalidInputException(
-                    reason.replace("previously defined", "is already set"), "remove one of the lines");
+                    reason.replace("previously defined", "is already set"),
+                    "remove one of the lines");
         }
         if (line.startsWith(";") || line.startsWith("//")) {
             return new InvalidInputException(

@@ -1,6 +1,5 @@
 package io.raftd;
 
-import io.raftd.text.Advice;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
 import io.raftd.kv.KeyValueStore;
@@ -28,6 +27,7 @@ import io.raftd.storage.DataDirectory;
 import io.raftd.storage.Files;
 import io.raftd.storage.Identity;
 import io.raftd.storage.journal.JournalDirectory;
+import io.raftd.text.Advice;
 import io.raftd.transport.AddressClaim;
 import io.raftd.transport.HandshakeInfo;
 import io.raftd.transport.Listener;
@@ -75,7 +75,7 @@ final class Daemon {
     private static final long JOURNAL_FLUSH_MS = 300;
 
     private final DaemonConfig config;
-private final EventLoop loop;
+    private final EventLoop loop;
     private final Consumer<Throwable> fatal;
     private final DataDirectory storage;
     private final DiskThread disk;
@@ -87,7 +87,7 @@ private final EventLoop loop;
     private final Listener listener;
     private final SlowDiskDetector slowDisk;
     private final DiskWarnings diskWarnings;
-private final UpgradeGrace grace;
+    private final UpgradeGrace grace;
     private final String version;
 
     /** Describes the repairs that were made when the data directory was opened. */
@@ -142,8 +142,8 @@ private final UpgradeGrace grace;
         loop = sockets.loop();
         storage = opened.storage();
         this.config = config;
-journal = journal(start, fatal);
-diskWarnings = new DiskWarnings((type, values) -> journal.record(type, term, values));
+        journal = journal(start, fatal);
+        diskWarnings = new DiskWarnings((type, values) -> journal.record(type, term, values));
         this.fatal = cause -> fail(cause, fatal);
         disk = new DiskThread("raftd-disk", this.fatal);
         ExecutorService background =
@@ -238,19 +238,20 @@ diskWarnings = new DiskWarnings((type, values) -> journal.record(type, term, val
      */
     private void fail(Throwable cause, Consumer<Throwable> then) {
         if (cause instanceof StorageFailure failure) {
-            diskWarnings.recordFault(failure.kind().name().toLowerCase(Locale.ROOT), failure.getMessage());
+            diskWarnings.recordFault(
+                    failure.kind().name().toLowerCase(Locale.ROOT), failure.getMessage());
         }
         journal.written()
                 .orTimeout(JOURNAL_FLUSH_MS, TimeUnit.MILLISECONDS)
                 .whenComplete((done, late) -> then.accept(cause));
     }
 
-
     private static Endpoint address(DaemonConfig config, boolean member) {
         Endpoint address = config.address(member);
         if (!address.equals(config.address(true))) {
             log.warn(
-                    "--bootstrap lists {} at {}, but it listens on {}; next: correct one of them," + " unless the port is forwarded",
+                    "--bootstrap lists {} at {}, but it listens on {}; next: correct one of them,"
+                            + " unless the port is forwarded",
                     config.id(),
                     address,
                     config.listen());
@@ -398,7 +399,9 @@ diskWarnings = new DiskWarnings((type, values) -> journal.record(type, term, val
 
         @Override
         public void refused(Refusal refusal) {
-            log.info("could not hand leadership over: {}", Advice.split(refusal.message()).problem());
+            log.info(
+                    "could not hand leadership over: {}",
+                    Advice.split(refusal.message()).problem());
             drain();
         }
     }

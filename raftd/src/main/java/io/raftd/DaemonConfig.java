@@ -1,13 +1,13 @@
 package io.raftd;
 
-import io.raftd.text.Advice;
-import io.raftd.text.TypedText;
-import io.raftd.text.InvalidInputException;
 import io.raftd.node.NodeOptions.Listed;
 import io.raftd.node.SnapshotPolicy;
 import io.raftd.node.StateBudget;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.NodeId;
+import io.raftd.text.Advice;
+import io.raftd.text.InvalidInputException;
+import io.raftd.text.TypedText;
 import io.raftd.units.Quantities;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -82,7 +82,8 @@ record DaemonConfig(
         List<Endpoint> join = orEmpty(options.find(Setting.JOIN, Endpoint::parseList));
         if (!bootstrap.isEmpty() && !join.isEmpty()) {
             throw ExitException.usage(
-                    "--bootstrap and --join cannot be used together", "keep --bootstrap for a new cluster, or --join for an existing one");
+                    "--bootstrap and --join cannot be used together",
+                    "keep --bootstrap for a new cluster, or --join for an existing one");
         }
         Endpoint advertise = advertise(options, id, listen, bootstrap);
         Duration electionTimeout = options.get(
@@ -150,28 +151,34 @@ record DaemonConfig(
     @Nullable
     String missingSeeds() {
         return seeds.bootstrap.isEmpty() && seeds.join.isEmpty()
-                ? Advice.join(data + " is empty", "--bootstrap ID=HOST:PORT,... (new cluster) or --join HOST:PORT")
+                ? Advice.join(
+                        data + " is empty",
+                        "--bootstrap ID=HOST:PORT,... (new cluster) or --join HOST:PORT")
                 : null;
     }
 
     /** Parses the value of {@code --log-level}. */
     static Level level(SettingValues options) {
-return options.choice(Setting.LOG_LEVEL, List.of(Level.values()));
+        return options.choice(Setting.LOG_LEVEL, List.of(Level.values()));
     }
 
     private static Endpoint advertise(
             SettingValues options, String id, Endpoint listen, List<Listed> bootstrap) {
         InetAddress host = host(listen);
         boolean insecure = options.isOn(Setting.INSECURE);
-if (!insecure && !host.isLoopbackAddress()) {
-throw ExitException.usage(listen + " would be unencrypted", "--insecure allows it");
+        if (!insecure && !host.isLoopbackAddress()) {
+            throw ExitException.usage(listen + " would be unencrypted", "--insecure allows it");
         }
         Endpoint given = options.find(Setting.ADVERTISE, DaemonConfig::address);
         if (given == null && host.isAnyLocalAddress()) {
-            throw ExitException.usage("other nodes cannot connect to the wildcard address " + listen, "add --advertise HOST:" + listen.port());
+            throw ExitException.usage(
+                    "other nodes cannot connect to the wildcard address " + listen,
+                    "add --advertise HOST:" + listen.port());
         }
         if (given != null && isWildcard(given.host())) {
-            throw ExitException.usage("--advertise " + given + " is a wildcard address", "use the name or IP address at which other nodes reach this host");
+            throw ExitException.usage(
+                    "--advertise " + given + " is a wildcard address",
+                    "use the name or IP address at which other nodes reach this host");
         }
         if (bootstrap.isEmpty()) {
             return given == null ? options.get(Setting.LISTEN, DaemonConfig::address) : given;
@@ -180,11 +187,14 @@ throw ExitException.usage(listen + " would be unencrypted", "--insecure allows i
                 .filter(member -> member.node().equals(id))
                 .map(Listed::address)
                 .findFirst()
-                .orElseThrow(
-                        () -> ExitException.usage("--bootstrap does not list this node, " + id, "correct --id, or add " + id + "=" + (given == null ? listen : given) + " to --bootstrap"));
+                .orElseThrow(() -> ExitException.usage(
+                        "--bootstrap does not list this node, " + id,
+                        "correct --id, or add " + id + "=" + (given == null ? listen : given)
+                                + " to --bootstrap"));
         if (given != null && !given.toString().equals(listed)) {
             throw ExitException.usage(
-                    "--bootstrap lists " + id + " at " + listed + ", but --advertise is " + given, "use the same address in both");
+                    "--bootstrap lists " + id + " at " + listed + ", but --advertise is " + given,
+                    "use the same address in both");
         }
         return Endpoint.parse(listed);
     }
@@ -196,7 +206,9 @@ throw ExitException.usage(listen + " would be unencrypted", "--insecure allows i
     private static boolean faultInjection(SettingValues options, Endpoint listen) {
         boolean on = options.isOn(Setting.ENABLE_FAULT_INJECTION);
         if (on && !host(listen).isLoopbackAddress()) {
-            throw ExitException.usage("--enable-fault-injection needs a loopback address, not " + listen, "--listen 127.0.0.1:" + listen.port());
+            throw ExitException.usage(
+                    "--enable-fault-injection needs a loopback address, not " + listen,
+                    "--listen 127.0.0.1:" + listen.port());
         }
         return on;
     }
@@ -209,16 +221,19 @@ throw ExitException.usage(listen + " would be unencrypted", "--insecure allows i
         try {
             return InetAddress.getByName(endpoint.host());
         } catch (UnknownHostException e) {
-            throw ExitException.usage("--listen " + endpoint + ": unknown host " + endpoint.host(), "use a name or an IP address of this machine");
+            throw ExitException.usage(
+                    "--listen " + endpoint + ": unknown host " + endpoint.host(),
+                    "use a name or an IP address of this machine");
         }
     }
 
     private static Endpoint address(String text) {
         if (text.length() > MAX_ADDRESS) {
             throw new InvalidInputException(
-                    "the address has " + text.length() + " characters", "use at most " + MAX_ADDRESS);
-}
-return Endpoint.parseStored(Endpoint.parse(text).toString());
+                    "the address has " + text.length() + " characters",
+                    "use at most " + MAX_ADDRESS);
+        }
+        return Endpoint.parseStored(Endpoint.parse(text).toString());
     }
 
     private static List<Listed> members(String text) {
@@ -227,20 +242,27 @@ return Endpoint.parseStored(Endpoint.parse(text).toString());
         for (String part : TypedText.items(text)) {
             int equals = part.indexOf('=');
             if (equals < 0) {
-                throw new InvalidInputException(part.isEmpty() ? "'" + text + "' has an empty item" : "'" + part + "' is not ID=HOST:PORT", "a list such as n1=10.0.0.1:7001,n2=10.0.0.2:7001,n3=10.0.0.3:7001");
+                throw new InvalidInputException(
+                        part.isEmpty()
+                                ? "'" + text + "' has an empty item"
+                                : "'" + part + "' is not ID=HOST:PORT",
+                        "a list such as n1=10.0.0.1:7001,n2=10.0.0.2:7001,n3=10.0.0.3:7001");
             }
             String node = NodeId.parse(part.substring(0, equals));
             String address = address(part.substring(equals + 1)).toString();
             if (!taken.add(node)) {
-                throw new InvalidInputException(node + " is listed twice", "give each node its own id");
+                throw new InvalidInputException(
+                        node + " is listed twice", "give each node its own id");
             }
             if (!taken.add(address)) {
-                throw new InvalidInputException(address + " is listed twice", "give each node its own address");
+                throw new InvalidInputException(
+                        address + " is listed twice", "give each node its own address");
             }
             members.add(new Listed(node, address));
         }
         if (members.size() > MAX_MEMBERS) {
-            throw new InvalidInputException(members.size() + " nodes are too many", "list at most " + MAX_MEMBERS);
+            throw new InvalidInputException(
+                    members.size() + " nodes are too many", "list at most " + MAX_MEMBERS);
         }
         return List.copyOf(members);
     }
@@ -255,8 +277,9 @@ return Endpoint.parseStored(Endpoint.parse(text).toString());
         return options.get(Setting.HEARTBEAT, text -> {
             Duration heartbeat = Quantities.duration(text);
             if (heartbeat.isZero() || heartbeat.compareTo(most) > 0) {
-                throw new InvalidInputException("'" + text
-                        + "' is out of range", "use 1ms to " + most.toMillis() + "ms, a third of the election timeout");
+                throw new InvalidInputException(
+                        "'" + text + "' is out of range",
+                        "use 1ms to " + most.toMillis() + "ms, a third of the election timeout");
             }
             return heartbeat;
         });
@@ -264,8 +287,10 @@ return Endpoint.parseStored(Endpoint.parse(text).toString());
 
     private static Long entries(String text) {
         long entries = Quantities.integer(text);
-if (entries < 1) { throw new InvalidInputException("'" + text + "' is out of range", "use 1 or more"); }
-return entries;
+        if (entries < 1) {
+            throw new InvalidInputException("'" + text + "' is out of range", "use 1 or more");
+        }
+        return entries;
     }
 
     private static long size(SettingValues options, Setting setting) {

@@ -1,8 +1,8 @@
 package io.raftd;
 
-import io.raftd.text.Advice;
 import io.raftd.files.FileProblem;
 import io.raftd.storage.directory.DirectoryLayout;
+import io.raftd.text.Advice;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
@@ -24,7 +24,9 @@ final class DataPathProblem {
         if (e instanceof AccessDeniedException denied) {
             return denied(data.toAbsolutePath(), Path.of(denied.getFile()).toAbsolutePath());
         }
-        return Advice.join("--data " + data + " cannot be used: " + FileProblem.reason(data, e), "give --data a directory that raftd can write to");
+        return Advice.join(
+                "--data " + data + " cannot be used: " + FileProblem.reason(data, e),
+                "give --data a directory that raftd can write to");
     }
 
     private static String denied(Path data, Path file) {
@@ -36,7 +38,8 @@ final class DataPathProblem {
         String owner = owner(place);
         String permission = "no permission to write in " + place + ": ";
         if (owner.equals(user)) {
-            return permission + "its mode denies access to its owner " + user + "; next: chmod -R u+rwX " + place;
+            return permission + "its mode denies access to its owner " + user
+                    + "; next: chmod -R u+rwX " + place;
         }
         String why = permission + "it belongs to " + owner + ", raftd runs as " + user + "; next: ";
         return place.startsWith(data)
@@ -53,9 +56,10 @@ final class DataPathProblem {
         String owner = owner(file);
         String problem = "other users can read " + file + ", and raftd cannot change that: ";
         return owner.equals(user)
-                ? problem + "its file system has no permissions; next: mount it for " + user + " only"
-                : problem + "it belongs to " + owner + ", raftd runs as " + user + "; next: chown -R "
-                        + user + " " + data;
+                ? problem + "its file system has no permissions; next: mount it for " + user
+                        + " only"
+                : problem + "it belongs to " + owner + ", raftd runs as " + user
+                        + "; next: chown -R " + user + " " + data;
     }
 
     private static String owner(Path place) {

@@ -1,8 +1,8 @@
 package io.raftd;
 
+import io.raftd.node.StorageFailure;
 import io.raftd.text.Advice;
 import io.raftd.text.InvalidInputException;
-import io.raftd.node.StorageFailure;
 import java.io.Serial;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutionException;
@@ -18,35 +18,42 @@ final class ExitException extends RuntimeException {
     private final ExitCode code;
 
     ExitException(ExitCode code, String problem, String... next) {
-super(Advice.join(problem, next));
+        super(Advice.join(problem, next));
         this.code = code;
     }
 
     static ExitException usage(String problem, String... next) {
-return new ExitException(ExitCode.USAGE, problem, next);
-}
+        return new ExitException(ExitCode.USAGE, problem, next);
+    }
 
-static ExitException usage(InvalidInputException input) {
-return usage(String.valueOf(input.getMessage()), input.next());
-}
+    static ExitException usage(InvalidInputException input) {
+        return usage(String.valueOf(input.getMessage()), input.next());
+    }
 
-/** Converts a storage failure. The result names the data directory, also in its advice. */
-static ExitException of(StorageFailure failure, Path data) {
-String prefix = failure.kind() == StorageFailure.Kind.IN_USE ? "" : "data directory " + data + ": ";
-return new ExitException(ExitCode.of(failure), prefix + String.valueOf(failure.getMessage()).replace("--data-dir DIR", "--data-dir " + data));
-}
+    /** Converts a storage failure. The result names the data directory, also in its advice. */
+    static ExitException of(StorageFailure failure, Path data) {
+        String prefix =
+                failure.kind() == StorageFailure.Kind.IN_USE ? "" : "data directory " + data + ": ";
+        return new ExitException(
+                ExitCode.of(failure),
+                prefix
+                        + String.valueOf(failure.getMessage())
+                                .replace("--data-dir DIR", "--data-dir " + data));
+    }
 
-/** Returns the error for a node that the cluster has removed. */
-static ExitException removed(DaemonConfig config) {
-return new ExitException(ExitCode.REMOVED, config.id() + " was removed from the cluster",
-"to add it again, empty " + config.data() + " and start it with --join",
-"raftctl member add " + config.id() + " " + config.address(true));
-}
+    /** Returns the error for a node that the cluster has removed. */
+    static ExitException removed(DaemonConfig config) {
+        return new ExitException(
+                ExitCode.REMOVED,
+                config.id() + " was removed from the cluster",
+                "to add it again, empty " + config.data() + " and start it with --join",
+                "raftctl member add " + config.id() + " " + config.address(true));
+    }
 
-/** Returns the lines to print on standard error. */
-String text() {
-return "raftd: " + Advice.split(String.valueOf(getMessage())).text();
-}
+    /** Returns the lines to print on standard error. */
+    String text() {
+        return "raftd: " + Advice.split(String.valueOf(getMessage())).text();
+    }
 
     /**
      * Returns the cause of a task's failure as an unchecked exception. If the cause is an Error,

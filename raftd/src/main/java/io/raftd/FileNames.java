@@ -3,10 +3,10 @@ package io.raftd;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.raftd.text.TypedText;
+import io.raftd.storage.Identity;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.TerminalText;
-import io.raftd.storage.Identity;
+import io.raftd.text.TypedText;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ import java.nio.file.Path;
  */
 final class FileNames {
     private static final String FULL_PATH = "write the full path, starting with /";
-private static final String BEYOND_ASCII = "[^\\x00-\\x7f]";
+    private static final String BEYOND_ASCII = "[^\\x00-\\x7f]";
 
     /**
      * The character that the JVM substitutes for bytes that are invalid in the locale's encoding.
@@ -29,42 +29,51 @@ private static final String BEYOND_ASCII = "[^\\x00-\\x7f]";
     /** Parses a path. Throws InvalidInputException if it is invalid or cannot be encoded. */
     static Path parse(String text) {
         if (text.isEmpty() || text.equals("-")) {
-throw new InvalidInputException(text.isEmpty() ? "the path is empty" : "'-' is a stream, not a path", FULL_PATH);
-}
+            throw new InvalidInputException(
+                    text.isEmpty() ? "the path is empty" : "'-' is a stream, not a path",
+                    FULL_PATH);
+        }
         String whole = text.startsWith("/") ? text : System.getProperty("user.dir") + "/" + text;
         boolean isUtf8 = "UTF-8".equals(System.getProperty("sun.jnu.encoding"));
         if (!isUtf8 && !ascii(whole).equals(whole)) {
-            throw new InvalidInputException("'" + ascii(whole)
-                    + "' has non-ASCII characters, which need a UTF-8 locale", "install the locale C.UTF-8, or use an ASCII path");
+            throw new InvalidInputException(
+                    "'" + ascii(whole) + "' has non-ASCII characters, which need a UTF-8 locale",
+                    "install the locale C.UTF-8, or use an ASCII path");
         }
         if (whole.indexOf(UNKNOWN) >= 0) {
-            throw new InvalidInputException("'" + whole
-                    + "' is not UTF-8", "rename it, or use a symbolic link with a UTF-8 name");
+            throw new InvalidInputException(
+                    "'" + whole + "' is not UTF-8",
+                    "rename it, or use a symbolic link with a UTF-8 name");
         }
         try {
             Path path = Path.of(text);
-// A name that exists is taken literally, so a node keeps the directory that it has.
-for (Path part = path; part != null && !Files.exists(part); part = part.getParent()) {
-checkNewName(text, String.valueOf(part.getFileName()));
-}
-return path;
-} catch (InvalidPathException e) {
-throw new InvalidInputException("'" + text + "' is not a path: " + e.getReason(), FULL_PATH);
-}}
+            // A name that exists is taken literally, so a node keeps the directory that it has.
+            for (Path part = path; part != null && !Files.exists(part); part = part.getParent()) {
+                checkNewName(text, String.valueOf(part.getFileName()));
+            }
+            return path;
+        } catch (InvalidPathException e) {
+            throw new InvalidInputException(
+                    "'" + text + "' is not a path: " + e.getReason(), FULL_PATH);
+        }
+    }
 
-/** Rejects a part of a path that is legal, but almost certainly not what the user meant. */
-private static void checkNewName(String path, String name) {
-String quoted = "'" + path + "'";
-boolean first = path.startsWith(name);
-if (!TypedText.strip(name).equals(name) || !TerminalText.escape(name).equals(name)) {
-throw new InvalidInputException(quoted + " has a stray blank or an invisible character", "remove it");
-}
-if ((first && name.startsWith("~")) || name.matches(".*\\$[{(A-Za-z_].*")) {
-throw new InvalidInputException(quoted + " has a ~ or a $VARIABLE, which raftd does not expand", FULL_PATH);
-}
-if (first && path.matches("[A-Za-z]+:[/\\\\].*")) {
-throw new InvalidInputException(quoted + " is a URL or a Windows path", FULL_PATH);
-}}
+    /** Rejects a part of a path that is legal, but almost certainly not what the user meant. */
+    private static void checkNewName(String path, String name) {
+        String quoted = "'" + path + "'";
+        boolean first = path.startsWith(name);
+        if (!TypedText.strip(name).equals(name) || !TerminalText.escape(name).equals(name)) {
+            throw new InvalidInputException(
+                    quoted + " has a stray blank or an invisible character", "remove it");
+        }
+        if ((first && name.startsWith("~")) || name.matches(".*\\$[{(A-Za-z_].*")) {
+            throw new InvalidInputException(
+                    quoted + " has a ~ or a $VARIABLE, which raftd does not expand", FULL_PATH);
+        }
+        if (first && path.matches("[A-Za-z]+:[/\\\\].*")) {
+            throw new InvalidInputException(quoted + " is a URL or a Windows path", FULL_PATH);
+        }
+    }
 
     /**
      * Parses the path of the data directory. When run without a UTF-8 locale, raftd 0.1.0 garbled
@@ -77,7 +86,9 @@ throw new InvalidInputException(quoted + " is a URL or a Windows path", FULL_PAT
         Path mistaken = Path.of(ascii(data.toString()));
         if (!holdsData(data) && holdsData(mistaken)) {
             throw new InvalidInputException(
-                    data + " has no data, but " + mistaken + " has: raftd 0.1.0 used that name without a UTF-8 locale", "move that directory to " + data + ", or rename it if it is another node's");
+                    data + " has no data, but " + mistaken
+                            + " has: raftd 0.1.0 used that name without a UTF-8 locale",
+                    "move that directory to " + data + ", or rename it if it is another node's");
         }
         return data;
     }

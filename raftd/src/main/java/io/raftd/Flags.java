@@ -1,20 +1,20 @@
 package io.raftd;
 
-import java.util.List;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.Spelling;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
-import picocli.CommandLine.UnmatchedArgumentException;
 import picocli.CommandLine.MissingParameterException;
-import picocli.CommandLine.OverwrittenOptionException;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.OverwrittenOptionException;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
  * Parses the command line of raftd. There is one flag for each {@link Setting}, and one subcommand,
@@ -29,7 +29,7 @@ final class Flags {
         "  raftd --id n1 --listen 127.0.0.1:7001 --data /var/lib/raftd \\",
         "        --bootstrap n1=127.0.0.1:7001,n2=127.0.0.1:7002,n3=127.0.0.1:7003",
         "  raftd --id n4 --listen 127.0.0.1:7004 --data n4 --join 127.0.0.1:7001",
-"  raftd --config /etc/raftd.toml",
+        "  raftd --config /etc/raftd.toml",
         "  raftd check --config /etc/raftd.toml"
     };
 
@@ -47,7 +47,8 @@ final class Flags {
             @Nullable Path config) {}
 
     Flags(String version) {
-        CommandSpec check = spec(version, "Check the configuration, directory, port, clock and disk.");
+        CommandSpec check =
+                spec(version, "Check the configuration, directory, port, clock and disk.");
         CommandSpec raftd = spec(version, "Run one node of a Raft cluster.")
                 .name("raftd")
                 .addSubcommand(CHECK, check);
@@ -72,7 +73,9 @@ final class Flags {
                 .addOption(OptionSpec.builder(CONFIG)
                         .paramLabel("FILE.toml")
                         .type(String.class)
-                        .description("Read settings from a TOML file, or from stdin for -." + " Its keys are the names of these options. Options and " + SettingValues.LOG_LEVEL_VARIABLE + " override the file.")
+                        .description("Read settings from a TOML file, or from stdin for -."
+                                + " Its keys are the names of these options. Options and "
+                                + SettingValues.LOG_LEVEL_VARIABLE + " override the file.")
                         .build());
         for (Setting setting : Setting.values()) {
             spec.addOption(option(setting));
@@ -80,7 +83,10 @@ final class Flags {
         spec.usageMessage()
                 .description(description)
                 .abbreviateSynopsis(true)
-                .sortOptions(false).longOptionsMaxWidth(28).optionListHeading("%nOptions:%n").commandListHeading("%nCommands:%n")
+                .sortOptions(false)
+                .longOptionsMaxWidth(28)
+                .optionListHeading("%nOptions:%n")
+                .commandListHeading("%nCommands:%n")
                 .footer(EXAMPLES);
         return spec;
     }
@@ -112,9 +118,11 @@ final class Flags {
         Map<Setting, String> flags = new EnumMap<>(Setting.class);
         for (Setting setting : Setting.values()) {
             String value = value(parsed, setting.flag());
-if (value != null) { flags.put(setting, value); }
-}
-String config = value(parsed, CONFIG);
+            if (value != null) {
+                flags.put(setting, value);
+            }
+        }
+        String config = value(parsed, CONFIG);
         String text = null;
         if (parsed.isUsageHelpRequested() || own.isUsageHelpRequested()) {
             text = command.getUsageMessage();
@@ -125,45 +133,59 @@ String config = value(parsed, CONFIG);
     }
 
     /** Returns the value of a flag, which may stand before or after {@code check}. */
-private static @Nullable String value(ParseResult parsed, String flag) {
-String after = parsed.hasSubcommand() ? value(parsed.subcommand(), flag) : null;
-if (!parsed.hasMatchedOption(flag)) { return after; }
-if (after != null) { throw repeated(flag); }
-return String.valueOf(parsed.matchedOption(flag).<Object>getValue());
-}
+    private static @Nullable String value(ParseResult parsed, String flag) {
+        String after = parsed.hasSubcommand() ? value(parsed.subcommand(), flag) : null;
+        if (!parsed.hasMatchedOption(flag)) {
+            return after;
+        }
+        if (after != null) {
+            throw repeated(flag);
+        }
+        return String.valueOf(parsed.matchedOption(flag).<Object>getValue());
+    }
 
-private static ExitException explain(ParameterException e) {
-if (e instanceof UnmatchedArgumentException unmatched && !unmatched.getUnmatched().isEmpty()) {
-return unknown(unmatched.getUnmatched().get(0));
-}
-if (e instanceof MissingParameterException missing && missing.getMissing().get(0) instanceof OptionSpec option) {
-return ExitException.usage(option.longestName() + " needs a value", option.longestName() + " " + option.paramLabel());
-}
-if (e instanceof OverwrittenOptionException twice && twice.getOverwritten() instanceof OptionSpec option) {
-return repeated(option.longestName());
-}
-return ExitException.usage(String.valueOf(e.getMessage()), "raftd --help");
-}
+    private static ExitException explain(ParameterException e) {
+        if (e instanceof UnmatchedArgumentException unmatched
+                && !unmatched.getUnmatched().isEmpty()) {
+            return unknown(unmatched.getUnmatched().get(0));
+        }
+        if (e instanceof MissingParameterException missing
+                && missing.getMissing().get(0) instanceof OptionSpec option) {
+            return ExitException.usage(
+                    option.longestName() + " needs a value",
+                    option.longestName() + " " + option.paramLabel());
+        }
+        if (e instanceof OverwrittenOptionException twice
+                && twice.getOverwritten() instanceof OptionSpec option) {
+            return repeated(option.longestName());
+        }
+        return ExitException.usage(String.valueOf(e.getMessage()), "raftd --help");
+    }
 
-private static ExitException repeated(String flag) {
-return ExitException.usage(flag + " is given twice", "give it once, with commas between the items of a list");
-}
+    private static ExitException repeated(String flag) {
+        return ExitException.usage(
+                flag + " is given twice", "give it once, with commas between the items of a list");
+    }
 
-private static ExitException unknown(String argument) {
-boolean isOption = argument.startsWith("-");
-String word = isOption ? argument.split("=", 2)[0] : argument;
-String problem = (isOption ? "no option '" : "unexpected argument '") + word + "'";
-if (word.endsWith(".toml")) { return ExitException.usage(problem, CONFIG + " " + word); }
-Setting setting = Setting.similarTo(word);
-String similar = setting != null ? setting.flag() : Spelling.closest(word, List.of(CHECK, CONFIG, "--help", "--version"));
-return ExitException.usage(problem, similar == null ? "raftd --help" : similar);
-}
+    private static ExitException unknown(String argument) {
+        boolean isOption = argument.startsWith("-");
+        String word = isOption ? argument.split("=", 2)[0] : argument;
+        String problem = (isOption ? "no option '" : "unexpected argument '") + word + "'";
+        if (word.endsWith(".toml")) {
+            return ExitException.usage(problem, CONFIG + " " + word);
+        }
+        Setting setting = Setting.similarTo(word);
+        String similar = setting != null
+                ? setting.flag()
+                : Spelling.closest(word, List.of(CHECK, CONFIG, "--help", "--version"));
+        return ExitException.usage(problem, similar == null ? "raftd --help" : similar);
+    }
 
-private static Path file(String name) {
-try {
-return name.equals("-") ? ConfigFile.STDIN : FileNames.parse(name);
-} catch (InvalidInputException e) {
-throw ExitException.usage(e.at(CONFIG));
+    private static Path file(String name) {
+        try {
+            return name.equals("-") ? ConfigFile.STDIN : FileNames.parse(name);
+        } catch (InvalidInputException e) {
+            throw ExitException.usage(e.at(CONFIG));
         }
     }
 }

@@ -1,21 +1,24 @@
 package io.raftd;
 
-import java.util.Locale;
-import io.raftd.text.Advice;
-import io.raftd.text.TerminalText;
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
-import ch.qos.logback.classic.Level;
+import io.raftd.text.Advice;
+import io.raftd.text.TerminalText;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
 import org.slf4j.event.KeyValuePair;
 
 /** The line formats of the daemon's diagnostic log. */
 enum LogFormat {
-    /** Writes {@code time level logger: message key=value...}, followed by the advice of an error and by any stack trace. */
+    /**
+     * Writes {@code time level logger: message key=value...}, followed by the advice of an error
+     * and by any stack trace.
+     */
     TEXT {
         @Override
         String line(ILoggingEvent event) {
@@ -23,7 +26,10 @@ enum LogFormat {
             line.append(time(event)).append(' ').append(event.getLevel()).append(' ');
             line.append(part(event)).append(": ");
             String message = event.getFormattedMessage();
-line.append(event.getLevel().equals(Level.ERROR) ? Advice.split(message).text() : TerminalText.escape(message));
+            line.append(
+                    event.getLevel().equals(Level.ERROR)
+                            ? Advice.split(message).text()
+                            : TerminalText.escape(message));
             for (KeyValuePair pair : pairs(event)) {
                 line.append(' ').append(pair.key).append('=');
                 line.append(TerminalText.escape(String.valueOf(pair.value)));
@@ -61,8 +67,6 @@ line.append(event.getLevel().equals(Level.ERROR) ? Advice.split(message).text() 
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSX").withZone(ZoneOffset.UTC);
 
     abstract String line(ILoggingEvent event);
-
-    
 
     private static String time(ILoggingEvent event) {
         return TIME.format(Instant.ofEpochMilli(event.getTimeStamp()));

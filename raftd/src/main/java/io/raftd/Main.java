@@ -1,11 +1,11 @@
 package io.raftd;
 
-import java.util.List;
-import io.raftd.text.Advice;
 import io.raftd.node.StorageFailure;
+import io.raftd.text.Advice;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.security.Security;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -31,24 +31,24 @@ public final class Main {
         String version = version();
         DaemonConfig config;
         Flags.Invocation invocation;
-SettingValues options;
-List<String> warnings = List.of();
-try {
+        SettingValues options;
+        List<String> warnings = List.of();
+        try {
             invocation = new Flags(version).parse(args);
             if (invocation.text() != null) {
                 System.out.print(invocation.text());
                 return ExitCode.STOPPED;
             }
             options = options(invocation);
-warnings = options.warnings();
-config = DaemonConfig.of(options);
-if (invocation.check()) {
-warnings.forEach(Main::warn);
+            warnings = options.warnings();
+            config = DaemonConfig.of(options);
+            if (invocation.check()) {
+                warnings.forEach(Main::warn);
                 return new StartupCheck(config, System.out, System.err).run();
             }
         } catch (ExitException e) {
             warnings.forEach(Main::warn);
-System.err.println(e.text());
+            System.err.println(e.text());
             return e.code();
         }
         LogWriter logs = LogWriter.install(
@@ -56,17 +56,18 @@ System.err.println(e.text());
                 config.logging().level(),
                 new FileOutputStream(FileDescriptor.err));
         warnings.forEach(LoggerFactory.getLogger(Main.class)::warn);
-Supplier<SettingValues> reread = () -> ConfigFile.STDIN.equals(invocation.config()) ? options : options(invocation);
-ExitCode code = serve(config, new Service(config, version, options, reread));
+        Supplier<SettingValues> reread =
+                () -> ConfigFile.STDIN.equals(invocation.config()) ? options : options(invocation);
+        ExitCode code = serve(config, new Service(config, version, options, reread));
         logs.flush(FLUSH_MS);
         return code;
     }
 
     private static void warn(String warning) {
-System.err.println("raftd: warning: " + Advice.split(warning).text());
-}
+        System.err.println("raftd: warning: " + Advice.split(warning).text());
+    }
 
-private static SettingValues options(Flags.Invocation invocation) {
+    private static SettingValues options(Flags.Invocation invocation) {
         return SettingValues.of(invocation.flags(), System.getenv(), invocation.config());
     }
 
@@ -80,9 +81,9 @@ private static SettingValues options(Flags.Invocation invocation) {
             if (code == ExitCode.FAILED) {
                 log.error("stopped by an internal error; next: report it with this stack trace", e);
             } else if (e instanceof StorageFailure failure) {
-log.error(ExitException.of(failure, config.data()).getMessage());
-} else if (code == ExitCode.OUT_OF_MEMORY) {
-log.error("out of memory: {}; next: raise -Xmx in RAFTD_JAVA_OPTS", e.getMessage());
+                log.error(ExitException.of(failure, config.data()).getMessage());
+            } else if (code == ExitCode.OUT_OF_MEMORY) {
+                log.error("out of memory: {}; next: raise -Xmx in RAFTD_JAVA_OPTS", e.getMessage());
             } else {
                 log.error(String.valueOf(e.getMessage()));
             }

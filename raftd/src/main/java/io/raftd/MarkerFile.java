@@ -9,9 +9,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A file that exists only while the node runs, such as a pid file. It is written atomically. */
 final class MarkerFile {
-    private static final String NEXT = "put --pid-file and --ready-file in an existing directory that raftd can write to";
+    private static final String NEXT =
+            "put --pid-file and --ready-file in an existing directory that raftd can write to";
 
-private final @Nullable Path path;
+    private final @Nullable Path path;
 
     /**
      * Removes any file left by an earlier process. If {@code path} is null, all methods do nothing.

@@ -1,7 +1,6 @@
 package io.raftd;
 
 import io.raftd.files.FileProblem;
-
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -35,7 +34,8 @@ final class NativeLibraries {
             Files.delete(directory);
         } catch (IOException e) {
             throw ExitException.usage(
-                    "cannot remove " + directory + ": " + FileProblem.reason(directory, e), "remove it, then start raftd again");
+                    "cannot remove " + directory + ": " + FileProblem.reason(directory, e),
+                    "remove it, then start raftd again");
         }
     }
 }

@@ -1,20 +1,19 @@
 package io.raftd;
 
-import org.jspecify.annotations.Nullable;
-import io.raftd.text.Advice;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Frame;
-import io.raftd.transport.Listener;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.FrameLimits;
 import io.raftd.protocol.FramePrefix;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.protocol.wire.Welcome;
-
+import io.raftd.text.Advice;
+import io.raftd.transport.Listener;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out which raftd node listens at an address. The probe blocks, so a running node must not
@@ -23,24 +22,35 @@ import java.net.Socket;
 final class PortProbe {
     private static final int TIMEOUT_MS = 2000;
 
-private PortProbe() {}
+    private PortProbe() {}
 
-/** Returns the id of the node, or null if no raftd answers in time. */
-static @Nullable String node(InetSocketAddress address) {
-try { return greet(address); } catch (IOException notRaftd) { return null; }
-}
+    /** Returns the id of the node, or null if no raftd answers in time. */
+    static @Nullable String node(InetSocketAddress address) {
+        try {
+            return greet(address);
+        } catch (IOException notRaftd) {
+            return null;
+        }
+    }
 
-/** Explains a failure to bind. {@code node} is the result of {@link #node}. */
-static String explain(Endpoint listen, Throwable cause, @Nullable String node) {
-if (node != null) {
-return Advice.join(listen + " is in use by raftd " + node, "stop it, or change --listen");
-}
-return Listener.isAddressInUse(cause)
-? Advice.join(listen + " is in use by another process", "stop it, or change --listen", "to find it: ss -ltnp sport = :" + listen.port())
-: Advice.join("cannot listen on " + listen + ": " + String.valueOf(cause.getMessage()).replaceFirst("^bind.*?: ", ""), "give --listen an address of this machine and a port above 1023");
-}
+    /** Explains a failure to bind. {@code node} is the result of {@link #node}. */
+    static String explain(Endpoint listen, Throwable cause, @Nullable String node) {
+        if (node != null) {
+            return Advice.join(
+                    listen + " is in use by raftd " + node, "stop it, or change --listen");
+        }
+        return Listener.isAddressInUse(cause)
+                ? Advice.join(
+                        listen + " is in use by another process",
+                        "stop it, or change --listen",
+                        "to find it: ss -ltnp sport = :" + listen.port())
+                : Advice.join(
+                        "cannot listen on " + listen + ": "
+                                + String.valueOf(cause.getMessage()).replaceFirst("^bind.*?: ", ""),
+                        "give --listen an address of this machine and a port above 1023");
+    }
 
-private static String greet(InetSocketAddress address) throws IOException {
+    private static String greet(InetSocketAddress address) throws IOException {
         Hello hello = Hello.newBuilder().setPurpose(Hello.Purpose.CLIENT).build();
         try (Socket socket = new Socket()) {
             socket.connect(address, TIMEOUT_MS);

@@ -1,6 +1,5 @@
 package io.raftd;
 
-import io.raftd.text.Phrases;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
 import io.raftd.metrics.Counters;
@@ -14,6 +13,7 @@ import io.raftd.storage.Files;
 import io.raftd.storage.Identity;
 import io.raftd.storage.SlowFiles;
 import io.raftd.storage.directory.OwnerOnly;
+import io.raftd.text.Phrases;
 import io.raftd.transport.Listener;
 import io.raftd.transport.Sockets;
 import java.io.IOException;
@@ -47,7 +47,7 @@ final class Service {
     private final DaemonConfig config;
     private final String version;
     private final SettingValues options;
-private final Supplier<SettingValues> reread;
+    private final Supplier<SettingValues> reread;
     private final CompletableFuture<ExitCode> exit = new CompletableFuture<>();
     private final Histogram fsyncs = new Histogram(TimeUnit.SECONDS.toNanos(10));
     private final Counters counters = new Counters();
@@ -60,12 +60,18 @@ private final Supplier<SettingValues> reread;
     /** The pid file, or null until the data directory is locked. */
     private @Nullable MarkerFile pid;
 
-    /** Creates the service. On SIGHUP, it calls {@code reread} and compares with {@code options}. */
-    Service(DaemonConfig config, String version, SettingValues options, Supplier<SettingValues> reread) {
+    /**
+     * Creates the service. On SIGHUP, it calls {@code reread} and compares with {@code options}.
+     */
+    Service(
+            DaemonConfig config,
+            String version,
+            SettingValues options,
+            Supplier<SettingValues> reread) {
         this.config = config;
         this.version = version;
         this.options = options;
-this.reread = reread;
+        this.reread = reread;
         this.faults = config.faultInjection() ? new InjectedFaults() : null;
     }
 
@@ -178,8 +184,10 @@ this.reread = reread;
 
     private ExitException notBound(Throwable cause) {
         boolean inUse = Listener.isAddressInUse(cause);
-String node = inUse ? PortProbe.node(config.bindAddress()) : null;
-return new ExitException(inUse ? ExitCode.ADDRESS_IN_USE : ExitCode.USAGE, PortProbe.explain(config.listen(), cause, node));
+        String node = inUse ? PortProbe.node(config.bindAddress()) : null;
+        return new ExitException(
+                inUse ? ExitCode.ADDRESS_IN_USE : ExitCode.USAGE,
+                PortProbe.explain(config.listen(), cause, node));
     }
 
     private String readyLine(NodeStatus status) {
@@ -231,21 +239,26 @@ return new ExitException(inUse ? ExitCode.ADDRESS_IN_USE : ExitCode.USAGE, PortP
     private void reload() {
         try {
             SettingValues current = reread.get();
-Level level = DaemonConfig.level(current);
-LogWriter.setLevel(level);
-log.info("log level reloaded: {}", level.name().toLowerCase(Locale.ROOT));
-warnOfChanges(current);
+            Level level = DaemonConfig.level(current);
+            LogWriter.setLevel(level);
+            log.info("log level reloaded: {}", level.name().toLowerCase(Locale.ROOT));
+            warnOfChanges(current);
         } catch (ExitException e) {
-            log.error("log level not reloaded: {}", e.getMessage()); } }
+            log.error("log level not reloaded: {}", e.getMessage());
+        }
+    }
 
-/** Names the changed settings that need a restart, unless that restart would fail. */
-private void warnOfChanges(SettingValues current) {
-List<String> changed = current.needRestart(options);
-if (changed.isEmpty()) { return; }
-try {
-DaemonConfig.of(current);
-log.warn("{} changed; next: restart raftd to apply the change", Phrases.and(changed));
-} catch (ExitException e) {
-log.error("the next start will fail: {}", e.getMessage());
-}}
+    /** Names the changed settings that need a restart, unless that restart would fail. */
+    private void warnOfChanges(SettingValues current) {
+        List<String> changed = current.needRestart(options);
+        if (changed.isEmpty()) {
+            return;
+        }
+        try {
+            DaemonConfig.of(current);
+            log.warn("{} changed; next: restart raftd to apply the change", Phrases.and(changed));
+        } catch (ExitException e) {
+            log.error("the next start will fail: {}", e.getMessage());
+        }
+    }
 }

@@ -1,9 +1,9 @@
 package io.raftd;
 
-import java.util.Map;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.Spelling;
 import java.util.Locale;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -11,27 +11,74 @@ import org.jspecify.annotations.Nullable;
 /** The daemon's settings. Each has a flag, and a key of the same name in the configuration file. */
 enum Setting {
     ID("NAME", null, "The name of this node in the cluster."),
-LISTEN("HOST:PORT", null, "The address to listen on for other nodes and for clients."),
-ADVERTISE("HOST:PORT", null, "The address that others connect to, if it is not --listen."),
-DATA("DIR", null, "The data directory of this node. It is created if it is missing."),
-BOOTSTRAP("ID=HOST:PORT,...", null, "All nodes of a new cluster, including this one. Ignored once the node has data."),
-JOIN("HOST:PORT,...", null, "Nodes of an existing cluster. This node waits until `raftctl member add` adds it." + " Ignored once the node has data."),
-INSECURE(null, null, "Allow unencrypted connections on an address other than loopback."),
-ELECTION_TIMEOUT("DURATION", "1s", "20ms", "10m", "A node starts an election after 1 to 2 times this long without a leader."),
-HEARTBEAT("DURATION", "100ms", "The time between heartbeats of a leader, at most a third of the election timeout."),
-SEGMENT_SIZE("SIZE", "64MiB", "64KiB", "1GiB", "The size of each file of the Raft log."),
-SNAPSHOT_LOG_SIZE("SIZE", "256MiB", "64KiB", "1024GiB", "Take a snapshot after the log has grown by this size."),
-SNAPSHOT_ENTRIES("NUMBER", "1000000", "Take a snapshot after this many entries."),
-MAX_REQUEST("SIZE", "1MiB", "1KiB", "7MiB", "The size limit for a key plus its value."),
-MAX_STATE("SIZE", null, "1MiB", "1024GiB", "The memory limit for keys, values and sessions. The smallest limit of all members" + " applies. Default: 3/8 of the heap minus 9MiB, so that two copies fit."),
-LOG_LEVEL("LEVEL", "info", "One of error, warn, info, debug or trace. SIGHUP reloads it."),
-LOG_FORMAT("FORMAT", "text", "The format of the messages on stderr: text or json."),
-PID_FILE("FILE", null, "Write the process id to this file, and remove it on exit."),
-READY_FILE("FILE", null, "Write the ready line to this file, and remove it on exit."),
-ENABLE_FAULT_INJECTION(null, null, "Let clients inject faults, for playgrounds and drills. Needs a loopback address.");
+    LISTEN("HOST:PORT", null, "The address to listen on for other nodes and for clients."),
+    ADVERTISE("HOST:PORT", null, "The address that others connect to, if it is not --listen."),
+    DATA("DIR", null, "The data directory of this node. It is created if it is missing."),
+    BOOTSTRAP(
+            "ID=HOST:PORT,...",
+            null,
+            "All nodes of a new cluster, including this one. Ignored once the node has data."),
+    JOIN(
+            "HOST:PORT,...",
+            null,
+            "Nodes of an existing cluster. This node waits until `raftctl member add` adds it."
+                    + " Ignored once the node has data."),
+    INSECURE(null, null, "Allow unencrypted connections on an address other than loopback."),
+    ELECTION_TIMEOUT(
+            "DURATION",
+            "1s",
+            "20ms",
+            "10m",
+            "A node starts an election after 1 to 2 times this long without a leader."),
+    HEARTBEAT(
+            "DURATION",
+            "100ms",
+            "The time between heartbeats of a leader, at most a third of the election timeout."),
+    SEGMENT_SIZE("SIZE", "64MiB", "64KiB", "1GiB", "The size of each file of the Raft log."),
+    SNAPSHOT_LOG_SIZE(
+            "SIZE",
+            "256MiB",
+            "64KiB",
+            "1024GiB",
+            "Take a snapshot after the log has grown by this size."),
+    SNAPSHOT_ENTRIES("NUMBER", "1000000", "Take a snapshot after this many entries."),
+    MAX_REQUEST("SIZE", "1MiB", "1KiB", "7MiB", "The size limit for a key plus its value."),
+    MAX_STATE(
+            "SIZE",
+            null,
+            "1MiB",
+            "1024GiB",
+            "The memory limit for keys, values and sessions. The smallest limit of all members"
+                    + " applies. Default: 3/8 of the heap minus 9MiB, so that two copies fit."),
+    LOG_LEVEL("LEVEL", "info", "One of error, warn, info, debug or trace. SIGHUP reloads it."),
+    LOG_FORMAT("FORMAT", "text", "The format of the messages on stderr: text or json."),
+    PID_FILE("FILE", null, "Write the process id to this file, and remove it on exit."),
+    READY_FILE("FILE", null, "Write the ready line to this file, and remove it on exit."),
+    ENABLE_FAULT_INJECTION(
+            null,
+            null,
+            "Let clients inject faults, for playgrounds and drills. Needs a loopback address.");
 
-/** The names that etcd and Consul use for the same settings. */
-private static final Map<String, Setting> FOREIGN_NAMES = Map.of("name", ID, "node", ID, "node-id", ID, "bind", LISTEN, "port", LISTEN, "initial-cluster", BOOTSTRAP, "retry-join", JOIN, "snapshot-count", SNAPSHOT_ENTRIES, "quota-backend-bytes", MAX_STATE);
+    /** The names that etcd and Consul use for the same settings. */
+    private static final Map<String, Setting> FOREIGN_NAMES = Map.of(
+            "name",
+            ID,
+            "node",
+            ID,
+            "node-id",
+            ID,
+            "bind",
+            LISTEN,
+            "port",
+            LISTEN,
+            "initial-cluster",
+            BOOTSTRAP,
+            "retry-join",
+            JOIN,
+            "snapshot-count",
+            SNAPSHOT_ENTRIES,
+            "quota-backend-bytes",
+            MAX_STATE);
 
     private final @Nullable String parameter;
     private final @Nullable String fallback;
@@ -64,16 +111,20 @@ private static final Map<String, Setting> FOREIGN_NAMES = Map.of("name", ID, "no
     }
 
     /** Returns the setting that a mistyped key or flag probably means, or null. */
-static @Nullable Setting similarTo(String word) {
-Map<String, Setting> known = new TreeMap<>(FOREIGN_NAMES);
-for (Setting setting : values()) { known.put(setting.key(), setting); }
-String closest = Spelling.closest(word, known.keySet());
-return closest == null ? null : known.get(closest);
-}
+    static @Nullable Setting similarTo(String word) {
+        Map<String, Setting> known = new TreeMap<>(FOREIGN_NAMES);
+        for (Setting setting : values()) {
+            known.put(setting.key(), setting);
+        }
+        String closest = Spelling.closest(word, known.keySet());
+        return closest == null ? null : known.get(closest);
+    }
 
-boolean isList() { return parameter != null && parameter.endsWith(",..."); }
+    boolean isList() {
+        return parameter != null && parameter.endsWith(",...");
+    }
 
-String flag() {
+    String flag() {
         return "--" + key();
     }
 
@@ -101,7 +152,8 @@ String flag() {
         T value = parser.apply(text);
         if (min != null && value.compareTo(parser.apply(min)) < 0
                 || max != null && value.compareTo(parser.apply(max)) > 0) {
-            throw new InvalidInputException("'" + text + "' is out of range", "use a value from " + bounds());
+            throw new InvalidInputException(
+                    "'" + text + "' is out of range", "use a value from " + bounds());
         }
         return value;
     }

@@ -1,28 +1,20 @@
 package io.raftd;
 
-import java.util.ArrayList;
-import java.util.Objects;
-import java.util.Locale;
 import io.raftd.text.Advice;
-import io.raftd.text.TypedText;
 import io.raftd.text.InvalidInputException;
-import io.raftd.text.Spelling;
 import io.raftd.text.Phrases;
-import io.raftd.files.FileProblem;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
+import io.raftd.text.Spelling;
+import io.raftd.text.TypedText;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.tomlj.Toml;
-import org.tomlj.TomlArray;
-import org.tomlj.TomlParseResult;
 
 /**
  * Holds the unparsed value of each daemon setting. Remembers where each value came from, so that
@@ -36,8 +28,8 @@ final class SettingValues {
 
     private final List<String> warnings = new ArrayList<>();
 
-/** A value, and the flag, variable or line that it came from. */
-record Given(String value, String origin) {}
+    /** A value, and the flag, variable or line that it came from. */
+    record Given(String value, String origin) {}
 
     /** Merges the sources. Throws ExitException if the file is unreadable or invalid. */
     static SettingValues of(
@@ -53,63 +45,81 @@ record Given(String value, String origin) {}
         flags.forEach(
                 (setting, value) -> options.given.put(setting, new Given(value, setting.flag())));
         for (Setting setting : Setting.values()) {
-if (setting != Setting.LOG_LEVEL && !flags.containsKey(setting)) {
-options.warnIfIgnored(environment, "RAFTD_" + setting.name(), setting.flag());
-}}
-if (file == null) { options.warnIfIgnored(environment, "RAFTD_CONFIG", "--config"); }
-return options;
-}
+            if (setting != Setting.LOG_LEVEL && !flags.containsKey(setting)) {
+                options.warnIfIgnored(environment, "RAFTD_" + setting.name(), setting.flag());
+            }
+        }
+        if (file == null) {
+            options.warnIfIgnored(environment, "RAFTD_CONFIG", "--config");
+        }
+        return options;
+    }
 
-private void warnIfIgnored(Map<String, String> environment, String variable, String flag) {
-if (!environment.getOrDefault(variable, "").isEmpty()) {
-warnings.add(Advice.join("the variable " + variable + " is ignored", "use " + flag));
-}}
+    private void warnIfIgnored(Map<String, String> environment, String variable, String flag) {
+        if (!environment.getOrDefault(variable, "").isEmpty()) {
+            warnings.add(Advice.join("the variable " + variable + " is ignored", "use " + flag));
+        }
+    }
 
-/** Returns a warning for each environment variable that only looks like a setting. */
-List<String> warnings() { return List.copyOf(warnings); }
+    /** Returns a warning for each environment variable that only looks like a setting. */
+    List<String> warnings() {
+        return List.copyOf(warnings);
+    }
 
-/** Returns the keys whose values differ from {@code running} and are not reloaded. */
-List<String> needRestart(SettingValues running) {
-return Arrays.stream(Setting.values()).filter(setting -> setting != Setting.LOG_LEVEL)
-.filter(setting -> !Objects.equals(text(setting), running.text(setting))).map(Setting::key).toList();
-}
+    /** Returns the keys whose values differ from {@code running} and are not reloaded. */
+    List<String> needRestart(SettingValues running) {
+        return Arrays.stream(Setting.values())
+                .filter(setting -> setting != Setting.LOG_LEVEL)
+                .filter(setting -> !Objects.equals(text(setting), running.text(setting)))
+                .map(Setting::key)
+                .toList();
+    }
 
-private @Nullable String text(Setting setting) {
-Given value = given.get(setting);
-return value == null ? setting.fallback() : value.value;
-}
+    private @Nullable String text(Setting setting) {
+        Given value = given.get(setting);
+        return value == null ? setting.fallback() : value.value;
+    }
 
-boolean has(Setting setting) {
+    boolean has(Setting setting) {
         return given.containsKey(setting);
     }
 
     boolean isOn(Setting setting) {
         return has(setting) && choice(setting, List.of(true, false));
-}
+    }
 
-/** Returns the choice that the value names, in any letter case. */
-<T> T choice(Setting setting, List<T> choices) {
-List<String> names = choices.stream().map(choice -> choice.toString().toLowerCase(Locale.ROOT)).toList();
-return get(setting, text -> {
-int index = names.indexOf(TypedText.strip(text).toLowerCase(Locale.ROOT));
-if (index < 0) {
-throw new InvalidInputException("'" + text + "' is not a valid value", Objects.requireNonNullElse(Spelling.closest(text, names), Phrases.or(names)));
-}
-return choices.get(index);
-});
-}
+    /** Returns the choice that the value names, in any letter case. */
+    <T> T choice(Setting setting, List<T> choices) {
+        List<String> names = choices.stream()
+                .map(choice -> choice.toString().toLowerCase(Locale.ROOT))
+                .toList();
+        return get(setting, text -> {
+            int index = names.indexOf(TypedText.strip(text).toLowerCase(Locale.ROOT));
+            if (index < 0) {
+                throw new InvalidInputException(
+                        "'" + text + "' is not a valid value",
+                        Objects.requireNonNullElse(
+                                Spelling.closest(text, names), Phrases.or(names)));
+            }
+            return choices.get(index);
+        });
+    }
 
     /** Returns the parsed value. Throws ExitException if the value is missing or invalid. */
     <T> T get(Setting setting, Function<String, T> parser) {
         Given value = given.get(setting);
         String text = text(setting);
-if (text == null) {
-throw ExitException.usage(setting.flag() + " is missing", "add " + setting.flag() + " " + setting.parameter() + ", or see raftd --help");
-}
+        if (text == null) {
+            throw ExitException.usage(
+                    setting.flag() + " is missing",
+                    "add " + setting.flag() + " " + setting.parameter() + ", or see raftd --help");
+        }
         String origin = value == null ? setting.flag() : value.origin;
         try {
             return parser.apply(text);
-        } catch (InvalidInputException e) { throw ExitException.usage(e.at(origin)); }
+        } catch (InvalidInputException e) {
+            throw ExitException.usage(e.at(origin));
+        }
     }
 
     <T> @Nullable T find(Setting setting, Function<String, T> parser) {

@@ -28,8 +28,8 @@ record SlowDiskDetector(Histogram fsyncs, Duration electionTimeout) {
         }
         long seconds = median.multipliedBy(FACTOR).toSeconds() + 1;
         return "the disk is too slow for --election-timeout " + electionTimeout.toMillis()
-                + "ms: an fsync takes " + median.toMillis() + " ms, so leaders are lost before"
-                + " writes are done; use a faster disk, or start all nodes with --election-timeout "
-                + seconds + "s";
+                + "ms: an fsync takes " + median.toMillis()
+                + " ms, so leaders time out before writes finish;" + " next: use a faster disk,"
+                + " or start all nodes with --election-timeout " + seconds + "s";
     }
 }

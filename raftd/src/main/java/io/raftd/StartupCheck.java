@@ -1,7 +1,5 @@
 package io.raftd;
 
-import io.raftd.text.TerminalText;
-import io.raftd.text.Phrases;
 import io.raftd.files.FileProblem;
 import io.raftd.node.StorageFailure;
 import io.raftd.raft.Entry;
@@ -12,7 +10,8 @@ import io.raftd.storage.FsyncMark;
 import io.raftd.storage.Identity;
 import io.raftd.storage.LogVisitor;
 import io.raftd.storage.SegmentHeader;
-
+import io.raftd.text.Phrases;
+import io.raftd.text.TerminalText;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
@@ -61,12 +60,14 @@ final class StartupCheck {
         out.println("ok: " + TerminalText.escape(what));
     }
 
-    private void bad(ExitCode code, String problem, String... next) { bad(new ExitException(code, problem, next)); }
+    private void bad(ExitCode code, String problem, String... next) {
+        bad(new ExitException(code, problem, next));
+    }
 
-private void bad(ExitException error) {
-err.println(error.text());
-exitCode = exitCode == ExitCode.STOPPED ? error.code() : exitCode;
-}
+    private void bad(ExitException error) {
+        err.println(error.text());
+        exitCode = exitCode == ExitCode.STOPPED ? error.code() : exitCode;
+    }
 
     private void directory() {
         Path data = config.data();
@@ -114,7 +115,10 @@ exitCode = exitCode == ExitCode.STOPPED ? error.code() : exitCode;
         Identity identity = DataDirectory.inspect(files, new DefectReporter()).identity();
         if (identity != null && !identity.node().equals(config.id())) {
             String owner = identity.node();
-            bad(ExitCode.FOREIGN, config.data() + " belongs to node " + owner + ", not " + config.id(), "--id " + owner + ", or another --data");
+            bad(
+                    ExitCode.FOREIGN,
+                    config.data() + " belongs to node " + owner + ", not " + config.id(),
+                    "--id " + owner + ", or another --data");
         } else if (identity != null && identity.removed()) {
             bad(ExitException.removed(config));
         } else if (identity != null && identity.cluster() == null) {
@@ -133,8 +137,11 @@ exitCode = exitCode == ExitCode.STOPPED ? error.code() : exitCode;
             good("address " + config.listen() + " is free");
         } catch (IOException notBound) {
             String node = PortProbe.node(address);
-if (config.id().equals(node)) { good("address " + config.listen() + " is in use by this node, which is running"); }
-else { bad(ExitCode.ADDRESS_IN_USE, PortProbe.explain(config.listen(), notBound, node)); }
+            if (config.id().equals(node)) {
+                good("address " + config.listen() + " is in use by this node, which is running");
+            } else {
+                bad(ExitCode.ADDRESS_IN_USE, PortProbe.explain(config.listen(), notBound, node));
+            }
         }
     }
 
@@ -162,7 +169,8 @@ else { bad(ExitCode.ADDRESS_IN_USE, PortProbe.explain(config.listen(), notBound,
                 channel.write(ByteBuffer.allocate(PROBE_BYTES));
                 channel.force(true);
                 long us = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - start);
-                good("disk of " + directory + ": a write and its fsync took " + Phrases.latency(us));
+                good("disk of " + directory + ": a write and its fsync took "
+                        + Phrases.latency(us));
             } finally {
                 Files.delete(probe);
             }
@@ -171,7 +179,8 @@ else { bad(ExitCode.ADDRESS_IN_USE, PortProbe.explain(config.listen(), notBound,
         } catch (IOException e) {
             bad(
                     ExitCode.DISK_FAILED,
-                    "cannot write and fsync in " + directory + ": " + FileProblem.reason(e), "check the disk, or change --data");
+                    "cannot write and fsync in " + directory + ": " + FileProblem.reason(e),
+                    "check the disk, or change --data");
         }
     }
 
@@ -193,7 +202,7 @@ else { bad(ExitCode.ADDRESS_IN_USE, PortProbe.explain(config.listen(), notBound,
         public void defect(Defect defect) {
             switch (defect.kind()) {
                 case DAMAGE, FOREIGN -> bad(ExitException.of(defect.failure(), config.data()));
-case TORN, LEFTOVER ->
+                case TORN, LEFTOVER ->
                     good(config.data() + ": " + defect + "; the next start repairs it");
             }
         }

@@ -61,7 +61,7 @@ final class UpgradeGrace {
             Files.createFile(ended, OwnerOnly.FILE);
         } catch (IOException e) {
             log.warn(
-                    "can't create {}: {}; the next start tries again",
+                    "cannot create {}: {}; the next start tries again",
                     ended,
                     FileProblem.reason(e));
         }

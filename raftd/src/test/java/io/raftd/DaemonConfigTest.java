@@ -100,8 +100,8 @@ class DaemonConfigTest {
         String open = "--id n1 --listen 0.0.0.0:7001 --advertise h:7001 --data /d --insecure";
         assertThat(config(open).faultInjection()).isFalse();
         assertThat(refusal(open + " --enable-fault-injection"))
-                .isEqualTo("--enable-fault-injection is for the loopback interface, and"
-                        + " --listen 0.0.0.0:7001 is reached from beyond it");
+                .isEqualTo("--enable-fault-injection needs a loopback address,"
+                        + " not 0.0.0.0:7001; next: --listen 127.0.0.1:7001");
     }
 
     @Test
@@ -140,6 +140,21 @@ class DaemonConfigTest {
     }
 
     @Test
+    void optionsMayPrecedeCheck() throws IOException {
+        Path file = file("id = \"n1\"");
+        assertThat(config("--config " + file + " --data /d check --listen 127.0.0.1:7001"))
+                .isEqualTo(config(BASE));
+    }
+
+    @Test
+    void warnsOfIgnoredVariables() {
+        Map<String, String> environment =
+                Map.of("RAFTD_ID", "n1", "RAFTD_DATA", "/d", "RAFTD_LOG_LEVEL", "info");
+        assertThat(SettingValues.of(Map.of(Setting.ID, "n1"), environment, null).warnings())
+                .containsExactly("the variable RAFTD_DATA is ignored; next: use --data");
+    }
+
+    @Test
     void readsSettingsFromFile() throws IOException {
         Path file = file("""
                 id = "n1"
@@ -157,17 +172,16 @@ class DaemonConfigTest {
     @Test
     void fileErrorsIncludeLineNumber() throws IOException {
         String file = "--config " + file("id = \"n1\"\nelection-timout = \"1s\"\n");
-        assertThat(refusal(file))
-                .contains("raftd.toml:2: election-timout: there is no such setting");
+        assertThat(refusal(file)).contains("raftd.toml:2: no setting 'election-timout'");
         file("id = \"n1\nlisten = 3\n");
         assertThat(refusal(file)).contains("raftd.toml:1");
         file("id = \"n1\"\n[log]\nlevel = \"info\"\n");
-        assertThat(refusal(file)).contains("raftd.toml:2: log: there is no such setting");
+        assertThat(refusal(file)).contains("raftd.toml:2: raftd has no tables");
         file("id = 1.5\n");
-        assertThat(refusal(file)).contains("raftd.toml:1: id: neither a text nor a number");
+        assertThat(refusal(file)).contains("raftd.toml:1: id must be one string");
         file("id = \"n1\"\nlisten = \"127.0.0.1:7001\"\ndata = \"/d\"\nmax-request = \"huge\"\n");
         assertThat(refusal(file)).contains("raftd.toml:4: max-request: 'huge' is not a size");
-        assertThat(refusal("--config /no/such.toml")).contains("no such file");
+        assertThat(refusal("--config /no/such.toml")).contains("No such file");
         assertThat(refusal("--config " + directory)).contains("--config");
     }
 
@@ -176,38 +190,41 @@ class DaemonConfigTest {
             delimiter = '|',
             quoteCharacter = '"',
             value = {
-                "--no-such-flag | Unknown option: '--no-such-flag'",
-                "stray | Unmatched argument",
-                "--id | Missing required parameter",
-                "--id n2 | should be specified only once",
-                "--metrics-listen 127.0.0.1:1 | Unknown option",
-                "--election-timeout 1 | --election-timeout: '1' is not a duration",
-                "--election-timeout 1.5s | is not a duration",
+                "--no-such-flag | no option '--no-such-flag'",
+                "stray | unexpected argument 'stray'",
+                "--data-dir=/d | no option '--data-dir'; next: --data",
+                "raftd.toml | next: --config raftd.toml",
+                "--id | --id needs a value; next: --id NAME",
+                "--id n2 | --id is given twice",
+                "--metrics-listen 127.0.0.1:1 | no option",
+                "--election-timeout 1 | --election-timeout: '1' has no unit; next: 1s",
+                "--election-timeout 1,5s | is not a duration",
                 "--election-timeout -1s | is not a duration",
                 "--segment-size 999999999999GiB | too large",
-                "--election-timeout 10ms | not within 20ms to 10m",
-                "--election-timeout 11m | not within 20ms to 10m",
-                "--heartbeat 0ms | --heartbeat: '0ms' is not above 0 and at most a third",
-                "--heartbeat 400ms | at most a third of the election timeout of 1000ms",
-                "--segment-size 1KiB | --segment-size: '1KiB' is not within 64KiB to 1GiB",
-                "--segment-size 2GiB | is not within",
-                "--segment-size 64MB | is not a size",
-                "--max-request 0 | --max-request: '0' is not within 1KiB to 7MiB",
-                "--max-request 8MiB | is not within",
-                "--log-level loud | --log-level: 'loud' is not one of error, warn",
-                "--log-format xml | --log-format: 'xml' is not text or json",
-                "--advertise here | --advertise: endpoint 'here': expected HOST:PORT",
-                "--advertise 0.0.0.0:7001 | --advertise 0.0.0.0:7001 is no address",
+                "--election-timeout 10ms | from 20ms to 10m",
+                "--election-timeout 11m | from 20ms to 10m",
+                "--heartbeat 0ms | --heartbeat: '0ms' is out of range",
+                "--heartbeat 400ms | 1ms to 333ms, a third of the election timeout",
+                "--segment-size 1KiB | out of range; next: use a value from 64KiB to 1GiB",
+                "--segment-size 2GiB | is out of range",
+                "--segment-size 64XB | is not a size",
+                "--max-request 0 | '0' is out of range; next: use a value from 1KiB to 7MiB",
+                "--max-request 8MiB | is out of range",
+                "--log-level loud | --log-level: 'loud' is not a valid value; next: error, warn",
+                "--log-format xml | --log-format: 'xml' is not a valid value; next: text or json",
+                "--advertise here | --advertise: 'here' has no port",
+                "--advertise [fe80::1%eth0]:1 | names a local interface",
+                "--advertise 0.0.0.0:7001 | --advertise 0.0.0.0:7001 is a wildcard address",
                 "--bootstrap n2=h:2 | --bootstrap does not list this node, n1",
                 "--bootstrap n1 | 'n1' is not ID=HOST:PORT",
                 "--bootstrap n1=h:1,n1=h:2 | n1 is listed twice",
                 "--bootstrap n1=h:1,n2=h:1 | h:1 is listed twice",
-                "--bootstrap n1=h:1,-x=h:2 | node id '-x' does not match",
-                "--bootstrap n1=h:1, | is not ID=HOST:PORT",
-                "--bootstrap n1=h:0 | port is not within 1 to 65535",
-                "--bootstrap n1=h:1 --advertise g:1 | lists n1 at h:1, --advertise says g:1",
-                "--bootstrap n1=h:1 --join h:2 | born with its cluster, or joins one",
-                "--join h | --join: endpoint 'h': expected HOST:PORT"
+                "--bootstrap n1=h:1,-x=h:2 | '-x' is not a valid node id",
+                "--bootstrap n1=h:1,,n3=h:3 | has an empty item",
+                "--bootstrap n1=h:0 | port outside 1 to 65535",
+                "--bootstrap n1=h:1 --advertise g:1 | lists n1 at h:1, but --advertise is g:1",
+                "--bootstrap n1=h:1 --join h:2 | cannot be used together",
+                "--join h | --join: 'h' has no port"
             })
     void rejectsInvalidFlags(String arguments, String message) {
         assertThat(refusal(BASE + " " + arguments)).contains(message);
@@ -221,13 +238,13 @@ class DaemonConfigTest {
                 "--listen 127.0.0.1:7001 --data /d | --id is missing",
                 "--id n1 --data /d | --listen is missing",
                 "--id n1 --listen 127.0.0.1:7001 | --data is missing",
-                "--id n/1 --listen 127.0.0.1:7001 --data /d | node id 'n/1' does not match",
-                "--id n1 --listen 7001 --data /d | --listen: endpoint '7001'",
+                "--id n/1 --listen 127.0.0.1:7001 --data /d | 'n/1' is not a valid node id",
+                "--id n1 --listen 7001 --data /d | --listen: '7001' has no host",
                 "--id n1 --listen nobody.invalid:7001 --data /d | unknown host nobody.invalid",
-                "--id n1 --listen 192.0.2.1:7001 --data /d | say --insecure",
-                "--id n1 --listen 0.0.0.0:7001 --data /d | say --insecure",
-                "--id n1 --listen 0.0.0.0:7001 --data /d --insecure | say --advertise",
-                "--id n1 check | belongs behind check"
+                "--id n1 --listen 192.0.2.1:7001 --data /d | next: --insecure",
+                "--id n1 --listen 0.0.0.0:7001 --data /d | next: --insecure",
+                "--id n1 --listen 0.0.0.0:7001 --data /d --insecure | add --advertise",
+                "--id n1 check --id n2 | --id is given twice"
             })
     void rejectsMissingOrInvalidRequiredFlags(String arguments, String message) {
         assertThat(refusal(arguments)).contains(message);
@@ -244,7 +261,7 @@ class DaemonConfigTest {
         assertThat(new Flags("1.2").parse(new String[] {"--version"}).text())
                 .isEqualTo("raftd 1.2\n");
         assertThat(new Flags("1.2").parse(new String[] {"check", "--help"}).text())
-                .contains("Checks configuration");
+                .contains("Check the configuration");
         assertThat(new Flags("1.2").parse(new String[] {"--id", "@home"}).flags())
                 .containsEntry(Setting.ID, "@home");
     }

@@ -163,7 +163,8 @@ class DaemonProcessIT {
 
         DaemonProcess sameData = start(alone("--pid-file=" + pid));
         assertThat(sameData.exitCode()).isEqualTo(64);
-        assertThat(sameData.err()).contains("in use by process " + first.pid(), "stop it first");
+        assertThat(sameData.err())
+                .contains("raftd (process " + first.pid() + ") uses ", "stop it first");
         assertThat(pid).hasContent(Long.toString(first.pid()));
 
         DaemonProcess samePort = start(
@@ -172,11 +173,12 @@ class DaemonProcessIT {
                 "--data=" + directory.resolve("n2"),
                 "--join=127.0.0.1:" + port);
         assertThat(samePort.exitCode()).isEqualTo(67);
-        assertThat(samePort.err()).contains("127.0.0.1:" + port + " is in use", "--listen");
+        assertThat(samePort.err())
+                .contains("127.0.0.1:" + port + " is in use by raftd n1", "--listen");
 
         DaemonProcess check = start(withCheck(alone()));
         assertThat(check.exitCode()).as(check.err()).isZero();
-        assertThat(check.out()).contains("in use by a running node", "held by this node");
+        assertThat(check.out()).contains("in use by a running node", "in use by this node");
         put("1", port);
     }
 
@@ -191,7 +193,7 @@ class DaemonProcessIT {
         foreign[3] = "--bootstrap=n9=127.0.0.1:" + port;
         DaemonProcess other = start(foreign);
         assertThat(other.exitCode()).isEqualTo(66);
-        assertThat(other.err()).contains("of node n1, not n9");
+        assertThat(other.err()).contains("belongs to node n1, not n9");
         assertThat(start(withCheck(foreign)).exitCode()).isEqualTo(66);
 
         Path hardState = directory.resolve("n1/hardstate");
@@ -221,11 +223,11 @@ class DaemonProcessIT {
     void explainsUsageErrors() throws Exception {
         DaemonProcess unknown = start("--no-such-flag");
         assertThat(unknown.exitCode()).isEqualTo(2);
-        assertThat(unknown.err()).startsWith("raftd: Unknown option: '--no-such-flag'");
+        assertThat(unknown.err()).startsWith("raftd: no option '--no-such-flag'");
         DaemonProcess empty =
                 start("--id=n1", "--listen=127.0.0.1:" + port, "--data=" + directory.resolve("e"));
         assertThat(empty.exitCode()).isEqualTo(2);
-        assertThat(empty.err()).contains("say --bootstrap", "or --join");
+        assertThat(empty.err()).contains("is empty\n  next: --bootstrap", "or --join");
         Path file = Files.writeString(directory.resolve("file"), "");
         DaemonProcess noDirectory = start(
                 "--id=n1", "--listen=127.0.0.1:" + port, "--data=" + file, "--join=127.0.0.1:1");
@@ -268,6 +270,12 @@ class DaemonProcessIT {
         Files.writeString(config, "log-level = \"debug\"\n");
         process.signal("HUP");
         process.awaitLog("log level reloaded");
+        Files.writeString(config, "max-request = \"2MiB\"\n");
+        process.signal("HUP");
+        process.awaitLog("max-request changed; next: restart raftd");
+        Files.writeString(config, "max-request = \"huge\"\n");
+        process.signal("HUP");
+        process.awaitLog("the next start will fail");
         assertThat(process.stop()).isZero();
     }
 

@@ -19,7 +19,7 @@ class FileNamesIT {
     void rejectsNonAsciiPathWithoutUtf8Locale() throws Exception {
         String folder = "gr\\303\\266\\303\\237e";
         assertThat(refusal("C", folder, "--data=d"))
-                .contains("/gr????e/d' has characters beyond ASCII, which need a UTF-8 locale");
+                .contains("/gr????e/d' has non-ASCII characters, which need a UTF-8 locale");
         assertThat(refusal("C", folder, "--config=raftd.toml")).startsWith("raftd: --config: '");
     }
 

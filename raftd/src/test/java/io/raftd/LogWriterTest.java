@@ -43,8 +43,7 @@ class LogWriterTest {
         String[] lines = written(writer).split("\n");
         assertThat(lines).hasSize(2);
         assertThat(lines[0])
-                .matches(
-                        "[0-9-]{10}T[0-9:.]{12}Z INFO Part: elected\\\\u000aby 2 term=3 leader=n1");
+                .matches("[0-9-]{10}T[0-9:.]{12}Z INFO Part: elected\\\\x0aby 2 term=3 leader=n1");
         assertThat(lines[1]).endsWith("WARN Some: shown");
     }
 

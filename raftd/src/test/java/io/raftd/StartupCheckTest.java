@@ -97,7 +97,7 @@ class StartupCheckTest {
     @Test
     void emptyNodeNeedsBootstrapOrJoin() throws IOException {
         assertThat(run("--id=n1")).isEqualTo(ExitCode.USAGE);
-        assertThat(err.toString(UTF_8)).contains("holds no cluster's data", "--bootstrap");
+        assertThat(err.toString(UTF_8)).contains("is empty", "--bootstrap");
         Files.createDirectory(data);
         assertThat(run("--id=n1")).isEqualTo(ExitCode.USAGE);
         open("n1").close();
@@ -120,7 +120,7 @@ class StartupCheckTest {
         Files.createDirectories(data.resolve("photos"));
         Files.createFile(data.resolve("thesis.odt"));
         assertThat(check("n1")).isEqualTo(ExitCode.USAGE);
-        assertThat(err.toString(UTF_8)).contains("holds other files: photos, thesis.odt;");
+        assertThat(err.toString(UTF_8)).contains("holds other files: photos, thesis.odt\n");
     }
 
     /** The pid file may be inside the data directory, and it stays there if the node is killed. */
@@ -136,7 +136,7 @@ class StartupCheckTest {
     void rejectsDirectoryOfAnotherNode() throws IOException {
         createMemberDirectory("n2");
         assertThat(check("n1")).isEqualTo(ExitCode.FOREIGN);
-        assertThat(err.toString(UTF_8)).contains("of node n2, not n1");
+        assertThat(err.toString(UTF_8)).contains("belongs to node n2, not n1");
     }
 
     @Test
@@ -154,7 +154,7 @@ class StartupCheckTest {
         storage.retire();
         storage.close();
         assertThat(check("n1")).isEqualTo(ExitCode.REMOVED);
-        assertThat(err.toString(UTF_8)).contains("was removed from cluster");
+        assertThat(err.toString(UTF_8)).contains("was removed from the cluster");
     }
 
     @Test
@@ -178,6 +178,7 @@ class StartupCheckTest {
             closing.start();
             assertThat(check("n1")).isEqualTo(ExitCode.ADDRESS_IN_USE);
         }
-        assertThat(err.toString(UTF_8)).contains("127.0.0.1:" + port + " cannot be bound");
+        assertThat(err.toString(UTF_8))
+                .contains("127.0.0.1:" + port + " is in use by another process");
     }
 }

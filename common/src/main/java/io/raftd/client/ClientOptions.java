@@ -1,7 +1,6 @@
 package io.raftd.client;
 
 import io.raftd.protocol.Endpoint;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -17,14 +16,14 @@ public record ClientOptions(List<Endpoint> endpoints, Duration timeout, Duration
     public ClientOptions {
         endpoints = List.copyOf(endpoints);
         if (endpoints.isEmpty()) {
-            throw new IllegalArgumentException("no endpoint to dial");
+            throw new IllegalArgumentException("no endpoint was given");
         }
         if (timeout.isNegative()
                 || timeout.isZero()
                 || dialTimeout.isNegative()
                 || dialTimeout.isZero()) {
             throw new IllegalArgumentException("timeout " + timeout + " and dial timeout "
-                    + dialTimeout + " are not both above zero");
+                    + dialTimeout + " must be above zero");
         }
     }
 

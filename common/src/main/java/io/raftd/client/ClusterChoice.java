@@ -1,12 +1,10 @@
 package io.raftd.client;
 
 import com.google.protobuf.ByteString;
-
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Welcome;
-
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -170,8 +168,6 @@ final class ClusterChoice {
 
     /** Formats a cluster id for a message. */
     static String name(ByteString cluster) {
-        return cluster.size() == Uuids.BYTES
-                ? Uuids.uuid(cluster).toString()
-                : "of an id that is none";
+        return cluster.size() == Uuids.BYTES ? Uuids.uuid(cluster).toString() : "(invalid id)";
     }
 }

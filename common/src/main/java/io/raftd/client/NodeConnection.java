@@ -10,6 +10,7 @@ import io.raftd.protocol.FramePrefix;
 import io.raftd.protocol.wire.Refused;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Welcome;
+import io.raftd.text.Phrases;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -174,10 +175,11 @@ final class NodeConnection {
     /** Fails the connection if the WELCOME is overdue. */
     void checkDialTimeout(long now) {
         if (now >= dialDeadline()) {
-            String missing = connected ? "no welcome" : "no connection";
+
             fail(
                     ErrorCode.UNREACHABLE,
-                    missing + " within " + TimeUnit.NANOSECONDS.toMillis(dialTimeout) + "ms");
+                    "no answer within "
+                            + Phrases.duration(TimeUnit.NANOSECONDS.toMillis(dialTimeout)));
         }
     }
 

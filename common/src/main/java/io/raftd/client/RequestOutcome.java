@@ -1,7 +1,6 @@
 package io.raftd.client;
 
 import io.raftd.protocol.ErrorCode;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,7 +65,7 @@ final class RequestOutcome {
     Verdict answered(@Nullable ErrorCode known, String text) {
         unanswered--;
         if (known == null) {
-            doubt = "the answer's code is not known to this version: " + text;
+            doubt = "the answer has an unknown error code: " + text;
             return end(ErrorCode.FAILED, doubt);
         }
         return switch (known) {
@@ -74,8 +73,8 @@ final class RequestOutcome {
                 logged = known == ErrorCode.OK || policy != RetryPolicy.IDEMPOTENT;
                 yield end(known, text);
             }
-            case NOT_LEADER, NO_LEADER -> again(ErrorCode.NO_LEADER, text);
-            case NO_QUORUM, BUSY, NO_SPACE -> again(known, text);
+            case NOT_LEADER -> again(ErrorCode.NO_LEADER, "cannot reach the leader: " + text);
+            case NO_LEADER, NO_QUORUM, BUSY, NO_SPACE -> again(known, text);
             case STATE_FULL -> unanswered > 0 ? again(known, text) : end(known, text);
             case UNKNOWN_OUTCOME -> {
                 doubt = text;
@@ -101,8 +100,12 @@ final class RequestOutcome {
         return Verdict.AGAIN;
     }
 
+    boolean isWrite() {
+        return policy != RetryPolicy.READ;
+    }
+
     private boolean isInDoubt() {
-        return policy != RetryPolicy.READ && !logged && (doubt != null || unanswered > 0);
+        return isWrite() && !logged && (doubt != null || unanswered > 0);
     }
 
     /** Returns whether at least one node has answered and all attempts have definitely failed. */
@@ -123,6 +126,6 @@ final class RequestOutcome {
         if (!isInDoubt()) {
             return message;
         }
-        return doubt == null ? "it was sent and not answered in time" : doubt;
+        return doubt == null ? "the request was sent but not answered" : doubt;
     }
 }

@@ -8,6 +8,7 @@ import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Welcome;
+import io.raftd.text.Phrases;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -168,7 +169,7 @@ final class RequestPipeline {
         } else {
             Response tooLarge = Response.newBuilder()
                     .setCode(ErrorCode.TOO_LARGE.number())
-                    .setMessage("key and value are over the limit of " + to.maxRequest() + " bytes")
+                    .setMessage("key and value are larger than " + Phrases.size(to.maxRequest()))
                     .build();
             call.driver.answered(to.endpoint, tooLarge, Frame.EMPTY, now);
         }

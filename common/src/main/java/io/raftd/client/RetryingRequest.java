@@ -5,10 +5,16 @@ import io.raftd.client.RoutingTable.Peer;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Response;
+import io.raftd.text.Advice;
+import io.raftd.text.Phrases;
+import io.raftd.text.Spelling;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +44,6 @@ final class RetryingRequest implements RequestDriver {
     static final long RETRY_MARGIN = TimeUnit.MILLISECONDS.toNanos(250);
 
     private static final long MILLISECOND = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
     private final RoutingTable routes;
     private final RetryPolicy policy;
@@ -164,7 +169,7 @@ final class RetryingRequest implements RequestDriver {
         at.cause = cause;
         if (result.lost(
                         complete,
-                        "the connection to " + from + " ended before the answer: " + cause)
+                        "the connection to " + from + " closed before the answer: " + cause)
                 == RequestOutcome.Verdict.FINAL) {
             end(result.message());
         }
@@ -317,7 +322,9 @@ final class RetryingRequest implements RequestDriver {
             Peer only = routes.find(target);
             if (only == null && routes.isExplored()) {
                 outcome = Outcome.of(
-                        ErrorCode.NOT_FOUND, "no node " + target + " is known here", causes());
+                        ErrorCode.NOT_FOUND,
+                        unknownNode(target),
+                        causes().stream().filter(c -> !c.cause().isEmpty()).toList());
                 return;
             }
             barred = only != null && isBarred(only) ? only : barred;
@@ -330,6 +337,21 @@ final class RetryingRequest implements RequestDriver {
                 outcome = Outcome.of(ErrorCode.MISMATCH, ambiguity, List.of());
             }
         }
+    }
+
+    private String unknownNode(String name) {
+        Set<String> ids = new TreeSet<>();
+        for (Peer peer : routes.peers()) {
+            if (!peer.node.isEmpty()) {
+                ids.add(peer.node);
+            }
+        }
+        String problem = "no node '" + name + "'";
+        return ids.isEmpty()
+                ? problem
+                : Advice.join(
+                        problem,
+                        Objects.requireNonNullElse(Spelling.closest(name, ids), Phrases.or(ids)));
     }
 
     /** Returns the last peer if {@link #isBarred} is true for all peers, otherwise null. */
@@ -354,13 +376,16 @@ final class RetryingRequest implements RequestDriver {
     }
 
     private void timeOut() {
-        long timeout = deadline - start;
-        String within = " within "
-                + (timeout % SECOND == 0 ? timeout / SECOND + "s" : timeout / MILLISECOND + "ms");
+        String within = " within " + Phrases.duration((deadline - start) / MILLISECOND);
+        String message = result.message();
+        // A node may still finish work that it reported as busy, such as a snapshot.
+        String unchanged =
+                result.isWrite() && result.code() == ErrorCode.NO_LEADER ? "; nothing changed" : "";
         switch (result.code()) {
             case UNREACHABLE -> endUnreachable(within);
-            case UNKNOWN_OUTCOME -> end("not resolved" + within + ": " + result.message());
-            default -> end("not done" + within + ": " + result.message());
+            case UNKNOWN_OUTCOME -> end("no result" + within + ": " + message);
+
+            default -> end(message + unchanged);
         }
     }
 
@@ -375,7 +400,7 @@ final class RetryingRequest implements RequestDriver {
                 return;
             }
         }
-        end((isWaiting() ? "no answer" : "no endpoint answered") + within);
+        end(isWaiting() ? "no answer" + within : "no node answers");
     }
 
     private void end(String message) {

@@ -67,7 +67,7 @@ final class RoutingTable {
 
         int failures;
         ErrorCode failure = ErrorCode.UNREACHABLE;
-        String cause = "not dialled";
+        String cause = "not tried";
 
         Peer(Endpoint endpoint) {
             this.endpoint = endpoint;
@@ -98,7 +98,7 @@ final class RoutingTable {
 
         /** Returns the reason why the connection is not open. */
         String cause() {
-            return state == LinkState.CLOSED || failures > 0 ? cause : "no welcome yet";
+            return state == LinkState.CLOSED || failures > 0 ? cause : "no answer yet";
         }
     }
 
@@ -208,7 +208,7 @@ final class RoutingTable {
     String ambiguity() {
         return choice.isAmbiguous()
                 ? "the endpoints lead to two clusters, " + choice.describe()
-                        + ": give those of one cluster only, or its id with --cluster"
+                        + "; next: list the endpoints of one cluster only, or add --cluster ID"
                 : null;
     }
 

@@ -89,7 +89,7 @@ final class TcpStream implements ByteStream {
             try {
                 return connectTo(resolved.get(tried));
             } catch (UnsupportedAddressTypeException e) {
-                failure = new IOException("there is no IPv6 here", e);
+                failure = new IOException("this machine has no IPv6", e);
             } catch (IOException e) {
                 failure = e;
             }

@@ -64,7 +64,7 @@ public final class Frame {
         try {
             header.writeTo(CodedOutputStream.newInstance(frame, FramePrefix.BYTES, headerLength));
         } catch (IOException e) {
-            throw new UncheckedIOException("header of its own size does not fit", e);
+            throw new UncheckedIOException("the header exceeds its computed size", e);
         }
         System.arraycopy(body, 0, frame, FramePrefix.BYTES + headerLength, body.length);
         return frame;

@@ -93,7 +93,7 @@ class BroadcastTest {
                         r -> r.outcome().message())
                 .containsExactly(
                         tuple(A, ErrorCode.UNREACHABLE, "no answer in time"),
-                        tuple(B, ErrorCode.UNREACHABLE, "no welcome yet"));
+                        tuple(B, ErrorCode.UNREACHABLE, "no answer yet"));
     }
 
     @Test

@@ -140,11 +140,11 @@ class ClusterClientTest {
         Endpoint silent = silent();
         Outcome outcome = client(SHORT, refusing, silent).put(KEY, VALUE);
         assertThat(outcome.code()).isEqualTo(ErrorCode.UNREACHABLE);
-        assertThat(outcome.message()).isEqualTo("no endpoint answered within 1s");
+        assertThat(outcome.message()).isEqualTo("no node answers");
         assertThat(outcome.causes())
                 .containsExactly(
                         new EndpointCause(refusing, "connection refused"),
-                        new EndpointCause(silent, "no welcome within 700ms"));
+                        new EndpointCause(silent, "no answer within 700 ms"));
     }
 
     @Test
@@ -228,7 +228,7 @@ class ClusterClientTest {
         n1.script((request, body, exchange) -> exchange.hangUp());
         Outcome outcome = client(SHORT, n1.endpoint()).put(KEY, VALUE);
         assertThat(outcome.code()).isEqualTo(ErrorCode.UNKNOWN_OUTCOME);
-        assertThat(outcome.message()).contains("not resolved within 1s", "ended before the answer");
+        assertThat(outcome.message()).contains("no result within 1 s", "closed before the answer");
         assertThat(n1.requests).hasSizeGreaterThan(1);
         assertThat(n1.requests).extracting(r -> r.getSession().getSequence()).containsOnly(1L);
     }
@@ -475,7 +475,7 @@ class ClusterClientTest {
                         r -> r.outcome().code(),
                         r -> r.outcome().message())
                 .containsExactlyInAnyOrder(
-                        tuple(silent, "", ErrorCode.UNREACHABLE, "no welcome within 700ms"),
+                        tuple(silent, "", ErrorCode.UNREACHABLE, "no answer within 700 ms"),
                         tuple(n2.endpoint(), "n2", ErrorCode.UNREACHABLE, "connection refused"),
                         tuple(n3.endpoint(), "n3", ErrorCode.DENIED, "go away"));
         assertThat(n1.requests).hasSize(1);

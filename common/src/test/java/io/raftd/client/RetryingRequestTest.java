@@ -184,7 +184,7 @@ class RetryingRequestTest {
                 .containsExactly(
                         new EndpointCause(A, "connection refused"),
                         new EndpointCause(B, "unknown host"),
-                        new EndpointCause(C, "no welcome yet"));
+                        new EndpointCause(C, "no answer yet"));
     }
 
     @Test

@@ -108,7 +108,7 @@ class LayeringTest {
             Map.entry(STORAGE, Set.of(RAFT, NODE, METRICS, FILES)),
             Map.entry(TRANSPORT, Set.of(RAFT, NODE, METRICS, PROTOCOL)),
             Map.entry(KV, Set.of(RAFT, NODE)),
-            Map.entry(SERVER, Set.of(RAFT, NODE, KV, METRICS, PROTOCOL)),
+            Map.entry(SERVER, Set.of(RAFT, NODE, KV, METRICS, FILES, PROTOCOL)),
             Map.entry(
                     DAEMON,
                     Set.of(

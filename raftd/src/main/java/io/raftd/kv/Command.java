@@ -99,7 +99,7 @@ public sealed interface Command
     static void checkKey(byte[] key) {
         if (key.length == 0 || key.length > MAX_KEY_BYTES) {
             throw new IllegalArgumentException(
-                    "key of " + key.length + " bytes is not within 1 to " + MAX_KEY_BYTES);
+                    "the key has " + key.length + " bytes; it must have 1 to " + MAX_KEY_BYTES);
         }
     }
 }

@@ -63,7 +63,7 @@ final class StateInput {
     void end() throws IOException {
         begin(0);
         if (buffer.hasRemaining() || in.read() >= 0) {
-            throw refusal("it goes on after its end");
+            throw refusal("extra bytes follow its end");
         }
     }
 

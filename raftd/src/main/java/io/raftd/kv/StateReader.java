@@ -96,10 +96,10 @@ final class StateReader {
         }
         digest += KeyValueStore.hash(fullRevision, clusterTimeMs);
         if (in.int64() != digest) {
-            throw in.refusal("the digest is not that of the state before it");
+            throw in.refusal("the digest does not match the state");
         }
         if (in.int64() != appliedIndex) {
-            throw in.refusal("the applied index is not " + appliedIndex + " as in the beginning");
+            throw in.refusal("the applied index is not " + appliedIndex + " as in the header");
         }
         in.end();
         return new StateSummary(
@@ -147,7 +147,7 @@ final class StateReader {
     private void staging() throws IOException {
         if (!flag("staging")) {
             if (restored == null) {
-                throw in.refusal("nothing was or is being restored: not of this version");
+                throw in.refusal("this format version needs a restore, but none is recorded");
             }
             return;
         }

@@ -9,6 +9,7 @@ import io.raftd.raft.ConfigurationCodec;
 import io.raftd.raft.Entry;
 import io.raftd.raft.Member;
 import io.raftd.raft.ReplicaId;
+import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -63,8 +64,8 @@ final class Bootstrap {
         this.greetAt = now;
         this.list = options.bootstrap().stream().map(Listed::toString).toList();
         this.hint = list.isEmpty()
-                ? "waits to be admitted: raftctl member add " + self.node() + " "
-                        + options.address()
+                ? self.node() + " is not a member yet; next: raftctl member add " + self.node()
+                        + " " + options.address()
                 : waitingHint();
     }
 
@@ -83,7 +84,8 @@ final class Bootstrap {
             } else if (!g.bootstrap().equals(list)) {
                 hint = g.from().node() + " at " + g.address()
                         + " was started with another --bootstrap list: "
-                        + String.join(",", g.bootstrap());
+                        + String.join(",", g.bootstrap())
+                        + "; next: start all nodes with the same list";
             } else if (list.contains(new Listed(g.from().node(), g.address()).toString())) {
                 if (heard.put(g.from().node(), g) == null && !sawExistingCluster) {
                     hint = waitingHint();
@@ -96,9 +98,9 @@ final class Bootstrap {
     private void onExistingCluster(Greeting g, UUID cluster) {
         sawExistingCluster = true;
         String place = self.node() + " " + options.address();
-        hint = ("%s belongs to cluster %s, which does not know this directory; as a new member:"
-                        + " raftctl member add %s; in place of %s, if that lost its disk:"
-                        + " raftctl member replace %s %s")
+        hint = ("%s is in cluster %s, which does not know this data directory;"
+                        + " next: raftctl member add %s;"
+                        + " if %s lost its disk: raftctl member replace %s %s")
                 .formatted(g.from().node(), cluster, place, self.node(), self.node(), place);
     }
 
@@ -181,11 +183,11 @@ final class Bootstrap {
                 .toList();
         Listed first = options.bootstrap().get(0);
         if (!missing.isEmpty()) {
-            return "waits to hear from " + String.join(",", missing) + "; they look for "
-                    + self.node() + " at " + options.address();
+            return "waiting for " + Phrases.and(missing) + " to connect to " + self.node() + " at "
+                    + options.address();
         }
         return first.node().equals(self.node())
-                ? "forms the cluster once all others have heard each other"
-                : "waits for " + first + " to form the cluster";
+                ? "waiting for the other nodes to reach each other"
+                : "waiting for " + first + " to form the cluster";
     }
 }

@@ -5,7 +5,6 @@ import io.raftd.raft.ChangeOutcome;
 import io.raftd.raft.Configuration;
 import io.raftd.raft.Member;
 import io.raftd.raft.Raft;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -102,13 +101,13 @@ final class FeatureLevelRaiser {
         String node = m.replica().node();
         PeerCapabilities reported = capabilities.known().get(m.replica());
         String why = reported == null
-                ? node + " has not said since " + raft.self().node()
-                        + " started whether it supports that; start " + node
+                ? node + " has not reported its level since " + raft.self().node()
+                        + " started; next: start " + node
                 : node + " supports only " + reported.featureLevel()
-                        + "; install the newer release of raftd there";
+                        + "; next: install the newer release of raftd there";
         return new Refusal(
                 Reason.UNSAFE,
-                "this needs feature level " + level + ", and " + why
-                        + ", or remove it: raftctl member remove " + node);
+                "this needs feature level " + level + ", but " + why
+                        + "; or remove it: raftctl member remove " + node);
     }
 }

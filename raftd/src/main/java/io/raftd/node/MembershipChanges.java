@@ -104,8 +104,8 @@ final class MembershipChanges {
     private Refusal changedSince(long ifConfig) {
         return new Refusal(
                 Reason.UNSAFE,
-                "the configuration in force is that of index " + raft.configurationIndex()
-                        + ", not " + ifConfig + "; look at it again: raftctl member list");
+                "the current configuration has index " + raft.configurationIndex() + ", not "
+                        + ifConfig + "; next: raftctl member list");
     }
 
     private void carryOut(Input.ChangeMembers request, Next plan) {
@@ -130,10 +130,11 @@ final class MembershipChanges {
             case NO_OWN_COMMIT ->
                 new Refusal(Reason.BUSY, "the leader has not committed an entry of its term yet");
             case IN_PROGRESS ->
-                new Refusal(Reason.BUSY, "another change of members is in progress");
+                new Refusal(Reason.BUSY, "another member change is in progress; next: try again");
             case LEARNER_LACKS_CONFIGURATION ->
                 new Refusal(Reason.BUSY, "the learner does not know yet that it is a member");
-            case STARTED -> throw new IllegalArgumentException("started, and yet refused");
+            case STARTED ->
+                throw new IllegalArgumentException("a started change cannot be refused");
         };
     }
 
@@ -155,8 +156,7 @@ final class MembershipChanges {
             s.request
                     .reply()
                     .refused(new Refusal(
-                            Reason.UNKNOWN,
-                            "begun, and then leadership was lost: the members may change or not"));
+                            Reason.UNKNOWN, "leadership was lost after the member change started"));
         }
     }
 

@@ -20,6 +20,7 @@ import io.raftd.raft.Configuration.Half;
 import io.raftd.raft.Member;
 import io.raftd.raft.ReadLease;
 import io.raftd.raft.ReplicaId;
+import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -56,8 +57,6 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
 
     /** The maximum number of members that a configuration can hold. */
     static final int MAX_MEMBERS = 255;
-
-    private static final String FORCE_HINT = "--force overrides this check";
 
     private final LeaderView view;
     private final boolean force;
@@ -109,7 +108,8 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
             refusal = addressTaken(added.address(), change.inPlace() ? added.replica() : null);
         }
         if (refusal == null && current.voters().size() + current.learners().size() >= MAX_MEMBERS) {
-            refusal = unsafe("there are " + MAX_MEMBERS + " members, and no more fit; remove one");
+            refusal = unsafe("the cluster has the maximum of " + MAX_MEMBERS
+                    + " members; next: raftctl member remove ID");
         }
         return refusal != null
                 ? new Refused(refusal)
@@ -119,12 +119,10 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
     private MembershipPlan present(Member m, String address) {
         if (!m.address().equals(address)) {
             return refused(show(m) + " is a member at " + m.address() + ", not at " + address
-                    + "; to change that: raftctl member update " + show(m) + " " + address);
+                    + "; next: raftctl member update " + show(m) + " " + address);
         }
         return current.voters().contains(m)
-                ? refused(show(m)
-                        + " is a voter already; to make it a learner: raftctl member demote "
-                        + show(m))
+                ? refused(show(m) + " is a voter already; next: raftctl member demote " + show(m))
                 : new Unchanged();
     }
 
@@ -133,25 +131,26 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         ReplicaId replica = change.member().replica();
         String node = replica.node();
         if (view.configuration().removed().contains(replica)) {
-            return unsafe(replica + " was removed, and a removed replica is never admitted again; "
-                    + "stop the node, delete its directory, and start it with an empty one");
+            return unsafe(replica + " was removed and can never join again; next: stop " + node
+                    + ", empty its data directory, and start it with --join");
         }
         for (Member m : members()) {
             if (m.replica().disk().equals(replica.disk())) {
-                return unsafe(node + " has the disk id of " + m.replica().node()
-                        + ": its directory is a copy; start it with an empty one");
+                return unsafe("the data directory of " + node + " is a copy: it has the disk id of "
+                        + m.replica().node() + "; next: start " + node + " on an empty directory");
             }
         }
         int level = view.configuration().featureLevel();
         if (change.featureLevel() != 0 && change.featureLevel() < level) {
             return unsafe(node + " supports feature level " + change.featureLevel()
-                    + " at most, and the cluster has level " + level
-                    + ", which never falls; install the newer release of raftd on it first");
+                    + " at most, but the cluster has level " + level
+                    + "; next: install the newer release of raftd on " + node);
         }
         List<Member> namesakes = membersNamed(new Name(node, null));
         if (change.inPlace() && namesakes.isEmpty()) {
             return new Refusal(
-                    Reason.NOT_FOUND, node + " is not a member, so nothing is in its place");
+                    Reason.NOT_FOUND,
+                    "no member '" + node + "' to replace; next: raftctl member list");
         }
         if (namesakes.isEmpty()) {
             return null;
@@ -159,19 +158,20 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         Member namesake = namesakes.get(0);
         if (namesakes.size() > 1) {
             Member waiting = namesakes.get(1);
-            return unsafe(waiting.replica() + " is to replace " + namesake.replica()
-                    + " already; if that disk is lost too: raftctl member remove "
+            return unsafe(waiting.replica() + " is waiting to replace " + namesake.replica()
+                    + " already; next: if that disk is lost too: raftctl member remove "
                     + waiting.replica());
         }
         if (isLearner(namesake)) {
-            return unsafe(node + " is a learner already, on another disk; if that is lost: "
-                    + "raftctl member remove " + node + ", then add it again");
+            return unsafe(node + " is a learner already, on another disk;"
+                    + " next: if that disk is lost: raftctl member remove " + node
+                    + ", then add it again");
         }
         return change.inPlace()
                 ? null
-                : unsafe(node + " is a voter already, on another disk; if that is lost: "
-                        + "raftctl member replace " + node + " " + node + " "
-                        + change.member().address());
+                : unsafe(node + " is a voter already, on another disk;"
+                        + " next: if that disk is lost: raftctl member replace " + node + " " + node
+                        + " " + change.member().address());
     }
 
     @Override
@@ -186,8 +186,8 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         }
         Member namesake = voterNamed(m.replica().node());
         if (namesake != null) {
-            return refused(m.replica() + " is to replace the voter " + namesake.replica()
-                    + "; that is: raftctl member replace " + m.replica().node() + " "
+            return refused(m.replica() + " is waiting to replace the voter " + namesake.replica()
+                    + "; next: raftctl member replace " + m.replica().node() + " "
                     + m.replica().node());
         }
         Refusal refusal = notReady(m);
@@ -203,16 +203,14 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
     private @Nullable Refusal notReady(Member m) {
         Long match = view.matches().get(m.replica());
         if (match == null) {
-            return unsafe(show(m) + " has not answered the leader within an election timeout; "
-                    + "see to it first");
+            return unsafe(show(m) + " has not answered the leader within an election timeout;"
+                    + " next: raftctl doctor");
         }
         long lag = Math.max(0, view.lastIndex() - match);
-        String behind = show(m) + " is " + lag + " entries behind the leader, and at most "
-                + MAX_LAG + " are allowed";
+        String behind =
+                show(m) + " is " + lag + " entries behind the leader (limit: " + MAX_LAG + ")";
         checks.add(behind);
-        return lag <= MAX_LAG
-                ? null
-                : unsafe(behind + "; first: raftctl wait caught-up=" + show(m));
+        return lag <= MAX_LAG ? null : unsafe(behind + "; next: raftctl wait caught-up=" + show(m));
     }
 
     @Override
@@ -226,8 +224,9 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
             return new Unchanged();
         }
         if (membersNamed(new Name(m.replica().node(), null)).size() > 1) {
-            return refused("a learner is to replace " + m.replica() + "; that is: raftctl member "
-                    + "replace " + m.replica().node() + " " + m.replica().node());
+            return refused("a learner is waiting to replace " + m.replica()
+                    + "; next: raftctl member replace " + m.replica().node() + " "
+                    + m.replica().node());
         }
         return isLastVoter(m)
                 ? lastVoter("demoted")
@@ -260,9 +259,9 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
     }
 
     private MembershipPlan lastVoter(String what) {
-        return refused(current.voters().get(0).replica().node()
-                + " is the last voter, and without one nothing is ever decided again; it can be "
-                + what + " once there is another: raftctl member add");
+        return refused(
+                current.voters().get(0).replica().node() + " is the last voter and cannot be "
+                        + what + "; next: raftctl member add ID HOST:PORT");
     }
 
     @Override
@@ -281,20 +280,21 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
             }
             return membersNamed(change.old()).isEmpty()
                     ? unknown(change.old())
-                    : refused(show(successor) + " can't replace itself; add a learner first");
+                    : refused(show(successor) + " cannot replace itself;"
+                            + " next: start the new node on an empty directory");
         }
         Member old = found.get(0);
         if (isLearner(old)) {
-            return refused(show(old) + " is a learner; instead: raftctl member remove " + show(old)
-                    + ", and raftctl member add for the other");
+            return refused(show(old) + " is a learner, not a voter; next: raftctl member remove "
+                    + show(old) + "; raftctl member add ID HOST:PORT");
         }
         if (!isLearner(successor)) {
             return next(minus(current.voters(), old), current.learners(), "removing " + show(old));
         }
         Member namesake = voterNamed(successor.replica().node());
         if (namesake != null && !namesake.equals(old)) {
-            return refused(successor.replica() + " is to replace " + namesake.replica() + ", not "
-                    + show(old));
+            return refused(successor.replica() + " is waiting to replace " + namesake.replica()
+                    + ", not " + show(old));
         }
         Refusal refusal = notReady(successor);
         return refusal != null
@@ -302,7 +302,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
                 : next(
                         exchanged(current.voters(), old, successor),
                         minus(current.learners(), successor),
-                        "replacing " + show(old) + " by " + show(successor));
+                        "replacing " + show(old) + " with " + show(successor));
     }
 
     @Override
@@ -379,17 +379,17 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         Set<String> addresses = new HashSet<>();
         for (Seat seat : seats) {
             if (!nodes.add(seat.name().node())) {
-                return invalid(seat.name().node() + " is named twice");
+                return invalid(seat.name().node() + " is listed twice");
             }
             if (!addresses.add(seat.address())) {
-                return invalid(seat.address() + " is named twice");
+                return invalid(seat.address() + " is listed twice");
             }
         }
         if (seats.isEmpty()) {
-            return invalid("no voter is named, and without one nothing is ever decided again");
+            return invalid("a cluster needs at least one voter");
         }
         return seats.size() > MAX_MEMBERS
-                ? invalid(seats.size() + " voters are named, and at most " + MAX_MEMBERS + " fit")
+                ? invalid(seats.size() + " voters are too many; the limit is " + MAX_MEMBERS)
                 : null;
     }
 
@@ -403,8 +403,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
     }
 
     private static String describe(Quorum q) {
-        return q.reachable() + " of " + q.voters() + (q.voters() == 1 ? " voter" : " voters")
-                + " reachable, where " + q.needed() + (q.needed() == 1 ? " is" : " are")
+        return q.reachable() + " of " + Phrases.count(q.voters(), "voter") + " up, " + q.needed()
                 + " needed";
     }
 
@@ -430,22 +429,21 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         if (!live && !force) {
             return refused(
                     before.isThere()
-                            ? what + " would leave " + describe(after) + silent(voters)
-                                    + "; bring voters back or add one first; " + FORCE_HINT
-                            : "there are only " + describe(before) + silent(current.voters()) + "; "
-                                    + FORCE_HINT);
+                            ? what + " would stop all writes" + startFirst(voters) + " and leaves "
+                                    + describe(after)
+                            : "no quorum: " + describe(before) + startFirst(current.voters()));
         }
-        checks.add("it leaves " + describe(after) + (live ? "" : "; forced"));
+        checks.add("the change leaves " + describe(after) + (live ? "" : "; forced"));
         return new Next(half, lease, before, after, checks);
     }
 
-    /** Lists the voters that would be unreachable, for use in a message. */
-    private String silent(List<Member> voters) {
-        String names = voters.stream()
+    /** Returns the advice to start the voters that would be unreachable. */
+    private String startFirst(List<Member> voters) {
+        List<String> names = voters.stream()
                 .filter(m -> !willAnswer(m.replica()))
                 .map(m -> show(m) + (moved.contains(m.replica()) ? " at " + m.address() : ""))
-                .collect(Collectors.joining(", "));
-        return names.isEmpty() ? "" : " (without " + names + ")";
+                .toList();
+        return "; next: start " + Phrases.and(names) + " first; --force overrides this check";
     }
 
     /**
@@ -457,7 +455,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
             boolean same = mover != null && mover.node().equals(m.replica().node());
             if (m.address().equals(address) && !same) {
                 return unsafe(address + " is the address of " + show(m)
-                        + " already, and each member needs its own");
+                        + " already; next: give each member its own address");
             }
         }
         return null;
@@ -493,18 +491,17 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
 
     private MembershipPlan unknown(Name name) {
         String message = wasRemoved(name)
-                ? name + " was removed, and is not a member"
-                : name + " is not a member, nor one that was removed; raftctl member list names"
-                        + " the members";
+                ? name + " was removed and is no longer a member"
+                : "no member '" + name + "'; next: raftctl member list";
         return new Refused(new Refusal(Reason.NOT_FOUND, message));
     }
 
     private MembershipPlan ambiguous(List<Member> found) {
         return refused(found.get(0).replica().node() + " is the id of two members: "
                 + found.stream()
-                        .map(m -> m.replica() + (isLearner(m) ? ", a learner" : ", a voter"))
-                        .collect(Collectors.joining("; "))
-                + "; name one of them so");
+                        .map(m -> m.replica() + (isLearner(m) ? " (learner)" : " (voter)"))
+                        .collect(Collectors.joining(" and "))
+                + "; next: use one of these names");
     }
 
     /** Returns the member's node id, plus the start of its disk id if the node id is ambiguous. */

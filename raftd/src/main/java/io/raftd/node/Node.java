@@ -366,7 +366,7 @@ public final class Node {
 
     private void readLog(Raft raft, Input.ReadLog request) {
         if (request.from() < raft.firstIndex() || request.from() > raft.durableIndex()) {
-            String message = "index " + request.from() + " is not within the log, "
+            String message = "index " + request.from() + " is not in the log, which has "
                     + raft.firstIndex() + " to " + raft.durableIndex();
             request.reply().refused(new Refusal(Reason.INVALID, message));
         } else {
@@ -490,9 +490,11 @@ public final class Node {
     }
 
     /** Returns why the last attempt to take or receive a snapshot failed, or null. */
-public @Nullable String snapshotProblem() { return cluster == null ? null : cluster.snapshots.problem(); }
+    public @Nullable String snapshotProblem() {
+        return cluster == null ? null : cluster.snapshots.problem();
+    }
 
-private static NodeStatus.@Nullable SnapshotProgress incoming(Cluster c) {
+    private static NodeStatus.@Nullable SnapshotProgress incoming(Cluster c) {
         NodeStatus.SnapshotProgress incoming = c.snapshots.incoming();
         return incoming == null || incoming.snapshot().index() <= c.raft.commit() ? null : incoming;
     }

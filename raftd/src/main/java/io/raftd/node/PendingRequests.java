@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -89,14 +90,22 @@ final class PendingRequests {
         if (!raft.canPropose()) {
             request.reply().refused(notLeader());
         } else if (!full.isEmpty()) {
-            refuse(request, Reason.NO_SPACE, "no disk space left on " + names(full));
+            refuse(request, Reason.NO_SPACE, noSpace(full));
         } else if (raft.undurableBytes() > maxUndurableBytes) {
-            refuse(request, Reason.BUSY, "the leader's disk is behind");
+            refuse(request, Reason.BUSY, "the disk of the leader cannot keep up");
         } else if (levelRaiser.isNeeded(request)) {
             levelRaiser.await(request);
         } else {
             accept(request);
         }
+    }
+
+    private String noSpace(List<ReplicaId> full) {
+        boolean othersSuffice = full.equals(List.of(raft.self()))
+                && raft.configuration().current().voters().size() > 2;
+        return othersSuffice
+                ? "the disk of the leader is full; next: raftctl leader transfer"
+                : "no disk space left on " + names(full) + "; next: free some space there";
     }
 
     private void accept(Input.Propose request) {
@@ -116,7 +125,7 @@ final class PendingRequests {
     private Refusal notLeader() {
         ReplicaId leader = raft.leader();
         if (leader == null) {
-            return new Refusal(Reason.NO_LEADER, "no leader is known");
+            return new Refusal(Reason.NO_LEADER, "no leader");
         }
         Member member = raft.configuration().member(leader);
         return raft.roleName() == RoleName.LEADER
@@ -144,19 +153,26 @@ final class PendingRequests {
         if (raft.roleName() != RoleName.LEADER) {
             request.reply().refused(notLeader());
         } else if (peer == null) {
-            refuse(request, Reason.NOT_FOUND, request.node() + " is no member");
+            refuse(
+                    request,
+                    Reason.NOT_FOUND,
+                    "no member '" + request.node() + "'; next: raftctl member list");
         } else if (newest == null) {
             refuse(
                     request,
                     Reason.FAILED,
-                    "the leader has no snapshot; raftctl snapshot take lets it take one");
+                    "the leader has no snapshot; next: raftctl snapshot take");
         } else if (peer.equals(raft.self())) {
             request.reply().done(new SnapshotSendResult(true, newest));
         } else {
             switch (raft.sendSnapshot(peer)) {
                 case UNCHANGED -> request.reply().done(new SnapshotSendResult(true, newest));
                 case IN_PROGRESS -> request.reply().done(new SnapshotSendResult(false, newest));
-                case SILENT -> refuse(request, Reason.FAILED, peer.node() + " does not answer");
+                case SILENT ->
+                    refuse(
+                            request,
+                            Reason.FAILED,
+                            peer.node() + " does not answer; next: raftctl doctor");
                 case NOT_LEADER, NO_PEER, NO_SNAPSHOT ->
                     throw new IllegalStateException("no snapshot to send to " + peer);
             }
@@ -197,7 +213,10 @@ final class PendingRequests {
         if (request.target() != null) {
             target = member(request.target(), null);
             if (target == null) {
-                refuse(request, Reason.NOT_FOUND, request.target() + " is not a member");
+                refuse(
+                        request,
+                        Reason.NOT_FOUND,
+                        "no member '" + request.target() + "'; next: raftctl member list");
                 return;
             }
         }
@@ -215,9 +234,16 @@ final class PendingRequests {
         return switch (outcome) {
             case STARTED, ALREADY_LEADER -> null;
             case NOT_LEADER -> notLeader();
-            case NOT_A_VOTER ->
-                new Refusal(Reason.UNSAFE, target + " is not a voter and cannot lead");
-            case NO_SUCCESSOR -> new Refusal(Reason.UNSAFE, "no other voter has answered lately");
+            case NOT_A_VOTER -> {
+                String node = Objects.requireNonNull(target).node();
+                yield new Refusal(
+                        Reason.UNSAFE,
+                        node + " is not a voter and cannot lead; next: raftctl member promote "
+                                + node);
+            }
+            case NO_SUCCESSOR ->
+                new Refusal(
+                        Reason.UNSAFE, "no other voter is up to take over; next: raftctl status");
             case IN_PROGRESS -> new Refusal(Reason.BUSY, "leadership is already being handed over");
         };
     }
@@ -268,9 +294,7 @@ final class PendingRequests {
     }
 
     private static Refusal unknown() {
-        return new Refusal(
-                Reason.UNKNOWN,
-                "accepted, and then leadership was lost: it may take effect or not");
+        return new Refusal(Reason.UNKNOWN, "leadership was lost after the write was accepted");
     }
 
     void granted(ReadGrant grant) {
@@ -280,7 +304,7 @@ final class PendingRequests {
                     "read " + grant.read() + " was granted but never asked for");
         }
         if (grant.index() == null) {
-            Refusal refusal = new Refusal(Reason.NO_LEADER, "no leader confirmed the read");
+            Refusal refusal = new Refusal(Reason.NO_LEADER, "no quorum to confirm the read");
             batch.forEach(r -> r.reply().refused(refusal));
             unanswered -= batch.size();
         } else {
@@ -317,7 +341,9 @@ final class PendingRequests {
         transferring = null;
         if (leads) {
             t.reply.refused(new Refusal(
-                    Reason.UNSAFE, "the successor did not take over; this node leads on"));
+                    Reason.UNSAFE,
+                    (t.target == null ? "the successor" : t.target.node()) + " did not take over; "
+                            + raft.self().node() + " still leads"));
         } else if (t.target != null && !leader.equals(t.target)) {
             t.reply.refused(new Refusal(
                     Reason.UNSAFE,

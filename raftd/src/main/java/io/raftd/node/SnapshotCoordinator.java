@@ -124,7 +124,7 @@ final class SnapshotCoordinator {
                     + ", the end of " + snapshot;
             refuse(request.reply(), Reason.INVALID, message);
         } else if (reads >= MAX_READS) {
-            refuse(request.reply(), Reason.BUSY, reads + " reads of snapshots wait already");
+            refuse(request.reply(), Reason.BUSY, reads + " snapshot reads are already in progress");
         } else {
             pins.pin(snapshot, now);
             read(snapshot, request);
@@ -159,8 +159,8 @@ final class SnapshotCoordinator {
 
     private String notHere(ReadSnapshot request) {
         Snapshot newest = raft.snapshot();
-        return "there is no snapshot (" + request.index() + "," + request.term() + ") here; "
-                + (newest == null ? "there is none" : "the newest is " + newest);
+        return "this node has no snapshot at index " + request.index() + ", term " + request.term()
+                + (newest == null ? "" : "; its newest is at index " + newest.index());
     }
 
     private void read(Snapshot snapshot, ReadSnapshot request) {
@@ -176,7 +176,7 @@ final class SnapshotCoordinator {
                     refuse(
                             request.reply(),
                             Reason.FAILED,
-                            snapshot + " was not read: " + failure.getMessage());
+                            "cannot read " + snapshot + ": " + failure.getMessage());
                 });
     }
 
@@ -270,7 +270,7 @@ final class SnapshotCoordinator {
                 },
                 failure -> {
                     taking = false;
-                    failed("no snapshot was taken", failure);
+                    failed("cannot take a snapshot", failure);
                     view.waiting.forEach(request ->
                             refuse(request.reply(), Reason.FAILED, String.valueOf(problem)));
                 });
@@ -300,7 +300,7 @@ final class SnapshotCoordinator {
                     }
                 },
                 failure -> {
-                    failed(snapshot + " was not received", failure);
+                    failed("cannot receive " + snapshot, failure);
                     raft.staged(snapshot, -1);
                 });
     }

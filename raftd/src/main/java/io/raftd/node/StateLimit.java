@@ -3,6 +3,7 @@ package io.raftd.node;
 import io.raftd.node.Refusal.Reason;
 import io.raftd.raft.Entry;
 import io.raftd.raft.Raft;
+import io.raftd.text.Phrases;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +69,7 @@ final class StateLimit {
         long state = machine.state().heapBytes();
         long writes = (commands + 1L) * WRITE_BYTES;
         if (isCatchingUp() && bytes > max / 64) {
-            return new Refusal(Reason.BUSY, "the new leader still applies its log");
+            return new Refusal(Reason.BUSY, "the new leader is still applying its log");
         }
         long before = state + writes + bytes + inherited();
         long most = limitForGrowth(state, max);
@@ -118,11 +119,7 @@ final class StateLimit {
     }
 
     private static String message(long state, long max) {
-        return "the state is full: it takes " + mib(state) + " of at most " + mib(max)
-                + "; delete keys, or give all nodes more heap or a larger --max-state";
-    }
-
-    private static String mib(long bytes) {
-        return "%.1f MiB".formatted(bytes / (double) (1 << 20));
+        return "the state is full: it uses " + Phrases.sizeOf(state, max) + "; next: delete keys,"
+                + " or give all nodes more heap or a larger --max-state";
     }
 }

@@ -80,7 +80,7 @@ final class Election {
      */
     void postponeUntil(long end) {
         if (raft.role() instanceof PreCandidate && raft.now() - end < 0) {
-            raft.follow(null, "a lease binds it to the last leader");
+            raft.follow(null, "the last leader may still hold a read lease");
         }
         if (raft.role() instanceof Follower f && f.deadline - end < 0) {
             f.deadline = end;
@@ -235,7 +235,7 @@ final class Election {
         raft.outbox().event(new VoteCast(m.term(), m.from(), true, false, reason, hearing));
         raft.outbox().send(new PreVoteReply(raft.self(), m.from(), raft.term(), m.term(), reason));
         if (reason.granted() && raft.role() instanceof PreCandidate && goesFirst(m)) {
-            raft.become(new Follower(null, soon()), m.from() + " asks too, and goes first");
+            raft.become(new Follower(null, soon()), m.from() + " campaigns with priority");
         }
     }
 

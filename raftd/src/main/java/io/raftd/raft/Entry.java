@@ -113,7 +113,7 @@ public final class Entry {
         int stored = Binary.getInt(b, offset + 4);
         int actual = crc(b, offset, length);
         if (stored != actual) {
-            return "record checksum is %08x, its bytes give %08x".formatted(stored, actual);
+            return "wrong record checksum: stored %08x, computed %08x".formatted(stored, actual);
         }
         if (b[offset + 12] != VERSION
                 || !EntryType.isKnown(b[offset + 13])

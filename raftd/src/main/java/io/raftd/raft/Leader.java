@@ -246,7 +246,7 @@ final class Leader implements Role {
             sendTimeoutNow(successor);
         }
         raft.recorder().steppedDown(StepDownReason.REMOVED, successor);
-        raft.follow(null, "no voter any more");
+        raft.follow(null, "no longer a voter");
     }
 
     /**

@@ -30,8 +30,8 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
 
     static final long MAX_WAITING_BYTES = 8 << 20;
 
-    private static final ClientResponse TOO_MANY_UNSENT =
-            ClientResponse.failed(ErrorCode.BUSY, "too many answers wait to be taken");
+    private static final ClientResponse TOO_MANY_UNSENT = ClientResponse.failed(
+            ErrorCode.BUSY, "too many answers are waiting for clients to read them");
 
     private final ClientService service;
     private final LongObjectMap<ClientRequest<?>> waiting = new LongObjectHashMap<>();
@@ -70,7 +70,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
         }
         if (waiting.containsKey(frame.id())) {
             throw new FrameException(
-                    ErrorCode.INVALID, "request id " + frame.id() + " is waiting already");
+                    ErrorCode.INVALID, "request id " + frame.id() + " is already in use");
         }
         Request request;
         try {

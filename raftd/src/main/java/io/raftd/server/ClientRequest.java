@@ -4,7 +4,6 @@ import io.raftd.node.NodeStatus;
 import io.raftd.node.Refusal;
 import io.raftd.node.Reply;
 import io.raftd.protocol.ErrorCode;
-
 import java.util.function.Function;
 
 /**
@@ -113,16 +112,16 @@ final class ClientRequest<T> implements Reply<T> {
             case WRITE ->
                 ClientResponse.failed(
                         ErrorCode.UNKNOWN_OUTCOME,
-                        "accepted, but not known to be committed in time");
+                        "the request was accepted, but its commit was not confirmed in time");
             case READ ->
                 status.leader() == null
-                        ? ClientResponse.failed(ErrorCode.NO_LEADER, "no leader was known in time")
+                        ? ClientResponse.failed(ErrorCode.NO_LEADER, "no leader")
                         : ClientResponse.failed(
-                                ErrorCode.NO_QUORUM, "no quorum confirmed the read in time");
+                                ErrorCode.NO_QUORUM, "no quorum to confirm the read");
             case LOCAL ->
                 ClientResponse.failed(ErrorCode.FAILED, "the disk did not answer in time");
             case SNAPSHOT ->
-                ClientResponse.failed(ErrorCode.BUSY, "the node is still at work on a snapshot");
+                ClientResponse.failed(ErrorCode.BUSY, "a snapshot is still in progress");
         };
     }
 }

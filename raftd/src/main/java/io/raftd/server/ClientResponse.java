@@ -1,7 +1,6 @@
 package io.raftd.server;
 
 import com.google.protobuf.UnsafeByteOperations;
-
 import io.raftd.kv.CommandResult;
 import io.raftd.kv.Item;
 import io.raftd.kv.QueryResult.Got;
@@ -19,7 +18,7 @@ import io.raftd.protocol.wire.Written;
 import io.raftd.raft.Entry;
 import io.raftd.raft.Member;
 import io.raftd.raft.ReadLease;
-
+import io.raftd.text.Phrases;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -113,8 +112,8 @@ record ClientResponse(Response.Builder header, byte[] body) {
         }
         if (result instanceof CommandResult.CompareFailed c) {
             String state = c.version() == 0
-                    ? "there is no such key"
-                    : "the key was last modified at revision " + c.modRevision();
+                    ? "the key does not exist"
+                    : "the key changed at revision " + c.modRevision();
             ClientResponse answer = failed(ErrorCode.COMPARE_FAILED, state);
             answer.header
                     .getGotBuilder()
@@ -137,28 +136,33 @@ record ClientResponse(Response.Builder header, byte[] body) {
             case NO_STAGING ->
                 failed(
                         ErrorCode.NOT_FOUND,
-                        "there is no such restore: it was given up, or another one began");
-            case OUT_OF_SEQUENCE -> failed(ErrorCode.INVALID, "not the next batch of the restore");
+                        "the restore was aborted or replaced by another one;"
+                                + " next: run the restore again");
+            case OUT_OF_SEQUENCE ->
+                failed(ErrorCode.INVALID, "a batch of the restore is out of sequence");
             case OUT_OF_ORDER ->
-                failed(ErrorCode.INVALID, "a key to be restored is not greater than the last");
+                failed(ErrorCode.INVALID, "the keys of the restore are not in ascending order");
             case TOO_LARGE ->
                 failed(
                         ErrorCode.TOO_LARGE,
-                        "more is to be restored than was announced, or than the limit of "
-                                + RestoreStep.MAX_BYTES + " bytes");
+                        "the restore exceeds its announced size or the limit of "
+                                + Phrases.size(RestoreStep.MAX_BYTES));
             case INCOMPLETE ->
-                failed(ErrorCode.FAILED, "what came to be restored is not what was announced");
+                failed(
+                        ErrorCode.FAILED,
+                        "the data of the restore is incomplete or damaged;"
+                                + " next: run the restore again");
         };
     }
 
     private static ClientResponse rejected(CommandResult.Rejected r) {
         return switch (r) {
-            case NOT_A_NUMBER ->
-                failed(ErrorCode.FAILED, "the value is not a decimal number of 64 bits");
-            case OVERFLOW -> failed(ErrorCode.FAILED, "the sum is not a number of 64 bits");
+            case NOT_A_NUMBER -> failed(ErrorCode.FAILED, "the value is not an integer");
+            case OVERFLOW ->
+                failed(ErrorCode.FAILED, "the result does not fit in a 64-bit integer");
             case SESSION_EXPIRED -> failed(ErrorCode.SESSION_EXPIRED, "the session has expired");
             case STALE ->
-                failed(ErrorCode.INVALID, "the session has put this sequence behind it already");
+                failed(ErrorCode.INVALID, "stale request: this session has already completed it");
         };
     }
 
@@ -167,7 +171,7 @@ record ClientResponse(Response.Builder header, byte[] body) {
         Got got = (Got) answer;
         Item item = got.item();
         if (item == null) {
-            ClientResponse none = failed(ErrorCode.NOT_FOUND, "there is no such key");
+            ClientResponse none = failed(ErrorCode.NOT_FOUND, "the key does not exist");
             none.header.getGotBuilder().setRevision(got.revision());
             return none;
         }

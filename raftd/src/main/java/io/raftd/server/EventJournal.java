@@ -1,5 +1,6 @@
 package io.raftd.server;
 
+import io.raftd.files.FileProblem;
 import io.raftd.node.Refusal;
 import io.raftd.node.Reply;
 import io.raftd.node.journal.Journal;
@@ -110,13 +111,13 @@ public final class EventJournal implements Consumer<Event> {
             journal.append(event);
             String complaint = journal.complaint();
             if (failing || !complaint.isEmpty()) {
-                log.warn("the journal of events goes on; {}", complaint);
+                log.warn("writing the event journal again; {}", complaint);
             }
             failing = false;
         } catch (IOException e) {
             dropped.addAndGet(gap + 1);
             if (!failing) {
-                log.warn("the journal of events is not written: {}", e.toString());
+                log.warn("cannot write the event journal: {}", FileProblem.reason(e));
             }
             failing = true;
         }
@@ -130,7 +131,7 @@ public final class EventJournal implements Consumer<Event> {
         if (reads.incrementAndGet() > MAX_READS) {
             reads.decrementAndGet();
             reply.refused(new Refusal(
-                    Refusal.Reason.BUSY, "too many readers of the journal of events wait"));
+                    Refusal.Reason.BUSY, "too many reads of the event journal are in progress"));
             return;
         }
         writer.execute(() -> {
@@ -145,7 +146,7 @@ public final class EventJournal implements Consumer<Event> {
             JournalPage page = journal.read(after, maxBytes);
             return () -> reply.done(page);
         } catch (IOException e) {
-            String message = "the journal of events can't be read: " + e;
+            String message = "cannot read the event journal: " + FileProblem.reason(e);
             return () -> reply.refused(new Refusal(Refusal.Reason.FAILED, message));
         }
     }
@@ -164,7 +165,7 @@ public final class EventJournal implements Consumer<Event> {
             try {
                 journal.close();
             } catch (IOException e) {
-                log.warn("the journal of events is not closed: {}", e.toString());
+                log.warn("cannot close the event journal: {}", FileProblem.reason(e));
             }
         });
     }

@@ -39,25 +39,27 @@ public final class EventLog implements Consumer<Event> {
         } else if (event instanceof Event.LeaderChanged e) {
             line.addKeyValue("leader", e.leader()).log("leader changed");
         } else if (event instanceof Event.QuorumLost e) {
-            line.addKeyValue("silent", e.silent()).log("no quorum answers this leader");
+            line.addKeyValue("silent", e.silent()).log("this leader lost its quorum");
         } else if (event instanceof Event.HandoverBegun e) {
-            line.addKeyValue("target", e.target()).log("handing over");
+            line.addKeyValue("target", e.target()).log("handing leadership over");
         } else if (event instanceof Event.HandoverFailed e) {
-            line.addKeyValue("target", e.target()).log("not handed over: leads on");
+            line.addKeyValue("target", e.target()).log("handover failed; this node still leads");
         } else if (event instanceof Event.LogTruncated e) {
             line.addKeyValue("from", e.from())
                     .addKeyValue("to", e.to())
-                    .log("log truncated: entries that never committed");
+                    .log("log truncated: removed uncommitted entries");
         } else if (event instanceof Event.EntriesLost e) {
             line.addKeyValue("acknowledged", e.acknowledged())
                     .addKeyValue("lastIndex", e.lastIndex())
-                    .log("entries that this node acknowledged are gone: it does not vote until it"
-                            + " has them again; was the directory put back from a copy?");
+                    .log("this node lost entries that it acknowledged,"
+                            + " and does not vote until it has them again;"
+                            + " was its data directory restored from a copy?");
         } else if (event instanceof Event.Diverged e) {
             line.addKeyValue("other", e.other())
                     .addKeyValue("index", e.index())
-                    .log("this node and another hold different histories of one cluster: was a"
-                            + " directory put back from a copy? run: raftctl doctor");
+                    .log("this node and another have different histories;"
+                            + " a data directory may have been restored from a copy;"
+                            + " next: raftctl doctor");
         } else if (event instanceof Event.Rebuilt e) {
             line.addKeyValue("index", e.index()).log("the log is rebuilt: this node votes again");
         } else if (event instanceof Event.ConfigurationChanged e) {

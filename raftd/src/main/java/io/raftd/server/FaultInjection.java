@@ -30,7 +30,7 @@ public interface FaultInjection {
             StringJoiner text = new StringJoiner("; ").setEmptyValue("none");
             new TreeMap<>(links).forEach((peer, link) -> text.add(peer + ": " + link));
             if (fsyncDelayMs > 0) {
-                text.add("forces take " + fsyncDelayMs + "ms longer");
+                text.add("fsyncs take " + fsyncDelayMs + "ms longer");
             }
             return text.toString();
         }
@@ -44,13 +44,13 @@ public interface FaultInjection {
     record Link(boolean dropSent, boolean dropReceived, long delayMs) {
         @Override
         public String toString() {
-            StringJoiner text = new StringJoiner(", ").setEmptyValue("sound");
+            StringJoiner text = new StringJoiner(", ").setEmptyValue("no fault");
             if (dropSent && dropReceived) {
                 text.add("cut off");
             } else if (dropSent) {
-                text.add("gets nothing from here");
+                text.add("outgoing messages dropped");
             } else if (dropReceived) {
-                text.add("nothing of it is heard");
+                text.add("incoming messages dropped");
             }
             if (delayMs > 0) {
                 text.add(delayMs + "ms late");

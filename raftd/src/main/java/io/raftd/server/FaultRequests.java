@@ -26,7 +26,8 @@ final class FaultRequests {
         if (injection == null) {
             return ClientResponse.failed(
                     ErrorCode.REFUSED,
-                    self + " takes no faults: it was started without --enable-fault-injection");
+                    "fault injection is off on " + self
+                            + "; next: start it with --enable-fault-injection");
         }
         injection.put(faults(wire, self));
         return ClientResponse.of(Response.newBuilder());

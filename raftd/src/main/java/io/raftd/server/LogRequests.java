@@ -11,7 +11,6 @@ import io.raftd.protocol.wire.Response;
 import io.raftd.raft.Entry;
 import io.raftd.server.ClientRequest.Arrival;
 import io.raftd.server.ClientRequest.Kind;
-
 import java.util.List;
 import java.util.function.BiConsumer;
 
@@ -51,7 +50,7 @@ final class LogRequests {
         for (Entry e : entries) {
             String defect = Entry.defect(e.buffer(), e.offset(), e.length());
             if (defect == null && previous != null && e.previousCrc() != previous.crc()) {
-                defect = "does not chain to the one before it";
+                defect = "its checksum chain does not match the previous entry";
             }
             if (defect != null) {
                 return ClientResponse.failed(

@@ -60,7 +60,8 @@ final class MembershipRequests {
         ReplicaId leader = now.leader();
         String refusal = leader == null
                 ? addresses.moved(replica, address)
-                : leader.node() + " leads: raftctl member update " + replica.node() + " " + address;
+                : leader.node() + " leads; next: raftctl member update " + replica.node() + " "
+                        + address;
         return refusal == null
                 ? ClientResponse.of(Response.newBuilder())
                 : ClientResponse.failed(ErrorCode.REFUSED, refusal);
@@ -97,7 +98,7 @@ final class MembershipRequests {
                         wire.getSetLease().hasLease() ? lease(wire.getSetLease()) : null);
             case CHANGE_NOT_SET ->
                 throw new IllegalArgumentException(
-                        "a change of members of a kind that is not known to this version");
+                        "this raftd does not support that member change; next: upgrade raftd");
         };
     }
 
@@ -116,8 +117,8 @@ final class MembershipRequests {
     private static String address(String text) {
         Endpoint.parseStored(text);
         if (text.length() > MAX_ADDRESS) {
-            throw new IllegalArgumentException(
-                    "address of " + text.length() + " characters > " + MAX_ADDRESS);
+            throw new IllegalArgumentException("the address has " + text.length()
+                    + " characters; the limit is " + MAX_ADDRESS);
         }
         return text;
     }

@@ -25,6 +25,7 @@ import io.raftd.protocol.wire.Transferred;
 import io.raftd.raft.ReplicaId;
 import io.raftd.server.ClientRequest.Arrival;
 import io.raftd.server.ClientRequest.Kind;
+import io.raftd.text.Phrases;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
@@ -41,7 +42,7 @@ public final class RequestDispatcher {
     private static final Query BARRIER_QUERY = new Query.Get(new byte[1]);
 
     private static final Refusal BUSY =
-            new Refusal(Refusal.Reason.BUSY, "the node has as many requests in hand as it takes");
+            new Refusal(Refusal.Reason.BUSY, "too many requests in progress; nothing changed");
 
     private final Inbox inbox;
     private final StatusReport report;
@@ -101,11 +102,11 @@ public final class RequestDispatcher {
         }
         int key = longestKey(request);
         if (key > Command.MAX_KEY_BYTES) {
-            return "key of " + key + " bytes > " + Command.MAX_KEY_BYTES;
+            return "the key has " + key + " bytes; the limit is " + Command.MAX_KEY_BYTES;
         }
         int value = Math.max(body.length, request.getCompareAndSet().getValue().size());
         if (key + value > maxBytes) {
-            return "key and value of " + (key + value) + " bytes > " + maxBytes;
+            return "key and value are larger than " + Phrases.size(maxBytes);
         }
         return null;
     }
@@ -185,7 +186,7 @@ public final class RequestDispatcher {
                         request.getMemberMoved().getMember(), report.node(), addresses));
             case OP_NOT_SET ->
                 throw new IllegalArgumentException(
-                        "a request of a kind that is not known to this version");
+                        "this raftd does not support that request; next: upgrade raftd");
         }
     }
 
@@ -218,7 +219,7 @@ public final class RequestDispatcher {
                         request.getIncrement().getBy());
             case RESTORE -> RestoreRequests.step(request.getRestore(), body);
             case COMPARE_AND_SET -> compareAndSet(request.getCompareAndSet(), body);
-            default -> throw new IllegalStateException(request.getOpCase() + " is no write");
+            default -> throw new IllegalStateException(request.getOpCase() + " is not a write");
         };
     }
 
@@ -228,7 +229,7 @@ public final class RequestDispatcher {
             case REVISION -> new Command.Expect.Revision(wire.getRevision());
             case ABSENT -> new Command.Expect.Absent();
             case EXPECT_NOT_SET ->
-                throw new IllegalArgumentException("a compare-and-set that expects nothing");
+                throw new IllegalArgumentException("a compare-and-set needs an expectation");
         };
         return new Command.CompareAndSet(wire.getKey().toByteArray(), expect, body);
     }

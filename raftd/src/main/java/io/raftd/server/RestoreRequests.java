@@ -5,6 +5,7 @@ import io.raftd.kv.RestoreStep;
 import io.raftd.node.NodeStatus.StateSize;
 import io.raftd.node.StateBudget;
 import io.raftd.protocol.Uuids;
+import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -35,7 +36,7 @@ final class RestoreRequests {
             case ABORT -> new RestoreStep.Abort(id);
             case STEP_NOT_SET ->
                 throw new IllegalArgumentException(
-                        "a step of a restore that is not known to this version");
+                        "this raftd does not support that restore step; next: upgrade raftd");
         };
     }
 
@@ -51,9 +52,9 @@ final class RestoreRequests {
             return null;
         }
         long heapMiB = (StateBudget.heapFor(Math.max(bytes, (bytes + now.bytes()) / 2)) >> 20) + 1;
-        return "the restore needs " + bytes + " bytes, and beside the present state there is room"
-                + " for " + room + "; restart all nodes with RAFTD_JAVA_OPTS=-Xmx" + heapMiB
-                + "m, and with a larger --max-state if that is set";
+        return "the restore needs " + Phrases.size(bytes) + " of memory, but only "
+                + Phrases.size(room) + " is free; next: restart all nodes with RAFTD_JAVA_OPTS=-Xmx"
+                + heapMiB + "m; raise --max-state too, if it is set";
     }
 
     private static List<RestoreStep.Pair> pairs(
@@ -75,7 +76,7 @@ final class RestoreRequests {
             at += length;
         }
         if (at < body.length) {
-            throw new IllegalArgumentException("there is more than the values");
+            throw new IllegalArgumentException("extra bytes follow the values");
         }
         return pairs;
     }

@@ -132,7 +132,8 @@ public final class StatusReport {
         String node = now.self().node();
         return apart
                 ? "the cluster has " + node + " at " + entry.address() + ", but it is at "
-                        + now.address() + ": raftctl member update " + node + " " + now.address()
+                        + now.address() + "; next: raftctl member update " + node + " "
+                        + now.address()
                 : null;
     }
 

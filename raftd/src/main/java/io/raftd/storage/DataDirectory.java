@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DataDirectory implements Storage {
     private static final String ROOT = "";
-    private static final String NO_CLUSTER = "names no cluster, though a snapshot is there";
+    private static final String NO_CLUSTER = "names no cluster, although a snapshot exists";
     private static final long MARKS = 32 * FsyncMark.BYTES;
     private static final String IDENTITY_TEMP = Identity.FILE + SegmentedLog.TEMP_SUFFIX;
 
@@ -166,7 +166,7 @@ public final class DataDirectory implements Storage {
         List<String> names = disk.list(ROOT);
         if (!names.contains(Identity.FILE)) {
             if (!isEmpty(disk)) {
-                String reason = "missing, though a log, a hardstate or a snapshot is there";
+                String reason = "missing, although a log, a hardstate or a snapshot exists";
                 throw Defect.damage(Identity.FILE, 0, reason).failure();
             }
             disk.createDirectory(SnapshotDirectory.DIRECTORY);
@@ -186,7 +186,7 @@ public final class DataDirectory implements Storage {
                             Defect.Kind.FOREIGN,
                             Identity.FILE,
                             0,
-                            "of node " + identity.node() + ", not " + node)
+                            "belongs to node " + identity.node() + ", not " + node)
                     .failure();
         }
         if (identity.removed()) {
@@ -202,9 +202,8 @@ public final class DataDirectory implements Storage {
         ReplicaId replica = new ReplicaId(identity.node(), identity.disk());
         return new StorageFailure(
                 StorageFailure.Kind.REMOVED,
-                Identity.FILE + ": offset 0: replica " + replica + " was removed from cluster "
-                        + identity.cluster() + "; delete the data directory, start the node again"
-                        + " with --join, and run `raftctl member add`");
+                replica + " was removed from cluster " + identity.cluster() + "; next: "
+                        + Defect.REJOIN);
     }
 
     /** Replaces the identity atomically, so a crash leaves either the old or the new identity. */
@@ -233,8 +232,8 @@ public final class DataDirectory implements Storage {
         }
         @Nullable SnapshotPoint point = snapshot == null ? null : snapshot.point();
         if (identity.get().rebuilding()) {
-            notes.add("the log is being rebuilt from the other nodes; until then this one does not"
-                    + " vote");
+            notes.add("the log is being rebuilt from the other nodes;"
+                    + " this node does not vote until that is done");
         }
         @Nullable
         LogRecovery recovery = identity.get().rebuilding()
@@ -247,12 +246,12 @@ public final class DataDirectory implements Storage {
         }
         HardStateFile file = HardStateFile.open(disk, identity.get(), notes);
         if (file.state().term() < recovery.lastTerm()) {
-            String reason = "term %d < %d, the term of the last entry of the log"
+            String reason = "term %d is older than term %d of the last log entry"
                     .formatted(file.state().term(), recovery.lastTerm());
             throw Defect.damage(HardStateFile.NAME, 0, reason).failure();
         }
         if (file.state().term() < hint.term()) {
-            String reason = "term %d < %d, the term of an entry that was committed"
+            String reason = "term %d is older than term %d of a committed entry"
                     .formatted(file.state().term(), hint.term());
             throw Defect.damage(HardStateFile.NAME, 0, reason).failure();
         }
@@ -265,7 +264,8 @@ public final class DataDirectory implements Storage {
         LogSummary summary = recovery.summary();
         @Nullable String obsolete = recovery.obsolete();
         if (point != null && obsolete != null) {
-            notes.add(SegmentedLog.DIRECTORY + ": " + obsolete + "; begun anew behind it");
+            notes.add(SegmentedLog.DIRECTORY + ": " + obsolete
+                    + "; started a new log after the snapshot");
             summary = finishReset(file, recovered, point);
         }
         recovered.idle();
@@ -285,8 +285,9 @@ public final class DataDirectory implements Storage {
     private void rebuildAfter(String loss, LogRecovery recovery, List<String> notes) {
         ReplicaId self = new ReplicaId(identity.get().node(), identity.get().disk());
         if (LogRebuild.alone(recovery.configuration(), self) != null) {
-            String advice = "; put the newest copy of the log back; or, to go on without what is"
-                    + " lost, delete the file " + CommitHint.FILE + " and start the node again";
+            String advice = "; next: restore the newest copy of the log; or,"
+                    + " to accept the loss, delete the file " + CommitHint.FILE
+                    + " and start the node again";
             throw new StorageFailure(
                     StorageFailure.Kind.CORRUPT,
                     SegmentedLog.DIRECTORY + ": " + loss + "; the others cannot elect a leader"
@@ -336,7 +337,7 @@ public final class DataDirectory implements Storage {
         }
         if (!left.isEmpty()) {
             left.forEach(disk::delete);
-            notes.add("the birth of a cluster was cut short; removed " + String.join(", ", left));
+            notes.add("the bootstrap was interrupted; removed " + String.join(", ", left));
         }
     }
 
@@ -482,8 +483,8 @@ public final class DataDirectory implements Storage {
     /** Checks that a stored snapshot covers the entries that the log is about to drop. */
     private void checkStored(long index, Object what) {
         if (index > snapshots.newestIndex()) {
-            throw new IllegalStateException(what
-                    + " is behind the newest stored snapshot, of index " + snapshots.newestIndex());
+            throw new IllegalStateException(what + " is after the newest stored snapshot, of index "
+                    + snapshots.newestIndex());
         }
     }
 

@@ -1,6 +1,7 @@
 package io.raftd.storage;
 
 import io.raftd.node.StorageFailure;
+import io.raftd.text.Advice;
 
 /**
  * A problem found in a file of a data directory, such as a torn write or a checksum mismatch. This
@@ -13,26 +14,27 @@ import io.raftd.node.StorageFailure;
  *     taken.
  */
 public record Defect(Kind kind, String file, long offset, String reason, boolean sealed) {
-    /**
-     * The recovery advice. It says what to do if the other voters form a quorum, and what to do if
-     * they do not.
-     */
-    private static final String ADVICE = "while the other voters are a quorum, %s; if they are"
-            + " none, this may be the only copy: keep it, and run `raftctl recover survey"
-            + " --data-dir` to take over what is sound";
+    /** The advice for a node whose data cannot be fetched from the others. */
+    static final String WITHOUT_QUORUM =
+            "if the other voters have no quorum, keep this data and run:"
+                    + " raftctl recover survey --data-dir DIR";
 
-    private static final String GOOD_COPY = "; restore the file from a good copy; or, ";
+    /** The advice for a node that the cluster has removed. */
+    static final String REJOIN =
+            "to add it again, empty the data directory and start it with --join;"
+                    + " raftctl member add ID HOST:PORT";
+
+    private static final String GOOD_COPY = "or restore the file from a good copy";
     private static final String NO_COPY =
-            "; never put an older copy back, it lacks what this node has acknowledged";
+            "never restore an older copy: it lacks acknowledged writes";
 
     /**
      * Advises moving the directory, not deleting it, because it may hold the last copy of the data.
      */
-    static final String REPLACE = "move the data directory away, start the node again and run"
-            + " `raftctl member replace`";
+    static final String REPLACE =
+            "move the data directory away, start the node," + " then: raftctl member replace ID ID";
 
-    private static final String REBUILD =
-            "run `raftctl log rebuild --data-dir` and start the node again";
+    private static final String REBUILD = "raftctl log rebuild --data-dir DIR";
 
     /** The kind of problem, which decides whether the node can start. */
     public enum Kind {
@@ -67,18 +69,21 @@ public record Defect(Kind kind, String file, long offset, String reason, boolean
         if (kind == Kind.FOREIGN) {
             return new StorageFailure(
                     StorageFailure.Kind.FOREIGN,
-                    this + "; start the node on its own data directory, or on an empty one");
+                    this + "; next: start the node on its own data directory, or on an empty one");
         }
-        return new StorageFailure(StorageFailure.Kind.CORRUPT, this + advice());
+        return new StorageFailure(StorageFailure.Kind.CORRUPT, withAdvice());
     }
 
-    private String advice() {
+    private String withAdvice() {
         if (isMisnamed()) {
-            return "; if it is a segment that was renamed, give it its name back; otherwise move it"
-                    + " out of the data directory";
+            return this + "; next: move the file out of the data directory;"
+                    + " if it is a renamed log segment, restore its name instead";
         }
-        String advice = ADVICE.formatted(canBeRebuilt() ? REBUILD : REPLACE);
-        return sealed ? GOOD_COPY + advice : "; " + advice + NO_COPY;
+        return Advice.join(
+                toString(),
+                canBeRebuilt() ? REBUILD : REPLACE,
+                sealed ? GOOD_COPY : NO_COPY,
+                WITHOUT_QUORUM);
     }
 
     /** Returns whether the file is in the log directory but is not named like a segment. */

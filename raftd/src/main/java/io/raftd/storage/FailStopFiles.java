@@ -121,7 +121,7 @@ final class FailStopFiles implements AutoCloseable {
     }
 
     long freeBytes() {
-        return call("look at", "", files::freeBytes);
+        return call("check the free space of", "", files::freeBytes);
     }
 
     boolean reservesRoom() {
@@ -170,7 +170,7 @@ final class FailStopFiles implements AutoCloseable {
         String name = file.isEmpty() ? "the data directory" : file;
         return new StorageFailure(
                 Kind.FAILED,
-                "cannot %s %s: %s; %s, then start again"
+                "cannot %s %s: %s; next: %s, then start again"
                         .formatted(what, name, FileProblem.reason(e), advice(e)),
                 e);
     }
@@ -180,7 +180,7 @@ final class FailStopFiles implements AutoCloseable {
             return "free some space";
         }
         if (e instanceof AccessDeniedException) {
-            return "give the file to the user that raftd runs as";
+            return "chown the file to the user that raftd runs as";
         }
         return FileProblem.reason(e).contains("Too many open files")
                 ? "allow the process more open files (ulimit -n, or LimitNOFILE= of systemd)"

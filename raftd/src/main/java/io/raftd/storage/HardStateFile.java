@@ -33,7 +33,7 @@ final class HardStateFile {
     static final String NAME = "hardstate";
     static final int COPY = 4096;
 
-    static final String NO_VALID_COPY = "neither copy of term and vote is sound";
+    static final String NO_VALID_COPY = "both copies of the term and vote are damaged";
 
     private static final int MAGIC = 0x72646873;
 
@@ -74,7 +74,7 @@ final class HardStateFile {
         int other = best.equals(first) ? 1 : 0;
         if (first == null || second == null) {
             notes.add(NAME + ": offset " + other * COPY
-                    + ": this copy was not sound; repaired from the other");
+                    + ": this copy was damaged; repaired from the other");
         }
         HardStateFile file = new HardStateFile(disk, identity, best);
         file.put(other, best);

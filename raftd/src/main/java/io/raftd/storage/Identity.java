@@ -62,19 +62,20 @@ public record Identity(
     public record Parent(UUID cluster, long index, long term) {
         @Override
         public String toString() {
-            return "behind index " + index + ", term " + term + ", of cluster " + cluster;
+            return "at index " + index + ", term " + term + ", of cluster " + cluster;
         }
     }
 
     public Identity {
         if (removed && cluster == null) {
-            throw new IllegalArgumentException("removed, but from no cluster");
+            throw new IllegalArgumentException("marked as removed, but names no cluster");
         }
         if (rebuilding && (removed || cluster == null)) {
-            throw new IllegalArgumentException("rebuilding, but no member of a cluster");
+            throw new IllegalArgumentException(
+                    "marked as rebuilding, but not a member of a cluster");
         }
         if (parent != null && cluster == null) {
-            throw new IllegalArgumentException("founded, but of no cluster");
+            throw new IllegalArgumentException("has a parent, but names no cluster");
         }
     }
 
@@ -138,7 +139,7 @@ public record Identity(
         }
         Matcher m = TEXT.matcher(text);
         if (!m.matches()) {
-            throw new IllegalArgumentException("not the text of an identity");
+            throw new IllegalArgumentException("not a valid identity file");
         }
         String cluster = m.group(4);
         Identity identity = new Identity(
@@ -159,9 +160,9 @@ public record Identity(
         return new StorageFailure(
                 StorageFailure.Kind.FOREIGN,
                 FILE + ": offset 0: the directory has format " + format
-                        + ", and this release of raftd reads formats up to "
+                        + ", but this release of raftd reads formats up to "
                         + Configuration.NEWEST_LEVEL
-                        + "; nothing is damaged: start the newer release that wrote it");
+                        + "; nothing is damaged; next: start the newer release that wrote it");
     }
 
     private static @Nullable Parent parent(Matcher m) {

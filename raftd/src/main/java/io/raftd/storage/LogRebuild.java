@@ -33,11 +33,11 @@ public record LogRebuild(
         List<String> dropped,
         @Nullable Snapshot basis) {
     /** The advice given when no other node can supply the lost data. */
-    private static final String RECOVER = "take over what is sound, beginning with `raftctl recover"
-            + " survey --data-dir`, or restore a saved snapshot with `raftctl snapshot restore`";
+    private static final String RECOVER = "raftctl recover survey --data-dir DIR; or,"
+            + " from a backup: raftctl snapshot restore FILE";
 
-    private static final String REPLACE = "; while the other voters are a quorum, " + Defect.REPLACE
-            + "; if they are none, " + RECOVER;
+    private static final String REPLACE =
+            "; next: " + Defect.REPLACE + "; " + Defect.WITHOUT_QUORUM;
 
     /** Says whether the rebuild may run. */
     public enum Verdict {
@@ -76,7 +76,7 @@ public record LogRebuild(
             verdict = Verdict.TOO_MUCH_LOST;
         } else if (identity != null && identity.rebuilding()) {
             verdict = Verdict.UNCHANGED;
-            reason = "is being rebuilt already: start the node";
+            reason = "the log is already being rebuilt; start the node";
         } else {
             reason = identity == null ? null : refusal(identity, damage, diagnosis);
             verdict = reason == null ? Verdict.READY : Verdict.REFUSED;
@@ -102,8 +102,8 @@ public record LogRebuild(
             return null;
         }
         if (hardState != null && hardState.term() < diagnosis.highestTerm()) {
-            return HardStateFile.NAME + ": term " + hardState.term() + " < "
-                    + diagnosis.highestTerm() + ", the term of an entry of the log" + REPLACE;
+            return HardStateFile.NAME + ": term " + hardState.term() + " is older than term "
+                    + diagnosis.highestTerm() + " of a log entry" + REPLACE;
         }
         return null;
     }
@@ -115,15 +115,14 @@ public record LogRebuild(
             return "the node belongs to no cluster, and has no log to rebuild";
         }
         if (identity.removed()) {
-            return "replica " + self + " was removed from its cluster; delete the data directory,"
-                    + " start the node again with --join, and run `raftctl member add`";
+            return self + " was removed from its cluster; next: " + Defect.REJOIN;
         }
         if (damage.isEmpty()) {
-            return "nothing is damaged: start the node";
+            return "nothing is damaged; next: start the node";
         }
         for (Defect d : damage) {
             if (d.kind() == Kind.FOREIGN) {
-                return d + "; move what is not this node's away";
+                return d + "; next: move this file out of the data directory";
             }
         }
         return alone(diagnosis.configuration(), self);
@@ -151,12 +150,10 @@ public record LogRebuild(
             return null;
         }
         return others == 0
-                ? "this is the only voter of its cluster: there is nobody to get the log back"
-                        + " from; "
+                ? "this node is the only voter, so no other node can supply the log;" + " next: "
                         + RECOVER
-                : "of %d voters %d are needed to elect a leader, and the others are only %d: while"
-                                .formatted(voters, needed, others)
-                        + " it rebuilds, this one does not vote; " + RECOVER;
+                : "a node cannot vote during a rebuild: " + others + " of " + voters
+                        + " voters would be left, " + needed + " are needed; next: " + RECOVER;
     }
 
     /** Returns the files of the log, newest first. */
@@ -176,7 +173,7 @@ public record LogRebuild(
      */
     public void run(Files files) {
         if (verdict != Verdict.READY) {
-            throw new IllegalStateException("a log that is not to be dropped: " + reason);
+            throw new IllegalStateException("the log must not be dropped: " + reason);
         }
         FailStopFiles disk = new FailStopFiles(files);
         byte[] bytes = disk.readAll(Identity.FILE, Identity.MAX_BYTES);
@@ -233,7 +230,7 @@ public record LogRebuild(
         }
         List<String> files = segments(disk);
         files.forEach(file -> delete(disk, file));
-        notes.add(SegmentedLog.DIRECTORY + ": begun anew"
+        notes.add(SegmentedLog.DIRECTORY + ": started a new log"
                 + (files.isEmpty() ? "" : "; removed " + String.join(", ", files)));
         return null;
     }

@@ -66,8 +66,7 @@ final class LogRecovery implements LogVisitor {
                     .failure();
         }
         if (recovery.hasLostGenesis()) {
-            String reason =
-                    "the log has no entry, not even the one with which its cluster was born";
+            String reason = "the log has no entry, not even the first entry of its cluster";
             throw Defect.damage(recovery.newest().file(), 0, reason).failure();
         }
         return recovery;
@@ -121,7 +120,7 @@ final class LogRecovery implements LogVisitor {
         }
         return "ends with index " + (newest().nextIndex() - 1) + " and lacks the committed entry "
                 + place(hint.index(), hint.term())
-                + ", which was here: it is an older copy, or the disk has lost the end";
+                + ": the log is an older copy, or the disk has lost its end";
     }
 
     /** Returns the newest stored configuration, or null if there is none. */

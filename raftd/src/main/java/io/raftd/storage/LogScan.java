@@ -52,10 +52,9 @@ final class LogScan {
         List<String> segments = new ArrayList<>();
         for (String name : disk.list(SegmentedLog.DIRECTORY)) {
             if (name.endsWith(SegmentedLog.TEMP_SUFFIX)) {
-                visitor.defect(new Defect(
-                        Kind.LEFTOVER, file(name), 0, "a segment whose creation was cut short"));
+                visitor.defect(new Defect(Kind.LEFTOVER, file(name), 0, "an unfinished segment"));
             } else if (SegmentHeader.firstIndex(name) == 0) {
-                visitor.defect(Defect.damage(file(name), 0, "not a file of a log"));
+                visitor.defect(Defect.damage(file(name), 0, "not a log segment"));
             } else {
                 segments.add(name);
             }
@@ -83,7 +82,10 @@ final class LogScan {
         if (SegmentHeader.defect(head) == null && beginsAnew(SegmentHeader.decode(head), newest)) {
             List<String> obsolete = segments.subList(0, segments.size() - 1);
             obsolete.forEach(name -> visitor.defect(new Defect(
-                    Kind.LEFTOVER, file(name), 0, "of the log before it began anew as " + newest)));
+                    Kind.LEFTOVER,
+                    file(name),
+                    0,
+                    "left over from the log that was replaced by " + newest)));
             obsolete.clear();
         }
     }
@@ -104,7 +106,7 @@ final class LogScan {
         @Nullable String gap = gap(SegmentHeader.firstIndex(name));
         if (gap == null && bytes == 0 && newest) {
             visitor.defect(new Defect(
-                    Kind.LEFTOVER, file, 0, "an empty file; its creation was cut short"));
+                    Kind.LEFTOVER, file, 0, "an empty file; its creation was interrupted"));
             return;
         }
         byte[] head = disk.readAll(file, SegmentHeader.BYTES);
@@ -117,7 +119,10 @@ final class LogScan {
         SegmentHeader header = SegmentHeader.decode(head);
         if (cluster != null && !header.cluster().equals(cluster)) {
             visitor.defect(new Defect(
-                    Kind.FOREIGN, file, 0, "of cluster " + header.cluster() + ", not " + cluster));
+                    Kind.FOREIGN,
+                    file,
+                    0,
+                    "belongs to cluster " + header.cluster() + ", not " + cluster));
         }
         visitor.segment(header, bytes);
         term = header.previousTerm();
@@ -157,13 +162,13 @@ final class LogScan {
         return first > expected.index()
                 ? "begins with index " + first + ", but indexes from " + expected.index()
                         + " on are missing before it"
-                : "begins with index " + first + ", but the files before it go on to index "
+                : "begins with index " + first + ", but the files before it reach index "
                         + (expected.index() - 1);
     }
 
     private @Nullable String misplaced(SegmentHeader header, String file) {
         if (!header.file().equals(file)) {
-            return "the header is that of " + header.file();
+            return "the header belongs to " + header.file();
         }
         if (expected != null
                 && header.cluster().equals(cluster)
@@ -171,7 +176,8 @@ final class LogScan {
                         || header.previousTerm() != expected.term())) {
             return String.format(
                     Locale.ROOT,
-                    "follows record %08x of term %d, but that before it is %08x of term %d",
+                    "follows record %08x of term %d,"
+                            + " but the previous record is %08x of term %d",
                     header.chain(),
                     header.previousTerm(),
                     expected.chain(),
@@ -190,13 +196,13 @@ final class LogScan {
             long position = scanner.position() - entry.length();
             if (entry.term() < term) {
                 visitor.defect(Defect.damage(
-                        file, position, "term " + entry.term() + " behind term " + term));
+                        file, position, "term " + entry.term() + " after term " + term));
             }
             term = entry.term();
             if (contradicts(entry)) {
                 String reason = String.format(
                         Locale.ROOT,
-                        "record %08x of %s, but the snapshot taken behind it says %08x",
+                        "record %08x of %s, but the snapshot at that index expects %08x",
                         entry.crc(),
                         entry,
                         Objects.requireNonNull(snapshot).chain());
@@ -231,14 +237,14 @@ final class LogScan {
             return null;
         }
         String text = "index " + scanner.index() + ": "
-                + (scanner.defect() == null
-                        ? "zeros with other bytes behind them"
-                        : scanner.defect());
+                + (scanner.defect() == null ? "zeros followed by data" : scanner.defect());
         if (newest && rest.markOffset() == 0) {
             return new Defect(Kind.TORN, file, scanner.position(), "torn write from " + text);
         }
-        String durable =
-                newest ? "; it was durable, says the mark at offset " + rest.markOffset() : "";
+        String durable = newest
+                ? "; the data was durable according to the fsync mark at offset "
+                        + rest.markOffset()
+                : "";
         return damage(file, scanner.position(), text + durable, newest);
     }
 }

@@ -73,13 +73,16 @@ public record SegmentHeader(
         }
         ByteBuffer in = ByteBuffer.wrap(b);
         if (in.getLong(0) != MAGIC) {
-            return "not a segment of a log";
+            return "not a log segment";
         }
         int stored = in.getInt(CRC_AT);
         int actual = crc(b);
         if (stored != actual) {
             return String.format(
-                    Locale.ROOT, "header checksum is %08x, its bytes give %08x", stored, actual);
+                    Locale.ROOT,
+                    "wrong header checksum: stored %08x, computed %08x",
+                    stored,
+                    actual);
         }
         if (in.getInt(8) != VERSION) {
             return "segment format " + in.getInt(8) + " is not known to this version of raftd";

@@ -80,7 +80,7 @@ final class SegmentScanner {
                 ? null
                 : FsyncMark.decode(buffer, at, position);
         if (m == null || !m.equals(new FsyncMark(nonce, index - 1, chain))) {
-            defect = "mark is not sound";
+            defect = "damaged fsync mark";
             return Found.NOTHING;
         }
         mark = m;
@@ -100,7 +100,7 @@ final class SegmentScanner {
         if (e.index() != index || e.previousCrc() != chain) {
             defect = String.format(
                     Locale.ROOT,
-                    "record of index %d behind %08x stands where index %d behind %08x belongs",
+                    "found index %d after record %08x, expected index %d after record %08x",
                     e.index(),
                     e.previousCrc(),
                     index,

@@ -115,7 +115,8 @@ final class SegmentedLog {
     private void begin(@Nullable Segment first) {
         if (first == null) {
             throw new StorageFailure(
-                    Kind.FAILED, "no space left for a log; free some space, then start again");
+                    Kind.FAILED,
+                    "no space left for a log; next: free some space, then start again");
         }
         segments.clear();
         segments.add(first);
@@ -307,7 +308,7 @@ final class SegmentedLog {
         Slot start = LogStart.after(snapshot);
         if (start.index() < segments.get(0).firstIndex()) {
             throw new IllegalStateException("a log that begins with index "
-                    + segments.get(0).firstIndex() + " cannot begin anew with " + start.index());
+                    + segments.get(0).firstIndex() + " cannot restart at " + start.index());
         }
         deleteAfter(start.index());
         @Nullable Segment fresh = createSegment(start, true);

@@ -5,6 +5,7 @@ import io.raftd.node.StateMachine;
 import io.raftd.raft.Snapshot;
 import io.raftd.raft.SnapshotPoint;
 import io.raftd.storage.Files.NoSpaceException;
+import io.raftd.text.Phrases;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -218,7 +219,8 @@ final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     private void begin(String part, long bytes) throws IOException {
         files.create(part);
         if (files.freeBytes() < bytes) {
-            throw new NoSpaceException(part, new IOException("it will have " + bytes + " bytes"));
+            throw new NoSpaceException(
+                    part, new IOException("the snapshot needs " + Phrases.size(bytes)));
         }
     }
 

@@ -116,7 +116,7 @@ public record SnapshotHeader(UUID cluster, SnapshotPoint point) {
         int actual = crc(bytes);
         if (stored != actual) {
             throw new IllegalArgumentException(
-                    "header checksum is %08x, its bytes give %08x".formatted(stored, actual));
+                    "wrong header checksum: stored %08x, computed %08x".formatted(stored, actual));
         }
         if (b.getInt(8) != VERSION) {
             throw new IllegalArgumentException(

@@ -110,8 +110,7 @@ public final class SnapshotReader {
             throw failure == null ? unreadable(e) : failure;
         }
         if (hasMore()) {
-            throw new DamagedSnapshotException(
-                    offset, "the state goes on behind what its machine has read");
+            throw new DamagedSnapshotException(offset, "extra bytes follow the state");
         }
         return parsed;
     }
@@ -202,7 +201,7 @@ public final class SnapshotReader {
         if (stored != actual) {
             throw damage(String.format(
                     Locale.ROOT,
-                    "block checksum is %08x, its bytes and what is before it give %08x",
+                    "wrong block checksum: stored %08x, computed %08x",
                     stored,
                     actual));
         }
@@ -223,15 +222,15 @@ public final class SnapshotReader {
         }
         long total = ByteBuffer.wrap(trailer).getLong(4);
         if (total != stateBytes) {
-            throw damage("the trailer counts " + total + " bytes of state, the blocks before it "
+            throw damage("the trailer counts " + total + " bytes of state, but the blocks have "
                     + stateBytes);
         }
         if (!Arrays.equals(trailer, sum, trailer.length, actual, 0, actual.length)) {
-            throw damage("the trailer's SHA-256 is not that of the bytes before it");
+            throw damage("the trailer's SHA-256 does not match the content");
         }
         if (in.read() >= 0) {
             offset = position;
-            throw damage("more bytes behind the end");
+            throw damage("extra bytes follow the end");
         }
         ended = true;
     }

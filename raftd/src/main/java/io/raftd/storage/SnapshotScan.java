@@ -97,11 +97,14 @@ final class SnapshotScan {
     private @Nullable Defect misplaced(SnapshotHeader header, String file) {
         if (cluster != null && !cluster.equals(header.cluster())) {
             return new Defect(
-                    Kind.FOREIGN, file, 0, "of cluster " + header.cluster() + ", not " + cluster);
+                    Kind.FOREIGN,
+                    file,
+                    0,
+                    "belongs to cluster " + header.cluster() + ", not " + cluster);
         }
         return header.file().equals(file)
                 ? null
-                : Defect.damage(file, 0, "the header is that of " + header.file());
+                : Defect.damage(file, 0, "the header belongs to " + header.file());
     }
 
     /** Loads a previously verified snapshot into a new state machine. */

@@ -71,10 +71,10 @@ public final class AddressClaim {
         if (now - since < MIN_DURATION) {
             return false;
         }
-        refusal = self.self().node() + " is a member of cluster " + cluster
-                + " that lost its disk, and has founded another cluster: stop it, and start it on"
-                + " an empty directory with --join " + hello.getAddress()
-                + " (the other one is reached with --cluster " + self.cluster() + ")";
+        refusal = self.self().node() + " lost its disk as a member of cluster " + cluster
+                + " and has created a second cluster; next: stop it,"
+                + " and start it on an empty directory with --join " + hello.getAddress()
+                + "; to reach the second cluster: --cluster " + self.cluster();
         return true;
     }
 

@@ -74,10 +74,10 @@ final class BootstrapCodec {
                 case ADMITTED -> admitted(wire.getAdmitted(), from, address);
                 case KIND_NOT_SET ->
                     throw new IllegalArgumentException(
-                            "birth message of a kind that is not known to this version");
+                            "bootstrap message of a kind that is not known to this version");
             };
         } catch (InvalidProtocolBufferException e) {
-            throw new IllegalArgumentException("birth header: " + e.getMessage(), e);
+            throw new IllegalArgumentException("bootstrap header: " + e.getMessage(), e);
         }
     }
 
@@ -106,7 +106,7 @@ final class BootstrapCodec {
         UUID cluster = Uuids.uuid(wire.getCluster());
         Entry genesis = RecordCodec.at(body, 0);
         if (genesis.length() != body.length) {
-            throw new IllegalArgumentException("more than one entry in a birth message");
+            throw new IllegalArgumentException("more than one entry in a bootstrap message");
         }
         if (genesis.index() != 1 || genesis.previousCrc() != Entry.chainSeed(cluster)) {
             throw new IllegalArgumentException(

@@ -8,7 +8,6 @@ import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameException;
 import io.raftd.protocol.FrameLimits;
 import io.raftd.protocol.FramePrefix;
-
 import java.util.List;
 
 /**
@@ -79,7 +78,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
     private void charge(int bytes) throws FrameException {
         if (!budget.take(bytes - charged)) {
             throw new FrameException(
-                    ErrorCode.BUSY, "too many bytes of unfinished frames wait here");
+                    ErrorCode.BUSY, "too many bytes of unfinished frames are buffered");
         }
         charged = bytes;
     }

@@ -73,8 +73,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
             }
             case BIRTH -> admitNode(ctx, FrameKind.BIRTH, hello);
             default ->
-                throw new FrameException(
-                        ErrorCode.INVALID, "hello of a purpose that is not known here");
+                throw new FrameException(ErrorCode.INVALID, "the HELLO has an unknown purpose");
         }
         byte[] welcome = listener.local.welcome().toByteArray();
         ctx.writeAndFlush(Frame.of(FrameKind.WELCOME, 0, welcome, Frame.EMPTY));
@@ -101,7 +100,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         if (!hello.getTargetDisk().isEmpty()
                 && !hello.getTargetDisk().equals(Uuids.bytes(self.disk()))) {
             throw mismatch("this is " + self
-                    + ", another disk than the one expected; was the directory replaced?");
+                    + ", but another disk was expected; was the data directory replaced?");
         }
         UUID cluster = listener.local.cluster();
         if (!hello.getCluster().isEmpty()
@@ -116,7 +115,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
     private static void checkCluster(Hello hello) throws FrameException {
         if (hello.getCluster().isEmpty() || hello.getTargetDisk().isEmpty()) {
             throw new FrameException(
-                    ErrorCode.INVALID, "hello of a peer without cluster or target");
+                    ErrorCode.INVALID, "the HELLO of a peer names no cluster or target");
         }
     }
 
@@ -130,7 +129,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         if (!listener.admitClient(ctx.channel(), named)) {
             throw new FrameException(
                     ErrorCode.BUSY,
-                    "all " + admission.maxClients() + " connections for clients are taken");
+                    "all " + admission.maxClients() + " client connections are in use");
         }
         admit(
                 ctx,
@@ -150,7 +149,8 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
             }
             Endpoint.parseStored(hello.getAddress());
         } catch (IllegalArgumentException e) {
-            throw new FrameException(ErrorCode.INVALID, "hello of a node: " + e.getMessage());
+            throw new FrameException(
+                    ErrorCode.INVALID, "invalid HELLO from a node: " + e.getMessage());
         }
         LinkFaults faults = listener.links.faults();
         if (faults != null) {

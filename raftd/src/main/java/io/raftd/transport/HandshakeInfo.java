@@ -69,9 +69,9 @@ public record HandshakeInfo(
                 ? null
                 : new FrameException(
                         ErrorCode.MISMATCH,
-                        "the cluster has feature level " + c.featureLevel() + ", and raftd on "
+                        "the cluster has feature level " + c.featureLevel() + ", but raftd on "
                                 + node + " supports only " + featureLevel
-                                + "; install the newer release there");
+                                + "; next: install the newer release there");
     }
 
     /** Starts a HELLO that identifies this node. The caller adds the purpose and the target. */

@@ -153,8 +153,8 @@ public final class Listener {
         if (warnedAt == null || now - warnedAt > WARNING_INTERVAL) {
             warnedAt = now;
             log.warn(
-                    "Too many open files would follow: more than {} connections say nothing, and"
-                            + " the oldest are closed",
+                    "more than {} connections have sent no handshake;"
+                            + " closing the oldest to avoid 'Too many open files'",
                     admission.maxUnidentified());
         }
     }

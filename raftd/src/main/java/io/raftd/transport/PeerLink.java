@@ -156,7 +156,7 @@ final class PeerLink {
      */
     private static String reason(Throwable cause) {
         if (cause instanceof ConnectTimeoutException) {
-            return "no answer to the call";
+            return "connection timed out";
         }
         String message = String.valueOf(cause.getMessage());
         int words = message.indexOf("): ") < 0 ? 0 : message.indexOf("): ") + 3;
@@ -239,7 +239,7 @@ final class PeerLink {
         }
         failures = 0;
         if (unanswered >= MAX_UNANSWERED) {
-            lose("no sign of life from it");
+            lose("it stopped answering");
         } else {
             unanswered++;
             c.writeAndFlush(FrameBuffers.KEEPALIVE, c.voidPromise());
@@ -323,7 +323,7 @@ final class PeerLink {
             if (target != null
                     && !(welcome.getNode().equals(target.node())
                             && welcome.getDisk().equals(Uuids.bytes(target.disk())))) {
-                lose("it is " + welcome.getNode() + ", or has another disk");
+                lose("an unexpected node or disk answers there: " + welcome.getNode());
                 return;
             }
             int level = welcome.getFeatureLevel();

@@ -210,7 +210,7 @@ public final class PeerLinks implements Transport, AutoCloseable {
     public @Nullable String moved(ReplicaId replica, String address) {
         PeerLink link = peers.get(replica);
         if (link == null) {
-            return replica + " is no other member";
+            return replica + " is not a peer of this node";
         }
         if (link.address().equals(address)) {
             return null;
@@ -241,7 +241,8 @@ public final class PeerLinks implements Transport, AutoCloseable {
         if (apart && !announced.equals(before)) {
             String node = announced.replica().node();
             log.warn(
-                    "{} is at {} now, and the cluster has it at {}: raftctl member update {} {}",
+                    "{} is at {} now, but the cluster has it at {};"
+                            + " next: raftctl member update {} {}",
                     node,
                     announced.address(),
                     listed,

@@ -51,11 +51,13 @@ final class RejectHandler extends ChannelInboundHandlerAdapter {
             refuse(ctx.channel(), e.code(), String.valueOf(e.getMessage()));
         } else if (cause instanceof IOException || cause instanceof ReadTimeoutException) {
             log.debug(
-                    "connection of {} ended: {}", ctx.channel().remoteAddress(), cause.toString());
+                    "connection from {} closed: {}",
+                    ctx.channel().remoteAddress(),
+                    cause.toString());
             ctx.close();
         } else {
             log.error(
-                    "connection of {} is closed for an unexpected reason",
+                    "closed the connection from {} after an unexpected error",
                     ctx.channel().remoteAddress(),
                     cause);
             ctx.close();

@@ -63,7 +63,7 @@ class HostileBytesIT {
                 assertThat(cluster.process(node).isAlive())
                         .as("%s is alive", node)
                         .isTrue();
-                assertThat(cluster.process(node).err()).doesNotContain("unexpected reason");
+                assertThat(cluster.process(node).err()).doesNotContain("unexpected error");
             }
             cluster.stopAll(cluster.awaitEqual(SERVED_WITHIN));
         }

@@ -85,7 +85,7 @@ class HostileBytesTest {
         assertThat(daemon.err().lines().filter(line -> line.contains("refused")).count())
                 .as("log lines about refusals")
                 .isBetween(1L, 5L);
-        assertThat(daemon.err()).doesNotContain("unexpected reason");
+        assertThat(daemon.err()).doesNotContain("unexpected error");
         assertThat(daemon.stop()).isZero();
     }
 

@@ -136,7 +136,7 @@ class RestoreInStateTest {
                 refused(
                         raw(0).int64(5, 0, 0).int8(0),
                         42,
-                        "nothing was or is being restored: not of this version"),
+                        "this format version needs a restore, but none is recorded"),
                 refused(
                         raw(0).int64(5, 0, 0).int8(1).bytes(ID).int64(-1),
                         59,

@@ -94,17 +94,17 @@ class StateReaderTest {
                 refused(RawState.of(0, 0, -1), 17, "revision -1" + most),
                 refused(raw().int64(-1), 25, "number of items -1" + most),
                 refused(raw().int64(0, -1), 33, "number of sessions -1" + most),
-                refused(raw().int64(0, 0, 77), 41, "the digest is not that of the state before it"),
+                refused(raw().int64(0, 0, 77), 41, "the digest does not match the state"),
                 refused(raw().int64(Long.MAX_VALUE), 33, "it is cut off in a field of 2 bytes"),
                 refused(raw().int64(0, Long.MAX_VALUE), 41, "it is cut off in a field of 16 bytes"),
                 refused(
                         raw().int64(0, 0, KeyValueStore.hash(5, 10), 8),
                         49,
-                        "the applied index is not 9 as in the beginning"),
+                        "the applied index is not 9 as in the header"),
                 refused(
                         raw().int64(0, 0, KeyValueStore.hash(5, 10), 9).int8(0),
                         57,
-                        "it goes on after its end"));
+                        "extra bytes follow its end"));
     }
 
     static Stream<Arguments> items() {
@@ -230,7 +230,7 @@ class StateReaderTest {
     void rejectsTrailingBytes() throws IOException {
         byte[] state = small();
         byte[] longer = Arrays.copyOf(state, state.length + 1);
-        assertRefused(longer, "state, byte " + state.length + ": it goes on after its end");
+        assertRefused(longer, "state, byte " + state.length + ": extra bytes follow its end");
     }
 
     @Test

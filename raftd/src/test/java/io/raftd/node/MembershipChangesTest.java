@@ -194,7 +194,7 @@ class MembershipChangesTest {
     @Test
     void refusesChangeIfConfigurationIndexDiffers() {
         ask(ADD, 4L, false);
-        refused(Reason.UNSAFE, "that of index 1, not 4", "member list");
+        refused(Reason.UNSAFE, "has index 1, not 4", "member list");
         answers.clear();
         ask(REMOVE_LEADER, 4L, false);
         refused(Reason.UNSAFE, "not 4");

@@ -77,8 +77,8 @@ class MembershipPlannerTest {
         refused(
                 Reason.UNSAFE,
                 new AddLearner(member("n3"), false, 1),
-                "n3 supports feature level 1 at most, and the cluster has level 2",
-                "install the newer release of raftd on it first");
+                "n3 supports feature level 1 at most, but the cluster has level 2",
+                "install the newer release of raftd on n3");
         expect(new AddLearner(member("n3"), false, 2), "n1 n2", "n3");
         expect(new AddLearner(member("n3"), false), "n1 n2", "n3");
     }
@@ -123,7 +123,7 @@ class MembershipPlannerTest {
         MembershipPlan plan = plan(change, false);
         assertThat(plan).as(plan.toString()).isInstanceOf(Next.class);
         Next next = (Next) plan;
-        assertThat(next.checks()).last().asString().startsWith("it leaves ");
+        assertThat(next.checks()).last().asString().startsWith("the change leaves ");
         return next;
     }
 
@@ -227,7 +227,7 @@ class MembershipPlannerTest {
                 Reason.UNSAFE,
                 new AddLearner(
                         new Member(new ReplicaId("n5", replica("n2").disk()), "n5:1"), false),
-                "its directory is a copy");
+                "is a copy: it has the disk id");
     }
 
     @Test
@@ -237,7 +237,7 @@ class MembershipPlannerTest {
         refused(
                 Reason.UNSAFE,
                 inPlace("n3+3"),
-                "is to replace n3/",
+                "is waiting to replace n3/",
                 "raftctl member remove " + replica("n3+2"));
         refused(Reason.NOT_FOUND, inPlace("n5"), "n5 is not a member");
         refused(
@@ -250,7 +250,7 @@ class MembershipPlannerTest {
     @Test
     void removedNodeCannotReturnOnSameDisk() {
         voters("n1", "n2").gone("n4");
-        refused(Reason.UNSAFE, add("n4"), "was removed", "delete its directory");
+        refused(Reason.UNSAFE, add("n4"), "was removed", "empty its data directory");
         expect(add("n4+2"), "n1 n2", "n4+2");
     }
 
@@ -271,8 +271,8 @@ class MembershipPlannerTest {
         assertThat(next.after()).isEqualTo(new Quorum(4, 4));
         assertThat(next.checks())
                 .containsExactly(
-                        "n4 is 0 entries behind the leader, and at most 1000 are allowed",
-                        "it leaves 4 of 4 voters reachable, where 3 are needed");
+                        "n4 is 0 entries behind the leader (limit: 1000)",
+                        "the change leaves 4 of 4 voters up, 3 needed");
         unchanged(new Promote(name("n2")));
         refused(Reason.NOT_FOUND, new Promote(name("n9")), "n9 is not a member");
         gone("n8").refused(Reason.NOT_FOUND, new Promote(name("n8")), "n8 was removed");
@@ -302,8 +302,8 @@ class MembershipPlannerTest {
         voters("n5").silent("n5", "n2");
         unsafe(
                 new Promote(name("n4")),
-                "there are only 1 of 4 voters reachable, where 3 are needed",
-                "(without n2, n3, n5)");
+                "no quorum: 1 of 4 voters up, 3 needed",
+                "start n2, n3 and n5 first");
     }
 
     @Test
@@ -312,7 +312,7 @@ class MembershipPlannerTest {
         refused(
                 Reason.UNSAFE,
                 new Promote(name("n3")),
-                "is to replace the voter " + replica("n3"),
+                "is waiting to replace the voter " + replica("n3"),
                 "raftctl member replace n3 n3");
         refused(Reason.UNSAFE, new Demote(name("n3")), "raftctl member replace n3 n3");
     }
@@ -341,13 +341,19 @@ class MembershipPlannerTest {
         voters("n1", "n2", "n3").silent("n3");
         unsafe(
                 new Remove(name("n2")),
-                "removing n2 would leave 1 of 2 voters reachable, where 2 are needed",
-                "(without n3)");
-        unsafe(new Remove(name("n1")), "would leave 1 of 2 voters reachable");
-        unsafe(new Demote(name("n2")), "demoting n2 would leave 1 of 2 voters reachable");
+                "removing n2 would stop all writes",
+                "leaves 1 of 2 voters up, 2 needed",
+                "start n3 first");
+        unsafe(new Remove(name("n1")), "would stop all writes", "leaves 1 of 2 voters up");
+        unsafe(
+                new Demote(name("n2")),
+                "demoting n2 would stop all writes",
+                "leaves 1 of 2 voters up");
         unsafe(
                 new Reconfigure(List.of(seat("n1", "n1:1"), seat("n3", "n3:1"))),
-                "this would leave 1 of 2 voters reachable, where 2 are needed (without n3)");
+                "this would stop all writes",
+                "leaves 1 of 2 voters up, 2 needed",
+                "start n3 first");
     }
 
     @Test
@@ -362,7 +368,7 @@ class MembershipPlannerTest {
         voters("n1", "n2").gone("n4");
         unchanged(new Remove(name("n4")));
         unchanged(new Remove(exactly("n4")));
-        refused(Reason.NOT_FOUND, new Remove(name("n9")), "n9 is not a member, nor one that was");
+        refused(Reason.NOT_FOUND, new Remove(name("n9")), "no member 'n9'");
         refused(Reason.NOT_FOUND, new Remove(exactly("n4+2")), "is not a member");
         voters("n4+2").expect(new Remove(name("n4")), "n1 n2", "");
     }
@@ -400,7 +406,7 @@ class MembershipPlannerTest {
         refused(
                 Reason.UNSAFE,
                 new Replace(name("n2"), exactly("n3+2")),
-                replica("n3+2") + " is to replace " + replica("n3") + ", not n2");
+                replica("n3+2") + " is waiting to replace " + replica("n3") + ", not n2");
     }
 
     @Test
@@ -418,7 +424,7 @@ class MembershipPlannerTest {
         refused(Reason.NOT_FOUND, new Replace(name("n2"), name("n9")), "n9 is not a member");
         refused(Reason.NOT_FOUND, new Replace(name("n9"), name("n4")), "n9 is not a member");
         refused(Reason.NOT_FOUND, new Replace(name("n9"), name("n8")), "n9 is not a member");
-        refused(Reason.UNSAFE, new Replace(name("n2"), name("n2")), "n2 can't replace itself");
+        refused(Reason.UNSAFE, new Replace(name("n2"), name("n2")), "n2 cannot replace itself");
         refused(Reason.UNSAFE, new Replace(name("n5"), name("n4")), "n5 is a learner");
     }
 
@@ -440,8 +446,9 @@ class MembershipPlannerTest {
         voters("n1", "n2");
         unsafe(
                 new Update(name("n2"), "x:1", false),
-                "moving n2 would leave 1 of 2 voters reachable",
-                "(without n2 at x:1)");
+                "moving n2 would stop all writes",
+                "leaves 1 of 2 voters up",
+                "start n2 at x:1 first");
         expect(new Update(name("n2"), "x:1", true), "n1 n2@x:1", "");
         expect(new Update(name("n1"), "x:1", false), "n1@x:1 n2", "");
     }
@@ -480,21 +487,21 @@ class MembershipPlannerTest {
     @Test
     void refusesInvalidVoterList() {
         voters("n1", "n2").learners("n1+2");
-        refused(Reason.INVALID, new Reconfigure(List.of()), "no voter is named");
+        refused(Reason.INVALID, new Reconfigure(List.of()), "needs at least one voter");
         refused(
                 Reason.INVALID,
                 new Reconfigure(List.of(seat("n1", "n1:1"), seat("n1", "x:1"))),
-                "n1 is named twice");
+                "n1 is listed twice");
         refused(
                 Reason.INVALID,
                 new Reconfigure(List.of(seat("n1", "n1:1"), seat("n2", "n1:1"))),
-                "n1:1 is named twice");
+                "n1:1 is listed twice");
         refused(
                 Reason.INVALID,
                 new Reconfigure(IntStream.range(0, 256)
                         .mapToObj(i -> seat("m" + i, "m" + i + ":1"))
                         .toList()),
-                "256 voters are named");
+                "256 voters are too many");
         refused(Reason.UNSAFE, new Reconfigure(List.of(seat("n1", "n1:1"))), "two members");
         expect(new Reconfigure(List.of(seat("n1+2", "n1:1"), seat("n2", "n2:1"))), "n1+2 n2", "");
     }

@@ -233,11 +233,12 @@ class SnapshotInputsTest {
     void refusesMissingSnapshotAndInvalidOffset() {
         assertThat(read(3, 1, 0, 10).refusal())
                 .isEqualTo(new Refusal(
-                        Reason.NOT_FOUND, "there is no snapshot (3,1) here; there is none", null));
+                        Reason.NOT_FOUND, "this node has no snapshot at index 3, term 1", null));
         write(10);
         Snapshot taken = taken();
         assertThat(read(3, 2, 0, 10).refusal().message())
-                .isEqualTo("there is no snapshot (3,2) here; the newest is snapshot (3,1)");
+                .isEqualTo("this node has no snapshot at index 3, term 2;"
+                        + " its newest is at index 3");
         for (long offset : new long[] {-1, taken.bytes() + 1, Long.MIN_VALUE, Long.MAX_VALUE}) {
             assertThat(read(taken, offset, 10).refusal().reason()).isEqualTo(Reason.INVALID);
         }
@@ -267,7 +268,7 @@ class SnapshotInputsTest {
         Answers<SnapshotPart> read = read(taken, 0, 10);
         settle();
         assertThat(read.refusal().reason()).isEqualTo(Reason.FAILED);
-        assertThat(read.refusal().message()).startsWith("snapshot (3,1) was not read: ");
+        assertThat(read.refusal().message()).startsWith("cannot read snapshot (3,1): ");
     }
 
     @Test
@@ -288,7 +289,8 @@ class SnapshotInputsTest {
         pass(1);
         assertThat(stored()).hasSize(1);
         assertThat(read(old, 20, 10).refusal().message())
-                .isEqualTo("there is no snapshot (3,1) here; the newest is " + newer);
+                .isEqualTo("this node has no snapshot at index 3, term 1;"
+                        + " its newest is at index " + newer.index());
     }
 
     private void pass(long ns) {

@@ -96,7 +96,7 @@ class ConfigurationCodecTest {
         b[b.length - 16] = (byte) 0x80;
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ConfigurationCodec.decode(b))
-                .withMessageContaining("a lease of");
+                .withMessageContaining("a read lease of");
     }
 
     @Test

@@ -95,7 +95,7 @@ class ClientConnectionTest {
         client.writeInbound(frame(1, put(1, "k"), VALUE));
         assertThatThrownBy(() -> client.writeInbound(frame(1, put(2, "k"), VALUE)))
                 .isInstanceOf(FrameException.class)
-                .hasMessage("request id 1 is waiting already");
+                .hasMessage("request id 1 is already in use");
     }
 
     @Test

@@ -171,7 +171,7 @@ class EventJournalTest {
         server.journal.failing = true;
         Response answer = ask(client, EventsRead.newBuilder());
         assertThat(ErrorCode.of(answer.getCode())).isEqualTo(ErrorCode.FAILED);
-        assertThat(answer.getMessage()).contains("can't be read");
+        assertThat(answer.getMessage()).contains("cannot read the event journal");
         client.finishAndReleaseAll();
     }
 

@@ -49,7 +49,8 @@ class FaultRequestsTest {
     void refusesFaultsUnlessInjectionIsEnabled() {
         ServerFixture server = new ServerFixture();
         assertThat(put(server, cutOff("n2"), ErrorCode.REFUSED).getMessage())
-                .isEqualTo("n1 takes no faults: it was started without --enable-fault-injection");
+                .isEqualTo("fault injection is off on n1;"
+                        + " next: start it with --enable-fault-injection");
         assertThat(status(server).getStatus().hasFaults()).isFalse();
     }
 
@@ -60,7 +61,7 @@ class FaultRequestsTest {
         put(server, cutOff("n2"), ErrorCode.OK);
         assertThat(server.injected)
                 .isEqualTo(new FaultInjection.Faults(Map.of("n2", new Link(true, true, 0)), 50))
-                .hasToString("n2: cut off; forces take 50ms longer");
+                .hasToString("n2: cut off; fsyncs take 50ms longer");
         assertThat(status(server).getStatus().getFaults())
                 .isEqualTo(cutOff("n2").build());
         put(server, Faults.newBuilder(), ErrorCode.OK);
@@ -92,7 +93,7 @@ class FaultRequestsTest {
                                 "n3", new Link(false, true, 7),
                                 "n4", new Link(false, false, 0)),
                         0))
-                .hasToString("n2: gets nothing from here; n3: nothing of it is heard, 7ms late;"
-                        + " n4: sound");
+                .hasToString("n2: outgoing messages dropped; n3: incoming messages dropped,"
+                        + " 7ms late; n4: no fault");
     }
 }

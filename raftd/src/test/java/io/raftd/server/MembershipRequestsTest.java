@@ -97,7 +97,7 @@ class MembershipRequestsTest {
     void acceptsAddressOverrideOnlyWithoutLeader() {
         moved("n2", "127.0.0.1:9");
         assertThat(expect(client, 1, ErrorCode.REFUSED).getMessage())
-                .isEqualTo("n1 leads: raftctl member update n2 127.0.0.1:9");
+                .isEqualTo("n1 leads; next: raftctl member update n2 127.0.0.1:9");
         assertThat(server.moves).isEmpty();
         server.leader = null;
         moved("n2", "127.0.0.1:9");

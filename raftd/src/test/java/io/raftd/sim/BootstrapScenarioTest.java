@@ -19,8 +19,8 @@ class BootstrapScenarioTest {
         world.run(20 * SECOND);
         assertThat(status(world.nodes().get(0)).state()).isEqualTo(NodeStatus.State.FORMING);
         assertThat(status(world.nodes().get(0)).alarms().hint())
-                .startsWith("waits to hear from n3=")
-                .contains("; they look for n1 at ");
+                .startsWith("waiting for n3=")
+                .contains(" to connect to n1 at ");
         world.nodes().get(2).start();
         world.settle();
     }

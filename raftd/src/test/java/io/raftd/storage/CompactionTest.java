@@ -121,7 +121,7 @@ class CompactionTest {
         fill();
         assertThatThrownBy(() -> d.storage().compact(2))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("index 1 is behind the newest stored snapshot, of index 0");
+                .hasMessage("index 1 is after the newest stored snapshot, of index 0");
         d.storage().compact(1);
         snapshot(8);
         d.storage().compact(9);
@@ -231,7 +231,7 @@ class CompactionTest {
         assertThat(all(open(d.files.powerLost()))).isEqualTo(theirs.subList(40, 60));
         assertThatThrownBy(() -> d.storage().persist(List.of(new Write(3, null, first, List.of()))))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("a log that begins with index 42 cannot begin anew with 22");
+                .hasMessage("a log that begins with index 42 cannot restart at 22");
     }
 
     @Test
@@ -251,7 +251,7 @@ class CompactionTest {
         assertThatThrownBy(() -> d.storage()
                         .persist(List.of(new Write(1, null, taken.snapshot(), List.of()))))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("snapshot (10,1) is behind the newest stored snapshot, of index 0");
+                .hasMessage("snapshot (10,1) is after the newest stored snapshot, of index 0");
         Snapshot later = installed(last(entries(GENESIS, 5, 9, 10)));
         assertThatThrownBy(() -> d.storage().persist(List.of(new Write(1, null, later, List.of()))))
                 .isInstanceOf(IllegalStateException.class)
@@ -297,9 +297,9 @@ class CompactionTest {
         CrashableFiles image = d.files.powerLost();
         assertThat(refused(image).kind()).isEqualTo(Kind.REMOVED);
         assertThat(refused(image))
-                .hasMessageStartingWith("identity: offset 0: replica n1/")
-                .hasMessageContaining(" was removed from cluster " + CLUSTER + "; delete the data"
-                        + " directory, start the node again")
+                .hasMessageStartingWith("n1/")
+                .hasMessageContaining(" was removed from cluster " + CLUSTER + "; next: to add it"
+                        + " again, empty the data directory and start it")
                 .hasMessageContaining("raftctl member add");
         assertThat(image.list("log")).hasSize(1);
         assertThatThrownBy(() -> open(new CrashableFiles()).storage().retire())

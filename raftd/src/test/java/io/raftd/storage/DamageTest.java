@@ -65,15 +65,14 @@ class DamageTest {
      * backup of any other file may lack acknowledged data.
      */
     private String expectedAdvice(String file) {
-        String others = "while the other voters are a quorum, ";
         if (!file.startsWith("log/")) {
-            return "; " + others + "move the data directory away, start the node again and run"
-                    + " `raftctl member replace`";
+            return "; next: move the data directory away, start the node, then:"
+                    + " raftctl member replace ID ID; never restore";
         }
-        String rebuild = others + "run `raftctl log rebuild --data-dir`";
-        return file.equals(d.newest())
-                ? "; " + rebuild
-                : "; restore the file from a good copy; or, " + rebuild;
+        return "; next: raftctl log rebuild --data-dir DIR; "
+                + (file.equals(d.newest())
+                        ? "never restore"
+                        : "or restore the file from a good copy");
     }
 
     @Case("S38")
@@ -155,10 +154,10 @@ class DamageTest {
         StorageFailure failure = refused(changed(image -> image.bytes(d.newest())[at + 50] ^= 1));
         assertThat(failure)
                 .hasMessageStartingWith(
-                        d.newest() + ": offset " + at + ": index 14: record checksum is")
-                .hasMessageContaining("it was durable, says the mark at offset")
+                        d.newest() + ": offset " + at + ": index 14: wrong record checksum")
+                .hasMessageContaining("was durable according to the fsync mark at offset")
                 .hasMessageContaining("raftctl log rebuild --data-dir")
-                .hasMessageContaining("this may be the only copy: keep it")
+                .hasMessageContaining("have no quorum, keep this data")
                 .hasMessageNotContaining("good copy")
                 .hasMessageNotContaining("delete");
     }
@@ -236,13 +235,13 @@ class DamageTest {
         assertThat(refused(changed(f -> f.remove(HardStateFile.NAME))))
                 .hasMessageStartingWith("hardstate: offset 0: missing: term and vote are lost");
         assertThat(refused(changed(f -> f.put(HardStateFile.NAME, new byte[0]))))
-                .hasMessageStartingWith("hardstate: offset 0: neither copy");
+                .hasMessageStartingWith("hardstate: offset 0: both copies");
         byte[] half = Arrays.copyOf(d.files.bytes(HardStateFile.NAME), HardStateFile.COPY);
         assertThat(open(changed(f -> f.put(HardStateFile.NAME, half))).notes()).hasSize(1);
         UUID otherDisk = new UUID(9, 9);
         assertThat(refused(changed(f ->
                         f.put(Identity.FILE, new Identity("n1", otherDisk, CLUSTER).encode()))))
-                .hasMessageStartingWith("hardstate: offset 0: neither copy");
+                .hasMessageStartingWith("hardstate: offset 0: both copies");
     }
 
     @Test
@@ -253,7 +252,7 @@ class DamageTest {
                         new HardState(2, null), TestRecords.entries(d.log.get(15), 2, 1, 1)));
         assertThat(refused(changed(f -> f.put(HardStateFile.NAME, old))))
                 .hasMessageStartingWith(
-                        "hardstate: offset 0: term 1 < 2, the term of the last entry of the log");
+                        "hardstate: offset 0: term 1 is older than term 2 of the last log entry");
     }
 
     @Case("S43")
@@ -280,21 +279,21 @@ class DamageTest {
                 .append(1, 1000);
         assertThat(refused(changed(f -> f.put(FIRST, longer.files.bytes(FIRST)))))
                 .hasMessageContaining("log/00000000000000000009.log: offset 0: begins with index 9,"
-                        + " but the files before it go on to index 9");
+                        + " but the files before it reach index 9");
     }
 
     @Case("S43")
     @Test
     void rejectsMisnamedOrTruncatedSegments() {
         assertThat(refused(changed(f -> f.put(d.newest(), f.bytes(middle)))))
-                .hasMessageStartingWith(d.newest() + ": offset 0: the header is that of " + middle);
+                .hasMessageStartingWith(d.newest() + ": offset 0: the header belongs to " + middle);
         assertThat(refused(changed(f -> f.put("log/notes.txt", new byte[3]))))
-                .hasMessage("log/notes.txt: offset 0: not a file of a log; if it is a segment that"
-                        + " was renamed, give it its name back; otherwise move it out of the data"
-                        + " directory");
+                .hasMessage("log/notes.txt: offset 0: not a log segment; next: move the file"
+                        + " out of the data directory; if it is a renamed log segment,"
+                        + " restore its name instead");
         assertThat(refused(changed(f -> f.put("log/99999999999999999999.log", new byte[3]))))
                 .hasMessageStartingWith(
-                        "log/99999999999999999999.log: offset 0: not a file of a log");
+                        "log/99999999999999999999.log: offset 0: not a log segment");
         assertThat(refused(changed(
                         f -> f.put(d.newest(), Arrays.copyOf(f.bytes(d.newest()), 100)))))
                 .hasMessageStartingWith(d.newest()
@@ -311,7 +310,7 @@ class DamageTest {
         Opened empty = open(changed(f -> f.put(next, new byte[0])));
         assertThat(empty.notes())
                 .containsExactly(
-                        next + ": offset 0: an empty file; its creation was cut short; removed");
+                        next + ": offset 0: an empty file; its creation was interrupted; removed");
         assertThat(all(empty)).isEqualTo(d.log);
         SegmentHeader header = new SegmentHeader(CLUSTER, 17, d.log.get(15).crc(), 1, false, 5);
         Opened headerOnly = open(changed(f -> f.put(next, header.encode())));
@@ -337,7 +336,7 @@ class DamageTest {
                     System.arraycopy(b, from, b, to, length);
                 })))
                 .hasMessageStartingWith(
-                        d.newest() + ": offset " + to + ": index 14: record of index 13 ");
+                        d.newest() + ": offset " + to + ": index 14: found index 13 ");
     }
 
     /**
@@ -352,7 +351,7 @@ class DamageTest {
         assertThat(refused(changed(f -> System.arraycopy(
                         other.buffer(), 0, f.bytes(d.newest()), at, other.length()))))
                 .hasMessageStartingWith(d.newest() + ": offset " + (at + other.length())
-                        + ": index 14: record of index 14 behind ");
+                        + ": index 14: found index 14 after record ");
     }
 
     @Test

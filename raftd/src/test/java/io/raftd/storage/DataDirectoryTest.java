@@ -73,7 +73,7 @@ class DataDirectoryTest {
         assertThat(refused(d.files).kind()).isEqualTo(Kind.CORRUPT);
         d.files.remove(HardStateFile.NAME);
         assertThat(refused(d.files))
-                .hasMessageStartingWith("identity: offset 0: missing, though a log");
+                .hasMessageStartingWith("identity: offset 0: missing, although a log");
         d.files.remove(FIRST);
         assertThat(open(d.files).recovered().cluster()).isNull();
     }
@@ -87,8 +87,7 @@ class DataDirectoryTest {
         Opened opened = open(files);
         assertThat(opened.recovered().cluster()).isNull();
         assertThat(opened.notes())
-                .containsExactly(
-                        "the birth of a cluster was cut short; removed " + FIRST + ", hardstate");
+                .containsExactly("the bootstrap was interrupted; removed " + FIRST + ", hardstate");
         opened.storage().form(CLUSTER, GENESIS);
         assertThat(all(open(files.powerLost()))).containsExactly(GENESIS);
     }

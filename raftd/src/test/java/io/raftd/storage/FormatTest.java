@@ -86,7 +86,7 @@ class FormatTest {
         String whole = text + "crc32c %08x\n".formatted(crc.getValue());
         assertThatThrownBy(() -> Identity.decode(whole.getBytes(US_ASCII)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("removed, but from no cluster");
+                .hasMessage("marked as removed, but names no cluster");
     }
 
     @Test
@@ -105,7 +105,7 @@ class FormatTest {
         assertThat(Identity.decode(restored.retired().encode()))
                 .isEqualTo(new Identity(1, "n1", DISK, CLUSTER, true, false, parent));
         assertThatThrownBy(() -> new Identity(1, "n1", DISK, null, false, false, parent))
-                .hasMessage("founded, but of no cluster");
+                .hasMessage("has a parent, but names no cluster");
     }
 
     @Test
@@ -117,7 +117,7 @@ class FormatTest {
         assertThat(identity.rebuilt()).isEqualTo(new Identity("n1", DISK, CLUSTER));
         assertThat(identity.retired().rebuilding()).isFalse();
         assertThatThrownBy(() -> new Identity("n1", DISK, null).withoutLog())
-                .hasMessage("rebuilding, but no member of a cluster");
+                .hasMessage("marked as rebuilding, but not a member of a cluster");
     }
 
     @Test
@@ -125,11 +125,11 @@ class FormatTest {
         byte[] later = "raftd data directory, format 3\nnode n1\n".getBytes(US_ASCII);
         assertThatThrownBy(() -> Identity.decode(later))
                 .isInstanceOf(StorageFailure.class)
-                .hasMessage("identity: offset 0: the directory has format 3, and this release of"
-                        + " raftd reads formats up to 2; nothing is damaged: start the newer"
-                        + " release that wrote it");
+                .hasMessage("identity: offset 0: the directory has format 3, but this release of"
+                        + " raftd reads formats up to 2; nothing is damaged; next: start the"
+                        + " newer release that wrote it");
         assertThatThrownBy(() -> Identity.decode(new byte[0]))
-                .hasMessage("not the text of an identity");
+                .hasMessage("not a valid identity file");
     }
 
     @Test

@@ -106,7 +106,7 @@ class FullDiskTest {
         assertThat(first.kind()).isEqualTo(Kind.FAILED);
         assertThat(first)
                 .hasMessageStartingWith("cannot write " + TestDirectory.FIRST)
-                .hasMessageEndingWith("no space left; free some space, then start again");
+                .hasMessageEndingWith("no space left; next: free some space, then start again");
         assertThat(failure(() -> d.storage().read(1, 1))).isSameAs(first);
         assertThat(all(open(d.files.killed()))).isEqualTo(d.log);
         assertThat(all(open(d.files.powerLost()))).isEqualTo(d.log);

@@ -205,8 +205,8 @@ class LogBeginningTest {
             assertReset(
                     changed(image -> put(image, taken)),
                     taken.snapshot(),
-                    "log: ends with index 13, before snapshot (" + index + ",1); begun anew"
-                            + " behind it");
+                    "log: ends with index 13, before snapshot (" + index + ",1); started"
+                            + " a new log after the snapshot");
         }
     }
 
@@ -220,7 +220,8 @@ class LogBeginningTest {
             assertReset(
                     image,
                     taken.snapshot(),
-                    "log: has term 1 at snapshot (" + index + ",2); begun anew behind it");
+                    "log: has term 1 at snapshot (" + index + ",2); started"
+                            + " a new log after the snapshot");
             assertThat(image.list("log")).hasSize(1);
         }
     }
@@ -251,7 +252,7 @@ class LogBeginningTest {
             assertThat(failure.kind()).isEqualTo(Kind.CORRUPT);
             assertThat(failure)
                     .hasMessageMatching("log/\\d{20}\\.log: offset \\d+: record [0-9a-f]{8} of \\("
-                            + index + ",1\\), but the snapshot taken behind it says cafebabe;.*");
+                            + index + ",1\\), but the snapshot at that index expects cafebabe;.*");
         }
     }
 
@@ -329,8 +330,8 @@ class LogBeginningTest {
             Opened opened = open(image);
             assertThat(opened.notes())
                     .hasSize(old)
-                    .allMatch(note -> note.endsWith(": offset 0: of the log before it began anew"
-                            + " as 00000000000000000012.log; removed"));
+                    .allMatch(note -> note.endsWith(": offset 0: left over from the log that was"
+                            + " replaced by 00000000000000000012.log; removed"));
             checkEmpty(opened, taken.snapshot());
             Opened again = open(image.powerLost());
             assertThat(again.notes()).isEmpty();

@@ -234,7 +234,7 @@ class LogRebuildTest {
         long next = last(d.log).index() + 1;
         SegmentHeader theirs = new SegmentHeader(new UUID(9, 9), next, 1, 1, false, 1);
         image.put(theirs.file(), theirs.encode());
-        verdict(image, Verdict.REFUSED, "of cluster", "move what is not this node's away");
+        verdict(image, Verdict.REFUSED, "belongs to cluster", "move this file out");
     }
 
     /** The other voters must be able to elect a leader while this replica does not vote. */
@@ -244,9 +244,9 @@ class LogRebuildTest {
         verdict(
                 damagedMember(1),
                 Verdict.REFUSED,
-                "of 2 voters 2 are needed",
-                "the others are only 1",
-                "does not vote");
+                "2 are needed",
+                "1 of 2 voters would be left",
+                "cannot vote");
         rebuild(damagedMember(2));
     }
 
@@ -378,7 +378,8 @@ class LogRebuildTest {
         Opened begun = open(again);
         assertThat(begun.recovered().rebuilding()).isTrue();
         assertThat(begun.recovered().log().lastIndex()).isZero();
-        assertThat(begun.notes()).anyMatch(note -> note.startsWith("log: begun anew; removed "));
+        assertThat(begun.notes())
+                .anyMatch(note -> note.startsWith("log: started a new log; removed "));
         begun.storage().persist(TestRecords.write(List.of(GENESIS)));
     }
 }

@@ -201,6 +201,6 @@ class OfflineReplicaTest {
         files.put(Identity.FILE, new byte[3]);
         assertThatThrownBy(() -> OfflineReplica.read(files))
                 .isInstanceOf(StorageFailure.class)
-                .hasMessageContaining("not the text of an identity");
+                .hasMessageContaining("not a valid identity file");
     }
 }

@@ -137,7 +137,7 @@ class OlderCopyTest {
         assertThat(failure.kind()).isEqualTo(Kind.CORRUPT);
         assertThat(failure)
                 .hasMessageContaining("lacks the committed entry (4,1)")
-                .hasMessageContaining("put the newest copy of the log back")
+                .hasMessageContaining("restore the newest copy of the log")
                 .hasMessageContaining("delete the file commit");
         image.remove(CommitHint.FILE);
         assertThat(open(image).recovered().rebuilding()).isFalse();

@@ -447,7 +447,7 @@ class SnapshotDirectoryTest {
             StorageFailure failure = refusedWith(image -> image.bytes(file)[offset] ^= 0x10);
             assertThat(failure.kind()).as("offset %d", at).isEqualTo(Kind.CORRUPT);
             assertThat(failure.getMessage())
-                    .matches(Pattern.quote(file) + ": offset \\d+: .+; restore the file .+");
+                    .matches(Pattern.quote(file) + ": offset \\d+: .+; or restore the file .+");
         }
         for (int size = 0; size < bytes.length; size++) {
             byte[] cut = Arrays.copyOf(bytes, size);
@@ -476,21 +476,21 @@ class SnapshotDirectoryTest {
                 .hasMessageContaining("not " + CLUSTER);
         assertThat(refusedWith(image -> image.put(taken(8).file(), taken(9).bytes())))
                 .hasMessageStartingWith(
-                        taken(8).file() + ": offset 0: the header is that of " + taken(9).file());
+                        taken(8).file() + ": offset 0: the header belongs to " + taken(9).file());
         UUID disk = open(d.files.powerLost()).recovered().self().disk();
         assertThat(refusedWith(image -> {
                     image.put(Identity.FILE, new Identity("n1", disk, null).encode());
                     image.put(taken(9).file(), taken(9).bytes());
                 }))
                 .hasMessageStartingWith(
-                        "identity: offset 0: names no cluster, though a snapshot is there");
+                        "identity: offset 0: names no cluster, although a snapshot exists");
         assertThat(refusedWith(image -> {
                     image.remove(Identity.FILE);
                     image.remove(HardStateFile.NAME);
                     image.list("log").forEach(name -> image.remove("log/" + name));
                     image.put(taken(9).file(), taken(9).bytes());
                 }))
-                .hasMessageStartingWith("identity: offset 0: missing, though");
+                .hasMessageStartingWith("identity: offset 0: missing, although");
     }
 
     @Test

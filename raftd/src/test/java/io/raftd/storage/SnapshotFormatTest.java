@@ -194,7 +194,7 @@ class SnapshotFormatTest {
         }
         byte[] longer = Arrays.copyOf(SMALL.bytes(), SMALL.bytes().length + 1);
         assertThat(damage(longer))
-                .hasMessage("offset " + SMALL.bytes().length + ": more bytes behind the end");
+                .hasMessage("offset " + SMALL.bytes().length + ": extra bytes follow the end");
     }
 
     @Test
@@ -233,7 +233,7 @@ class SnapshotFormatTest {
         System.arraycopy(taken.bytes(), header + 2 * block, shorter, header + block, 44);
         assertThat(damage(shorter))
                 .hasMessage("offset " + (header + block) + ": the trailer counts " + 2 * BLOCK
-                        + " bytes of state, the blocks before it " + BLOCK);
+                        + " bytes of state, but the blocks have " + BLOCK);
     }
 
     @Test
@@ -263,7 +263,7 @@ class SnapshotFormatTest {
         SnapshotReader tooLong = new SnapshotReader(in(more.bytes()));
         assertThatThrownBy(() -> tooLong.load(new BlobMachine(new byte[0])))
                 .isInstanceOf(DamagedSnapshotException.class)
-                .hasMessageEndingWith("the state goes on behind what its machine has read");
+                .hasMessageEndingWith("extra bytes follow the state");
         PeerSnapshot less = PeerSnapshot.of(
                 CLUSTER, PeerSnapshot.point(ENTRY), out -> out.write(new byte[] {0, 0, 1}));
         SnapshotReader tooShort = new SnapshotReader(in(less.bytes()));

@@ -136,7 +136,7 @@ class ListenerTest {
 
     @Test
     void refusesIncompleteOrMalformedPeerHello() throws IOException {
-        assertRefused(ErrorCode.INVALID, "without cluster", peer(Hello.Builder::clearCluster));
+        assertRefused(ErrorCode.INVALID, "names no cluster", peer(Hello.Builder::clearCluster));
         assertRefused(ErrorCode.INVALID, "target", peer(Hello.Builder::clearTargetDisk));
         assertRefused(ErrorCode.INVALID, "is not a valid node id", peer(h -> h.setNode("../etc")));
         assertRefused(

@@ -116,8 +116,8 @@ class PeerLinksTest {
         n1.raise(2);
         n1.connect(n2.member());
         n2.connect(n1.member());
-        String why = "the cluster has feature level 2, and raftd on n2 supports only 1;"
-                + " install the newer release there";
+        String why = "the cluster has feature level 2, but raftd on n2 supports only 1;"
+                + " next: install the newer release there";
         await().atMost(SOON).untilAsserted(() -> assertThat(n1.problems()).containsExactly(why));
         await().atMost(SOON)
                 .untilAsserted(() ->
@@ -169,7 +169,7 @@ class PeerLinksTest {
         awaitProblem("refused");
         String now = n2.member().address();
         ReplicaId nonMember = new ReplicaId("n9", new UUID(9, 9));
-        assertThat(n1.moved(nonMember, now)).contains("no other member");
+        assertThat(n1.moved(nonMember, now)).contains("is not a peer");
         assertThat(n1.moved(SampleMessages.N2, now)).isNull();
         n1.sendUntilReceived(HELLO, n2);
         n1.connect(old);
@@ -291,7 +291,7 @@ class PeerLinksTest {
         n1.connect(new Member(new ReplicaId("n3", SampleMessages.N2.disk()), address));
         awaitProblem("this is node n2, not n3");
         n1.connect(new Member(new ReplicaId("n2", new UUID(9, 9)), address));
-        awaitProblem("another disk than the one expected");
+        awaitProblem("another disk was expected");
     }
 
     @Test
@@ -317,7 +317,7 @@ class PeerLinksTest {
                                 "test",
                                 1,
                                 TestNode.CAPABILITIES)));
-                awaitProblem("no sign of life from it");
+                awaitProblem("it stopped answering");
                 port.accept().close();
             }
         }

@@ -79,14 +79,15 @@ public final class DirectoryLock implements Closeable {
         if (channel.tryLock(0, Long.MAX_VALUE, shared) == null) {
             ByteBuffer pid = ByteBuffer.allocate(20);
             channel.read(pid, 0);
-            throw inUse(root, "process " + new String(pid.array(), 0, pid.position(), US_ASCII));
+            throw inUse(
+                    root,
+                    "raftd (process " + new String(pid.array(), 0, pid.position(), US_ASCII) + ")");
         }
     }
 
     /** Returns the failure that reports the directory as in use by {@code by}. */
     public static StorageFailure inUse(Path root, String by) {
-        return new StorageFailure(
-                Kind.IN_USE, root + ": the data directory is in use by " + by + "; stop it first");
+        return new StorageFailure(Kind.IN_USE, by + " uses " + root + "; next: stop it first");
     }
 
     @Override

@@ -32,7 +32,7 @@ public final class JournalDirectory implements Journal {
         public Limits {
             if (fileBytes < JournalFormat.HEADER + JournalFormat.RECORD_HEADER || files < 1) {
                 throw new IllegalArgumentException(
-                        files + " files of " + fileBytes + " bytes are no journal");
+                        files + " files of " + fileBytes + " bytes are too small for a journal");
             }
         }
     }
@@ -75,17 +75,17 @@ public final class JournalDirectory implements Journal {
         nextSeq = Math.max(nextSeq, contents.highestSeq() + 1);
         if (contents.end() == 0) {
             if (contents.size() > 0) {
-                complaints.add(file + " has no sound header; begun another file");
+                complaints.add(file + " has a damaged header; started a new file");
             }
             return begin();
         }
         if (contents.skipped() > 0) {
-            complaints.add(contents.skipped() + " bytes of " + file + " are damaged; passed over");
+            complaints.add(contents.skipped() + " bytes of " + file + " are damaged; skipped");
         }
         if (contents.end() < contents.size()) {
             files.truncate(file, contents.end());
             complaints.add("the last " + (contents.size() - contents.end()) + " bytes of " + file
-                    + " are no whole event; cut off");
+                    + " are an incomplete event; removed");
         }
         return new Tail(file, contents.end());
     }

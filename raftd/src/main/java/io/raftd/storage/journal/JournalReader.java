@@ -4,7 +4,6 @@ import io.raftd.node.journal.JournalPage;
 import io.raftd.node.journal.JournalPage.Item;
 import io.raftd.storage.Files;
 import io.raftd.storage.journal.JournalFormat.Contents;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -72,13 +71,13 @@ public final class JournalReader {
         int damaged = contents.skipped() + (newest ? 0 : contents.size() - contents.end());
         if (contents.end() == 0) {
             if (contents.size() >= JournalFormat.HEADER || !newest && contents.size() > 0) {
-                flaws.add(file + " has no header that is known to this version");
+                flaws.add(file + " has a damaged or unknown header");
             }
         } else if (damaged > 0) {
             flaws.add(damaged + " bytes of " + file + " are damaged");
         }
         if (contents.unknown() > 0) {
-            flaws.add(contents.unknown() + " events in " + file + " are of a later version");
+            flaws.add(contents.unknown() + " events in " + file + " are from a newer release");
         }
     }
 

@@ -257,7 +257,7 @@ class JournalTest {
         JournalPage page = new JournalReader(files).page(0, 1 << 20);
         assertThat(lines(page)).containsExactly("1 event 001", "2 event 002", "4 event 004");
         assertThat(page.flaws()).hasSize(1);
-        assertThat(page.flaws().get(0)).contains("1 events").contains("later version");
+        assertThat(page.flaws().get(0)).contains("1 events").contains("newer release");
     }
 
     @Test

@@ -1,0 +1,27 @@
+package io.raftd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Tests the events that report a full disk and failed snapshots. */
+class DiskWarningsTest {
+    @Test
+    void recordsStartAndEndOfEachProblemOnce() {
+        List<String> events = new ArrayList<>();
+        DiskWarnings warnings = new DiskWarnings((type, values) -> events.add(type + " " + values));
+        warnings.observe(false, null);
+        warnings.observe(false, "I/O error");
+        warnings.observe(true, "I/O error");
+        warnings.observe(false, "I/O error");
+        warnings.observe(false, null);
+        assertThat(events)
+                .containsExactly(
+                        "storage_fault {kind=snapshot, message=I/O error}",
+                        "storage_fault {kind=no_space, message=no disk space left for new entries}",
+                        "storage_recovered {kind=no_space}",
+                        "storage_recovered {kind=snapshot}");
+    }
+}
