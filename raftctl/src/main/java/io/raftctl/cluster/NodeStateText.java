@@ -76,10 +76,7 @@ public final class NodeStateText {
         return problem ? Tone.WARNING : Tone.PLAIN;
     }
 
-    /**
-     * Returns the ROLE cell, or null if unknown. Only a leader that a quorum confirms has that
-     * role.
-     */
+    /** Returns the ROLE cell, or null if unknown. Only a confirmed leader has that role. */
     public static @Nullable String role(ClusterView view, NodeView node) {
         Status status = node.status();
         if (status == null) {

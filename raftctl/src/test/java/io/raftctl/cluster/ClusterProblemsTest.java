@@ -1,0 +1,75 @@
+package io.raftctl.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftctl.cli.FakeCluster;
+import io.raftctl.cli.FakeNode;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
+import io.raftd.client.view.Sighting;
+import io.raftd.protocol.wire.Status;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests the problems and table cells that the dashboard shares with {@code status}. */
+class ClusterProblemsTest {
+    private final FakeCluster cluster = new FakeCluster();
+    private final Status.Builder n1 = cluster.node(1).status();
+    private final Status.Builder n2 = cluster.node(2).status();
+    private final Status.Builder n3 = cluster.node(3).status();
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    private static ClusterView view(Status.Builder... nodes) {
+        return ClusterView.of(
+                Stream.of(nodes)
+                        .map(node -> Sighting.answered(node.getAddress(), node.build(), 0))
+                        .toList(),
+                ClusterProbe.MAX_LAG);
+    }
+
+    @Test
+    void doesNotAdviseStartingANodeThatStillAnswersTheLeader() {
+        assertThat(ClusterProblems.of(view(n1, n2)).get(0).advice())
+                .startsWith("It still answers the leader.");
+    }
+
+    @Test
+    void dashboardMentionsALostDiskOnlyAfterAMinute() {
+        ClusterView view = view(n1.clearPeers(), n2);
+        assertThat(ClusterProblems.forDashboard(view, node -> 3_000L).get(0).advice())
+                .hasSize(1);
+        assertThat(ClusterProblems.forDashboard(view, node -> 60_000L).get(0).advice())
+                .endsWith("if its disk is lost: raftctl member replace n3 n3");
+    }
+
+    @Test
+    void advisesReplacingADeadVoterWithALearner() {
+        FakeNode n4 = cluster.start("n4");
+        n1.clearPeers().addLearners(n4.info());
+        assertThat(ClusterProblems.of(view(n1, n2, n4.status().setCluster(n1.getCluster()))))
+                .flatExtracting(ClusterProblem::advice)
+                .containsExactly(
+                        "next: let n4 take its place: raftctl member replace n3 n4",
+                        "next: do not stop n1 or n2 until a third voter is up");
+    }
+
+    @Test
+    void successorOfALeaderWithLowDiskHasEnoughSpace() {
+        ClusterView view = view(n1.setDiskFreeBytes(1), n2.setDiskFreeBytes(1), n3);
+        assertThat(ClusterProblems.forDashboard(view, node -> null).get(0).advice())
+                .endsWith("next: press T to hand leadership to n3, then free space on 127.0.0.1");
+    }
+
+    @Test
+    void leaderOfAnOlderTermHasNoRole() {
+        ClusterView view = view(n1, n2, n3.setRole("leader").setLeader("n3").setTerm(6));
+        NodeView old = view.nodes().get(2);
+        assertThat(NodeStateText.of(view, old)).isEqualTo("old leader");
+        assertThat(NodeStateText.role(view, old)).isNull();
+    }
+}
