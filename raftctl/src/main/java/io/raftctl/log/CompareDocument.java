@@ -17,18 +17,20 @@ record CompareDocument(List<? extends ComparedLog> logs, LogComparison found) im
             Column.of("TERM", EntryRange::term),
             Column.of("FIRST", EntryRange::firstIndex),
             Column.of("LAST", EntryRange::lastIndex),
-            Column.of("COMMITTED", EntryRange::committed),
-            Column.of("NODES", range -> String.join(",", range.nodes())));
+            Column.of("COMMITTED", range -> range.committed() ? "yes" : "no"),
+            Column.of(
+                    "NODES",
+                    range -> String.join(",", range.nodes().stream().sorted().toList())));
 
     /** Returns the result of the comparison as one sentence. */
-    String verdict() {
+    private String verdict() {
         if (found.divergesAt() > 0) {
-            return "DIVERGED: committed entries differ from index " + found.divergesAt() + " on";
+            return "Committed entries first differ at index " + found.divergesAt();
         }
         return found.firstDifference() > 0
-                ? "committed entries agree; tails that are not committed part at index "
+                ? "Committed entries agree; uncommitted entries first differ at index "
                         + found.firstDifference()
-                : "all agree as far as they reach, up to index " + found.agreesTo();
+                : "No differences up to index " + found.agreesTo();
     }
 
     @Override

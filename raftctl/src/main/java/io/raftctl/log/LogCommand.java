@@ -3,14 +3,15 @@ package io.raftctl.log;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl log}: groups the subcommands that show, check, compare and repair Raft logs. */
 public final class LogCommand extends VerbGroup {
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Shows, checks, compares and mends the logs of nodes, running or stopped.");
+        syntax.about(
+                "Read, compare and repair the logs of nodes",
+                "Use --data-dir for the log of a stopped node.");
         syntax.examples(
                 "raftctl log show --last 10",
                 "raftctl log stats --node n2",

@@ -8,7 +8,6 @@ import io.raftctl.cluster.ClusterProbe;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.ErrorCode;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,16 +31,16 @@ final class LogCompareCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Shows where the logs of nodes agree and where they part, term by term.",
-                "Each line is a stretch of equal entries, and who has them.",
-                "Exit code 9 when two nodes differ in entries that both know as committed.",
-                "Tails that are not committed may differ; the leader's will stay.");
+                "Show where the logs of nodes differ",
+                "Each row is a range of entries in one term, with the nodes that have them.",
+                "Uncommitted entries may differ. The leader replaces them with its own.",
+                "Exit code 9: two nodes have committed different entries.");
         syntax.parameters("ID", 0)
                 .about("ids or addresses of the nodes (default: all members that answer)")
                 .takesAll(String.class, values -> names = values);
         syntax.option("--data-dir")
                 .label("DIR")
-                .about("the data directory of a node that is stopped; may be given again")
+                .about("data directory of a stopped node; can be repeated")
                 .takesAll(Path.class, values -> directories = values);
         syntax.examples(
                 "raftctl log compare",
@@ -60,7 +59,12 @@ final class LogCompareCommand extends Verb implements Callable<Integer> {
             CompareDocument document = compare(probe, running, stopped);
             globals().output().print(document);
             if (document.found().divergesAt() > 0) {
-                throw new Failure(ErrorCode.DIVERGED, document.verdict());
+                throw new Failure(
+                                ErrorCode.DIVERGED,
+                                "the logs have diverged: committed entries differ at index "
+                                        + document.found().divergesAt())
+                        .withNext(
+                                "stop all writes and keep every data directory", "raftctl doctor");
             }
             return 0;
         }
@@ -78,7 +82,7 @@ final class LogCompareCommand extends Verb implements Callable<Integer> {
             if (node.isReachable()) {
                 running.add(node.name());
             } else {
-                globals().say(node.name() + " does not answer: " + node.error());
+                globals().say(node.name() + " is unreachable: " + node.error());
             }
         }
         return running;

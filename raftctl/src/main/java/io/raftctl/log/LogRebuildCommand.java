@@ -7,8 +7,9 @@ import io.raftctl.offline.LogMaintenance;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
-
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 
 /**
@@ -23,22 +24,21 @@ final class LogRebuildCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Drops the damaged log of a stopped node, so that it gets it back from the others.",
-                "The node keeps its identity, its vote and its sound snapshots. From"
-                        + " its next start "
-                        + "on it neither votes nor campaigns until it has caught up;"
-                        + " until then the "
-                        + "other voters must be a quorum. Rebuild one node at a time.",
-                "Asks before. Exit code 6 when nothing is damaged, or there is no"
-                        + " quorum of others; 9 "
-                        + "when more than the log is lost: see 'raftctl member replace'.");
+                "Drop a damaged log and fetch it again",
+                "Run this on a stopped node. It asks for confirmation.",
+                "The node keeps its identity, its vote and its intact snapshots.",
+                "At its next start, the node fetches the log from the leader.",
+                "It takes no part in elections until it has caught up.",
+                "Meanwhile the other voters must form a quorum, so rebuild one node at a time.",
+                "Exit code 6: nothing is damaged, or the other voters are too few for a quorum.",
+                "Exit code 9: more than the log is damaged; see 'raftctl member replace'.");
         syntax.option("--data-dir")
                 .label("DIR")
-                .about("the data directory of a node that is stopped")
+                .about("data directory of a stopped node")
                 .required()
                 .takes(Path.class, value -> directory = value);
         syntax.option("--dry-run")
-                .about("say what would be done, and do nothing")
+                .about("show the plan and change nothing")
                 .flag(on -> dryRun = on);
         syntax.examples(
                 "raftctl log rebuild --data-dir /var/lib/raftd --dry-run",
@@ -50,25 +50,35 @@ final class LogRebuildCommand extends Verb implements Callable<Integer> {
             implements Document {
         @Override
         public void text(TextPage page) {
-            if (plan.whyUnchanged() != null) {
-                page.line("unchanged: " + plan.node() + " " + plan.whyUnchanged());
-                return;
+            if (plan.inProgress()) {
+                page.line("unchanged");
+            } else if (dryRun) {
+                consequences().forEach(page::line);
+            } else {
+                page.line("Dropped the log of " + plan.node()
+                        + "; it votes again when it has caught up");
+                page.next("start raftd, then: raftctl wait caught-up=" + plan.node());
             }
-            page.line((dryRun ? "would drop" : "dropped") + " the log of " + plan.node() + ":");
-            plan.dropped().forEach(file -> page.line("  " + file));
-            page.line("it begins again "
+        }
+
+        List<String> consequences() {
+            List<String> lines = new ArrayList<>();
+            lines.add("Now    " + plan.node() + " is damaged and cannot start");
+            plan.damage().forEach(damage -> lines.add("       " + damage));
+            lines.add("After  " + plan.node() + " fetches all entries "
                     + (plan.snapshotIndex() == null
-                            ? "with index 1"
-                            : "behind the snapshot at index " + plan.snapshotIndex()));
-            if (!dryRun) {
-                page.line("start the node: it votes again when it has caught up with the others");
-            }
+                            ? ""
+                            : "after index " + plan.snapshotIndex() + " ")
+                    + "from the leader");
+            plan.dropped().forEach(file -> lines.add("       " + file + " is deleted"));
+            lines.add("If the other voters have no quorum, keep this log and use raftctl recover");
+            return lines;
         }
 
         @Override
         public void json(Json json) {
             json.put("node", plan.node())
-                    .put("changed", plan.whyUnchanged() == null && !dryRun)
+                    .put("changed", !plan.inProgress() && !dryRun)
                     .put("dryRun", dryRun)
                     .put("snapshotIndex", plan.snapshotIndex())
                     .strings("dropped", plan.dropped())
@@ -80,14 +90,19 @@ final class LogRebuildCommand extends Verb implements Callable<Integer> {
     public Integer call() {
         try (LogMaintenance log = LogMaintenance.open(directory, dryRun)) {
             LogMaintenance.Rebuild plan = log.planRebuild();
-            if (plan.whyUnchanged() == null && !dryRun) {
+            RebuildDocument document = new RebuildDocument(plan, dryRun);
+            if (!plan.inProgress() && !dryRun) {
                 globals()
                         .confirm(
-                                "drop the log of " + plan.node() + " in " + directory,
-                                plan.damage().toArray(String[]::new));
+                                "Drop the log of " + plan.node() + " in " + directory + "?",
+                                document.consequences().toArray(String[]::new));
                 Interrupts.holdOff(log::drop);
+                globals().changed();
             }
-            globals().output().print(new RebuildDocument(plan, dryRun));
+            globals().output().print(document);
+            if (plan.inProgress() && !globals().format().isJson()) {
+                globals().say(plan.node() + " is being rebuilt already; start raftd to continue");
+            }
             return 0;
         }
     }

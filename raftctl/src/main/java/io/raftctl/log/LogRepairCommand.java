@@ -5,7 +5,11 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.offline.LogMaintenance;
 import io.raftctl.offline.LogMaintenance.TornTail;
+import io.raftctl.output.Document;
+import io.raftctl.output.Json;
+import io.raftctl.output.TextPage;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
@@ -18,17 +22,18 @@ final class LogRepairCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Cuts the torn end off a stopped node's log: a write that a crash cut short, on "
-                        + "which nobody relies. The next start of the node would do the same.",
-                "Asks before. Exit code 9 when the log is damaged, which no repair mends: see "
-                        + "'raftctl log rebuild'.");
+                "Cut off a write that a crash left torn",
+                "Run this on a stopped node. It asks for confirmation.",
+                "The node never acknowledged the torn write, so no data is lost.",
+                "raftd does the same by itself when it starts.",
+                "Exit code 9: the log is damaged, not just torn; see 'raftctl log rebuild'.");
         syntax.option("--data-dir")
                 .label("DIR")
-                .about("the data directory of a node that is stopped")
+                .about("data directory of a stopped node")
                 .required()
                 .takes(Path.class, value -> directory = value);
         syntax.option("--dry-run")
-                .about("say what would be done, and do nothing")
+                .about("show the plan and change nothing")
                 .flag(on -> dryRun = on);
         syntax.examples(
                 "raftctl log repair --data-dir /var/lib/raftd --dry-run",
@@ -41,31 +46,50 @@ final class LogRepairCommand extends Verb implements Callable<Integer> {
             LogMaintenance.Repair plan = log.planRepair();
             TornTail torn = plan.torn();
             if (torn != null && !dryRun) {
-                globals().confirm("cut " + describeCut(torn), torn.file() + ": " + torn.reason());
+                globals()
+                        .confirm(
+                                "Cut off the torn write? It was never acknowledged.",
+                                consequences(torn).toArray(String[]::new));
                 Interrupts.holdOff(log::cut);
+                globals().changed();
             }
-            print(plan.node(), torn);
+            globals().output().print(new RepairDocument(plan.node(), torn, dryRun));
+            if (torn == null && !globals().format().isJson()) {
+                globals().say("The log has no torn write");
+            }
             return 0;
         }
     }
 
-    private static String describeCut(TornTail torn) {
-        return torn.file() + " at offset " + torn.offset() + ", and with that index "
-                + torn.firstLost() + " and what follows";
+    private static List<String> consequences(TornTail torn) {
+        return List.of(
+                "Now    " + torn.file() + " has a torn write at offset " + torn.offset(),
+                "After  the log ends at index " + (torn.firstLost() - 1));
     }
 
-    private void print(@Nullable String node, @Nullable TornTail torn) {
-        String line =
-                torn == null ? "unchanged" : (dryRun ? "would cut " : "cut ") + describeCut(torn);
-        globals()
-                .output()
-                .print(
-                        line,
-                        json -> json.put("node", node)
-                                .put("changed", torn != null && !dryRun)
-                                .put("dryRun", dryRun)
-                                .put("file", torn == null ? null : torn.file())
-                                .put("offset", torn == null ? null : (Long) torn.offset())
-                                .put("firstLost", torn == null ? null : (Long) torn.firstLost()));
+    /** The output of a repair or of its dry run. */
+    private record RepairDocument(
+            @Nullable String node, @Nullable TornTail torn, boolean dryRun) implements Document {
+        @Override
+        public void text(TextPage page) {
+            if (torn == null) {
+                page.line("unchanged");
+            } else if (dryRun) {
+                consequences(torn).forEach(page::line);
+            } else {
+                page.line(
+                        "Removed the torn write; the log ends at index " + (torn.firstLost() - 1));
+            }
+        }
+
+        @Override
+        public void json(Json json) {
+            json.put("node", node)
+                    .put("changed", torn != null && !dryRun)
+                    .put("dryRun", dryRun)
+                    .put("file", torn == null ? null : torn.file())
+                    .put("offset", torn == null ? null : (Long) torn.offset())
+                    .put("firstLost", torn == null ? null : (Long) torn.firstLost());
+        }
     }
 }

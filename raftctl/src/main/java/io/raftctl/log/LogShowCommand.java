@@ -44,9 +44,15 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
         }
 
         String shortSummary() {
-            return Text.start(summary());
+            String text = summary();
+            return text.codePointCount(0, text.length()) <= SUMMARY_WIDTH
+                    ? text
+                    : text.substring(0, text.offsetByCodePoints(0, SUMMARY_WIDTH - 3)) + "...";
         }
     }
+
+    /** The room that the other columns leave in a line of 80 characters. */
+    private static final int SUMMARY_WIDTH = 36;
 
     private static final int BATCH = 500;
     private static final Duration INTERVAL = Duration.ofMillis(200);
@@ -57,10 +63,15 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
                     Column.of("TERM", row -> row.entry.term()),
                     Column.of("TYPE", row -> row.entry.type()),
                     Column.of("SIZE", row -> Text.size(row.entry.sizeBytes())),
-                    Column.of("COMMITTED", Row::committed),
-                    Column.wide("TIME", row -> Text.time(row.entry.timeMs())),
-                    Column.narrow("SUMMARY", Row::shortSummary),
-                    Column.wide("SUMMARY", Row::summary)),
+                    Column.of(
+                            "COMMITTED",
+                            row -> row.committed == null ? null : row.committed ? "yes" : "no"),
+                    Column.wide(
+                            "TIME",
+                            row -> Text.clockWithMillis(
+                                    row.entry.timeMs(), System.currentTimeMillis())),
+                    Column.narrow("WHAT", Row::shortSummary),
+                    Column.wide("WHAT", Row::summary)),
             Row::json);
 
     private final LogSourceOptions source = new LogSourceOptions();
@@ -72,22 +83,25 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Shows the entries of a node's log, oldest first.");
+        syntax.about(
+                "List the entries of a log",
+                "The oldest entry comes first. -o wide adds times and shows WHAT in full.",
+                "COMMITTED is unknown (-) for a stopped node.");
         source.describe(syntax);
         syntax.option("--from")
-                .label("I")
+                .label("INDEX")
                 .about("the first index to show")
                 .takes(Long.class, value -> from = value);
         syntax.option("--to")
-                .label("J")
+                .label("INDEX")
                 .about("the last index to show")
                 .takes(Long.class, value -> to = value);
         syntax.option("--last")
                 .label("N")
-                .about("only so many, the newest")
+                .about("show only the newest N entries")
                 .takes(Integer.class, value -> last = value);
         syntax.option("--follow")
-                .about("go on with what is committed until interrupted")
+                .about("keep printing entries as they are committed")
                 .flag(on -> follow = on);
         syntax.examples(
                 "raftctl log show --last 10",
@@ -119,20 +133,27 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
     }
 
     private void checkOptions() {
-        if (begin() < 1 || end() < begin()) {
-            throw Failure.usage("no index is within --from " + begin() + " and --to " + end());
+        if (begin() < 1 || end() < 1) {
+            throw Failure.usage("no index " + Math.min(begin(), end()) + ": the first index is 1")
+                    .withNext("use 1 or more, or --last 10 for the newest entries");
+        }
+        if (end() < begin()) {
+            throw Failure.usage("--from " + begin() + " is after --to " + end())
+                    .withNext("--from " + end() + " --to " + begin());
         }
         if (last != null && last < 1) {
-            throw Failure.usage("--last " + last + " < 1");
+            throw Failure.usage("--last must be at least 1, not " + last).withNext("--last 10");
         }
         if (last != null && (from != null || to != null)) {
-            throw Failure.usage("--last and --from or --to exclude each other");
+            throw Failure.usage("--last cannot be used with --from or --to")
+                    .withNext("omit --last");
         }
         if (follow && (to != null || source.directory() != null)) {
-            throw Failure.usage("--follow and --to or --data-dir exclude each other");
+            throw Failure.usage("--follow cannot be used with --to or --data-dir")
+                    .withNext("omit --follow");
         }
         if (follow && globals().format() == OutputFormat.JSON) {
-            throw Failure.usage("an endless stream is no JSON document: use -o jsonl");
+            throw Failure.usage("--follow cannot be used with -o json").withNext("-o jsonl");
         }
     }
 
@@ -164,8 +185,8 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
             listing.add(rows);
             next += rows.size();
             if (entries.isEmpty()) {
-                throw new Failure(
-                        ErrorCode.FAILED, log.node() + " has no entry " + next + " any more");
+                throw new Failure(ErrorCode.FAILED, log.node() + " no longer has entry " + next)
+                        .withNext("raftctl log stats --node " + log.node());
             }
         }
         return next;

@@ -1,7 +1,7 @@
 package io.raftctl.log;
 
-import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.NodeArgument;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftd.client.view.ClusterView;
@@ -14,25 +14,22 @@ import org.jspecify.annotations.Nullable;
  * stopped node.
  */
 final class LogSourceOptions {
-    private @Nullable String node;
+    private final NodeArgument node = new NodeArgument();
     private @Nullable Path directory;
 
     void describe(Syntax syntax) {
-        syntax.option("--node")
-                .label("ID")
-                .about("id or address of the node (default: the leader)")
-                .takes(String.class, value -> node = value);
+        node.describe(syntax, "the leader");
         syntax.option("--data-dir")
                 .label("DIR")
-                .about("the data directory of a node that is stopped")
+                .about("data directory of a stopped node")
                 .takes(Path.class, value -> directory = value);
     }
 
     /** Returns the stopped node's directory, or null if a running node is selected. */
     @Nullable
     Path directory() {
-        if (directory != null && node != null) {
-            throw Failure.usage("--node and --data-dir exclude each other");
+        if (directory != null) {
+            node.checkAbsent("--data-dir");
         }
         return directory;
     }
@@ -42,8 +39,9 @@ final class LogSourceOptions {
      * or any reachable node if no leader answers.
      */
     RemoteLog open(Globals globals) {
+        String name = node.name();
         ClusterProbe probe = new ClusterProbe(globals, globals.timeout(Globals.REQUEST_TIMEOUT));
-        return new RemoteLog(probe, node == null ? choose(globals, probe) : node);
+        return new RemoteLog(probe, name == null ? choose(globals, probe) : name);
     }
 
     private static String choose(Globals globals, ClusterProbe probe) {

@@ -11,6 +11,7 @@ import io.raftctl.output.Json;
 import io.raftctl.output.Text;
 import io.raftctl.output.TextPage;
 import io.raftd.protocol.wire.LogStatsResult;
+import io.raftd.text.Phrases;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -36,11 +37,10 @@ final class LogStatsCommand extends Verb implements Callable<Integer> {
 
         @Override
         public void text(TextPage page) {
-            page.heading((node == null ? "" : node + ": ") + "index " + firstIndex + " to "
-                    + lastIndex
+            page.heading((node == null ? "" : node + ": ") + range(firstIndex, lastIndex)
                     + (commitIndex == null ? "" : ", committed " + commitIndex)
                     + (appliedIndex == null ? "" : ", applied " + appliedIndex)
-                    + ", " + Text.size(logBytes));
+                    + ", " + Phrases.size(logBytes));
             page.heading("");
             page.table(COLUMNS, segments);
         }
@@ -67,7 +67,7 @@ final class LogStatsCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Shows the extent of a node's log, and its files.");
+        syntax.about("Show the range and the files of a log");
         source.describe(syntax);
         syntax.examples(
                 "raftctl log stats",
@@ -114,5 +114,10 @@ final class LogStatsCommand extends Verb implements Callable<Integer> {
                 null,
                 contents.segments().stream().mapToLong(SegmentFile::bytes).sum(),
                 contents.segments());
+    }
+
+    /** Describes the index range of a log, which may be empty. */
+    static String range(long first, long last) {
+        return last == 0 || last < first ? "no entries" : "index " + first + " to " + last;
     }
 }

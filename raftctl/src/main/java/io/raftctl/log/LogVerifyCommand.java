@@ -17,9 +17,9 @@ final class LogVerifyCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Reads a node's whole log and checks every record.",
-                "Exit code 9 when one is damaged. A write that a crash cut "
-                        + "short is no damage: the next start of the node removes it.");
+                "Check every record of a log",
+                "A write that a crash left torn is not damage. raftd removes it when it starts.",
+                "Exit code 9: a record is damaged.");
         source.describe(syntax);
         syntax.examples(
                 "raftctl log verify --node n2",
@@ -61,7 +61,8 @@ final class LogVerifyCommand extends Verb implements Callable<Integer> {
         globals()
                 .output()
                 .print(
-                        "every record from " + first + " to " + last + " is sound",
+                        "The log" + (node == null ? "" : " of " + node) + " is intact: "
+                                + LogStatsCommand.range(first, last),
                         json -> json.put("node", node)
                                 .put("valid", true)
                                 .put("firstIndex", first)

@@ -6,6 +6,7 @@ import io.raftctl.offline.LogEntry;
 import io.raftctl.offline.RecordDecoder;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.LogRead;
 import io.raftd.protocol.wire.LogStats;
 import io.raftd.protocol.wire.LogStatsResult;
@@ -70,10 +71,15 @@ final class RemoteLog implements Closeable {
 
     private Outcome ask(Request.Builder request) {
         ClusterClient client = probe.client();
-        return Failure.check(
-                timeout == null
-                        ? client.ask(node, request.build())
-                        : client.ask(node, request.build(), timeout));
+        Outcome outcome = timeout == null
+                ? client.ask(node, request.build())
+                : client.ask(node, request.build(), timeout);
+        if (outcome.code() == ErrorCode.CORRUPT) {
+            throw Failure.of(outcome)
+                    .withNext("stop " + node
+                            + ", then on its host: raftctl log rebuild --data-dir DIR");
+        }
+        return Failure.check(outcome);
     }
 
     @Override

@@ -7,7 +7,7 @@ import io.raftd.kv.Command.Expect;
 import io.raftd.kv.Command.Increment;
 import io.raftd.kv.Command.Put;
 import io.raftd.kv.RestoreStep;
-
+import io.raftd.text.Phrases;
 import java.nio.charset.StandardCharsets;
 
 /** Summarizes a key-value command in one line, with its key and the sizes of its values. */
@@ -49,12 +49,14 @@ final class CommandSummary implements Command.Handler<String> {
     private static final class StepSummary implements RestoreStep.Handler<String> {
         @Override
         public String begin(RestoreStep.Begin b) {
-            return "restore begins: " + b.items() + " keys, " + b.bytes() + " B, id " + b.id();
+            return "restore begins: " + Phrases.count(b.items(), "key") + ", " + b.bytes()
+                    + " B, id " + b.id();
         }
 
         @Override
         public String batch(RestoreStep.Batch b) {
-            return "restore, batch " + b.number() + ": " + b.pairs().size() + " keys, from "
+            return "restore, batch " + b.number() + ": "
+                    + Phrases.count(b.pairs().size(), "key") + ", from "
                     + text(b.pairs().get(0).key());
         }
 
@@ -65,7 +67,7 @@ final class CommandSummary implements Command.Handler<String> {
 
         @Override
         public String abort(RestoreStep.Abort a) {
-            return "restore is given up, id " + a.id();
+            return "restore is aborted, id " + a.id();
         }
     }
 

@@ -1,7 +1,6 @@
 package io.raftctl.offline;
 
 import io.raftd.protocol.ErrorCode;
-
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
@@ -59,8 +58,8 @@ public final class DurableMoves {
         if (parent == null || !Files.getFileStore(path).equals(Files.getFileStore(parent))) {
             throw new DirectoryException(
                     ErrorCode.REFUSED,
-                    path + " is where a file system is mounted, and can't be moved; mount it"
-                            + " elsewhere, or move its files into a directory of it");
+                    path + " is a mount point and cannot be renamed",
+                    "move its files into a subdirectory, and give that as --data-dir");
         }
     }
 
@@ -110,7 +109,7 @@ public final class DurableMoves {
         PosixFileAttributeView view =
                 Files.getFileAttributeView(path, PosixFileAttributeView.class);
         if (view == null) {
-            throw new FileSystemException(path.toString(), null, "has no owner");
+            throw new FileSystemException(path.toString(), null, "the file system has no owners");
         }
         return view;
     }

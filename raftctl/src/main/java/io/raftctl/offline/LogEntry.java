@@ -7,7 +7,6 @@ import io.raftd.raft.ElectionResult;
 import io.raftd.raft.Entry;
 import io.raftd.raft.Member;
 import io.raftd.raft.ReplicaId;
-
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -68,9 +67,7 @@ public record LogEntry(
         String level = c.featureLevel() == Configuration.FIRST_LEVEL
                 ? ""
                 : "feature level " + c.featureLevel() + "; ";
-        return level
-                + lease
-                + (c.old() == null ? current : current + "; leaving " + summary(c.old()));
+        return level + lease + (c.old() == null ? current : current + "; old " + summary(c.old()));
     }
 
     private static String summary(Configuration.Half half) {

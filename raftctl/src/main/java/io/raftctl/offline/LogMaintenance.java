@@ -1,6 +1,5 @@
 package io.raftctl.offline;
 
-import io.raftd.files.FileProblem;
 import io.raftd.node.StorageFailure;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.Snapshot;
@@ -9,9 +8,11 @@ import io.raftd.storage.DiskFiles;
 import io.raftd.storage.LogRebuild;
 import io.raftd.storage.LogRebuild.Verdict;
 import io.raftd.storage.LogRepair;
+import io.raftd.text.Advice;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -45,14 +46,14 @@ public final class LogMaintenance implements Closeable {
      * The plan of a rebuild.
      *
      * @param node the node's id, or null if the directory has no valid identity file
-     * @param whyUnchanged the reason why there is nothing to do, or null if the log can be deleted
+     * @param inProgress whether an earlier rebuild has dropped the log, so that nothing is to do
      * @param dropped the files to delete
      * @param snapshotIndex the index of the newest valid snapshot. The new log starts after this
      *     index, or at index 1 if the value is null.
      */
     public record Rebuild(
             @Nullable String node,
-            @Nullable String whyUnchanged,
+            boolean inProgress,
             List<String> damage,
             List<String> dropped,
             @Nullable Long snapshotIndex) {}
@@ -75,19 +76,17 @@ public final class LogMaintenance implements Closeable {
                     : DiskFiles.open(directory, nanos -> {});
             return new LogMaintenance(directory, files);
         } catch (StorageFailure e) {
-            throw StoppedDirectory.inaccessible(e);
+            throw StoppedDirectory.inaccessible(directory, e);
         } catch (IOException e) {
-            throw new DirectoryException(
-                    ErrorCode.FAILED,
-                    "can't open " + directory + ": " + FileProblem.reason(directory, e));
+            throw StoppedDirectory.failed(directory, e);
         }
     }
 
-    private static <T> T guarded(Supplier<T> work) {
+    private <T> T guarded(Supplier<T> work) {
         try {
             return work.get();
         } catch (StorageFailure e) {
-            throw StoppedDirectory.inaccessible(e);
+            throw StoppedDirectory.inaccessible(directory, e);
         }
     }
 
@@ -116,17 +115,17 @@ public final class LogMaintenance implements Closeable {
      */
     private DamageException beyondRepair(LogRepair found) {
         LogRebuild rebuild = guarded(() -> LogRebuild.find(files));
-        if (!found.canBeRebuilt()) {
-            return new DamageException(rebuild.reason());
+        DamageException damage = DirectoryDamage.of(directory, found.node(), found.damage());
+        if (!found.canBeRebuilt() || rebuild.verdict() == Verdict.READY) {
+            return damage;
         }
-        String remedy = rebuild.verdict() == Verdict.READY
-                ? "run raftctl log rebuild --data-dir " + directory
-                : rebuild.reason();
-        return new DamageException(String.join("\n  ", describe(found.damage())) + "; " + remedy);
-    }
-
-    private static List<String> describe(List<Defect> defects) {
-        return defects.stream().map(StoppedNode::describe).toList();
+        Advice advice = Advice.split(rebuild.reason());
+        List<String> details = new ArrayList<>(damage.details());
+        details.add(advice.problem());
+        return new DamageException(
+                String.valueOf(damage.getMessage()),
+                details,
+                StoppedDirectory.steps(directory, advice));
     }
 
     /** Cuts off the torn tail that {@link #planRepair} reports. */
@@ -145,17 +144,18 @@ public final class LogMaintenance implements Closeable {
      */
     public Rebuild planRebuild() {
         LogRebuild found = guarded(() -> LogRebuild.find(files));
-        String whyUnchanged = switch (found.verdict()) {
-            case TOO_MUCH_LOST -> throw new DamageException(found.reason());
-            case REFUSED -> throw new DirectoryException(ErrorCode.REFUSED, found.reason());
-            case UNCHANGED -> found.reason();
-            case READY -> null;
+        boolean inProgress = switch (found.verdict()) {
+            case TOO_MUCH_LOST -> throw StoppedDirectory.damaged(directory, found.reason());
+            case REFUSED ->
+                throw StoppedDirectory.unusable(ErrorCode.REFUSED, directory, found.reason());
+            case UNCHANGED -> true;
+            case READY -> false;
         };
         Snapshot basis = found.basis();
         return new Rebuild(
                 found.node(),
-                whyUnchanged,
-                describe(found.damage()),
+                inProgress,
+                DirectoryDamage.describe(found.damage()),
                 found.dropped(),
                 basis == null ? null : (Long) basis.index());
     }
@@ -173,9 +173,7 @@ public final class LogMaintenance implements Closeable {
         try {
             files.close();
         } catch (IOException e) {
-            throw new DirectoryException(
-                    ErrorCode.FAILED,
-                    "can't close " + directory + ": " + FileProblem.reason(directory, e));
+            throw StoppedDirectory.failed(directory, e);
         }
     }
 }

@@ -7,9 +7,8 @@ import io.raftd.storage.DiskFiles;
 import io.raftd.storage.RestoredCluster;
 import io.raftd.storage.SnapshotHeader;
 import io.raftd.storage.SnapshotReader;
-
+import io.raftd.text.Phrases;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,8 +43,8 @@ public record NewCluster(String id, String disk) {
         if (!found.isEmpty()) {
             throw new DirectoryException(
                     ErrorCode.REFUSED,
-                    directory + " is not empty: " + String.join(", ", found)
-                            + "; name another directory, or delete what is in it");
+                    directory + " is not empty: it contains " + Phrases.and(found),
+                    "give a new or empty directory as --data-dir");
         }
     }
 
@@ -59,7 +58,7 @@ public record NewCluster(String id, String disk) {
      * @throws DirectoryException if the directory is not empty or cannot be written
      */
     public static NewCluster create(
-            Path file, Contents verified, Path directory, String node, String address) {
+            RewindableFile file, Contents verified, Path directory, String node, String address) {
         boolean made = !Files.exists(directory);
         return StoppedDirectory.translated(directory, () -> {
             try (DiskFiles files = DiskFiles.open(directory, nanos -> {})) {
@@ -75,9 +74,9 @@ public record NewCluster(String id, String disk) {
     }
 
     private static NewCluster write(
-            Path file, Contents verified, DiskFiles into, String node, String address)
+            RewindableFile file, Contents verified, DiskFiles into, String node, String address)
             throws IOException {
-        SnapshotHeader header = header(file);
+        SnapshotHeader header = new SnapshotReader(file.rewind()).header();
         ReplicaId self = new ReplicaId(node, UUID.randomUUID());
         UUID cluster = UUID.randomUUID();
         new RestoredCluster(self, address, cluster, header.cluster(), header.point())
@@ -85,19 +84,12 @@ public record NewCluster(String id, String disk) {
         return new NewCluster(cluster.toString(), self.disk().toString());
     }
 
-    private static SnapshotHeader header(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            return new SnapshotReader(in).header();
-        }
-    }
-
-    private static void copy(Path file, Contents verified, OutputStream out) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            SnapshotReader reader = new SnapshotReader(in);
-            reader.state().transferTo(out);
-            if (!reader.end().digest().equals(verified.checksum())) {
-                throw new DamageException(file + ": has changed since it was verified");
-            }
+    private static void copy(RewindableFile file, Contents verified, OutputStream out)
+            throws IOException {
+        SnapshotReader reader = new SnapshotReader(file.rewind());
+        reader.state().transferTo(out);
+        if (!reader.end().digest().equals(verified.checksum())) {
+            throw file.modified();
         }
     }
 

@@ -1,7 +1,6 @@
 package io.raftctl.offline;
 
 import io.raftd.raft.Entry;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,16 +22,22 @@ public final class RecordDecoder {
             long index = first + entries.size();
             String defect = Entry.defect(bytes, at, bytes.length - at);
             if (defect != null) {
-                throw new DamageException("entry " + index + ": " + defect);
+                throw damaged(index, defect);
             }
             Entry entry = Entry.view(bytes, at);
             if (entry.index() != index) {
-                throw new DamageException(
-                        "entry " + entry.index() + " stands where " + index + " should");
+                throw damaged(index, "the record has index " + entry.index());
             }
             entries.add(LogEntry.of(entry));
             at += entry.length();
         }
         return entries;
+    }
+
+    private static DamageException damaged(long index, String reason) {
+        return new DamageException(
+                "entry " + index + " arrived damaged: " + reason,
+                List.of(),
+                "run raftctl log verify for that node");
     }
 }

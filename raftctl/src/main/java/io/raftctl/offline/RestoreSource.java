@@ -4,8 +4,6 @@ import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftd.kv.RestoreStep;
 import io.raftd.kv.RestoreStep.Pair;
 import io.raftd.kv.RestoreTotals;
-
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -13,7 +11,7 @@ import java.util.function.Consumer;
 
 /** A verified snapshot file whose keys are read in batches, to restore a running cluster. */
 public final class RestoreSource {
-    private final Path file;
+    private final RewindableFile file;
     private final Contents contents;
     private final RestoreStep.Begin totals;
 
@@ -30,7 +28,7 @@ public final class RestoreSource {
         }
     }
 
-    private RestoreSource(Path file, Contents contents, RestoreStep.Begin totals) {
+    private RestoreSource(RewindableFile file, Contents contents, RestoreStep.Begin totals) {
         this.file = file;
         this.contents = contents;
         this.totals = totals;
@@ -40,9 +38,9 @@ public final class RestoreSource {
      * Reads and verifies the whole file in constant memory.
      *
      * @throws DamageException if the file is corrupt
-     * @throws DirectoryException if the file is missing or unreadable
+     * @throws DirectoryException if the file is unreadable
      */
-    public static RestoreSource read(Path file) {
+    public static RestoreSource read(RewindableFile file) {
         RestoreTotals totals = new RestoreTotals();
         Contents contents = SnapshotFile.read(file, totals::add);
         return new RestoreSource(file, contents, totals.begin(new UUID(0, 0)));
@@ -86,7 +84,7 @@ public final class RestoreSource {
         Batches batches = new Batches(consumer);
         Contents again = SnapshotFile.read(file, batches::add);
         if (!again.equals(contents)) {
-            throw new DamageException(file + ": it was changed while it was being restored");
+            throw file.modified();
         }
         batches.flush();
     }

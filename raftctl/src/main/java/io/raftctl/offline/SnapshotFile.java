@@ -1,9 +1,7 @@
 package io.raftctl.offline;
 
-import io.raftd.files.FileProblem;
 import io.raftd.kv.StateCodec;
 import io.raftd.kv.StateSummary;
-import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.Configuration;
 import io.raftd.raft.Member;
 import io.raftd.raft.Snapshot;
@@ -12,15 +10,19 @@ import io.raftd.storage.SnapshotHeader;
 import io.raftd.storage.SnapshotReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
+import java.io.PushbackInputStream;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Verifies and summarizes a snapshot file, read from disk or from a stream. */
 public final class SnapshotFile {
+    static final String KIND = "snapshot";
+
+    private static final byte[] GZIP_MAGIC = {0x1f, (byte) 0x8b};
+    private static final String ANOTHER_COPY = "copy the file again, or use another backup";
+
     /** A member of the cluster at the snapshot's index. */
     public record MemberInfo(String id, String address, String diskId, boolean voter) {}
 
@@ -60,24 +62,25 @@ public final class SnapshotFile {
      * @throws DamageException if the file is corrupt
      * @throws DirectoryException if the file is missing or unreadable
      */
-    public static Contents read(Path file) {
-        return read(file, (key, value) -> {});
+    public static Contents read(InputFile file) {
+        try (InputStream in = file.open()) {
+            return read(file.name(), in);
+        } catch (IOException e) {
+            throw file.unreadable(KIND, e);
+        }
     }
 
-    /** Works like {@link #read(Path)}, and passes each key and value to {@code items}. */
-    static Contents read(Path file, BiConsumer<byte[], byte[]> items) {
-        try (InputStream in = Files.newInputStream(file)) {
-            return read(file.toString(), in, items);
-        } catch (NoSuchFileException e) {
-            throw new DirectoryException(ErrorCode.NOT_FOUND, "no file " + file);
+    /** Works like {@link #read(InputFile)}, and passes each key and value to {@code items}. */
+    static Contents read(RewindableFile file, BiConsumer<byte[], byte[]> items) {
+        try {
+            return read(file.input().name(), file.rewind(), items);
         } catch (IOException e) {
-            throw new DirectoryException(
-                    ErrorCode.FAILED, "can't read " + file + ": " + FileProblem.reason(e));
+            throw file.input().unreadable(KIND, e);
         }
     }
 
     /**
-     * Works like {@link #read(Path)}, but reads from a stream.
+     * Works like {@link #read(InputFile)}, but reads from a stream.
      *
      * @param name the file's name in error messages
      * @throws IOException if reading the stream fails
@@ -88,11 +91,30 @@ public final class SnapshotFile {
 
     private static Contents read(String name, InputStream in, BiConsumer<byte[], byte[]> items)
             throws IOException {
-        try {
-            return read(new SnapshotReader(in), items);
-        } catch (DamagedSnapshotException e) {
-            throw new DamageException(name + ": offset " + e.offset() + ": " + e.reason());
+        PushbackInputStream peeked = new PushbackInputStream(in, GZIP_MAGIC.length);
+        byte[] start = peeked.readNBytes(GZIP_MAGIC.length);
+        peeked.unread(start);
+        if (start.length == 0) {
+            throw new DamageException(name + " is empty", List.of(), ANOTHER_COPY);
         }
+        if (Arrays.equals(start, GZIP_MAGIC)) {
+            throw new DamageException(
+                    name + " is compressed with gzip",
+                    List.of(),
+                    "pipe it through gunzip, and give - as the file");
+        }
+        try {
+            return read(new SnapshotReader(peeked), items);
+        } catch (DamagedSnapshotException e) {
+            throw damaged(name, e);
+        }
+    }
+
+    static DamageException damaged(String name, DamagedSnapshotException e) {
+        return new DamageException(
+                name + (e.offset() == 0 ? " is not a valid snapshot file" : " is damaged"),
+                List.of("offset " + e.offset() + ": " + e.reason()),
+                ANOTHER_COPY);
     }
 
     private static Contents read(SnapshotReader reader, BiConsumer<byte[], byte[]> items)
@@ -121,8 +143,8 @@ public final class SnapshotFile {
             InputStream in, long index, BiConsumer<byte[], byte[]> items) throws IOException {
         StateSummary state = StateCodec.summarize(in, items::accept);
         if (state.appliedIndex() != index) {
-            throw new IOException("it is that behind entry " + state.appliedIndex() + ", not "
-                    + "that behind " + index + " as the header says");
+            throw new IOException(
+                    "it ends at index " + state.appliedIndex() + ", but the header says " + index);
         }
         return state;
     }

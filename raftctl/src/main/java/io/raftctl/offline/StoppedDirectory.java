@@ -4,30 +4,85 @@ import io.raftd.files.FileProblem;
 import io.raftd.node.StorageFailure;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.storage.DamagedSnapshotException;
-
+import io.raftd.text.Advice;
+import io.raftd.text.ShellWord;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 
 /** Shared validation and error handling for opening the data directory of a stopped node. */
 public final class StoppedDirectory {
+    static final String NAME_DATA_DIRECTORY = "use the directory from raftd's --data option";
+
     private StoppedDirectory() {}
 
     /** Fails unless the directory has an identity file or a log. */
     public static void checkIsDataDirectory(Path directory) {
+        if (Files.isDirectory(directory) && !Files.isExecutable(directory)) {
+            throw failed(directory, new AccessDeniedException(directory.toString()));
+        }
         if (!Files.exists(directory.resolve("identity"))
                 && !Files.exists(directory.resolve("log"))) {
-            throw new DirectoryException(
-                    ErrorCode.NOT_FOUND, directory + " is no data directory of a node");
+            throw notDataDirectory(directory);
         }
     }
 
+    /** Returns the error for a path that holds no data of a node. */
+    public static DirectoryException notDataDirectory(Path directory) {
+        return new DirectoryException(
+                ErrorCode.NOT_FOUND,
+                directory
+                        + (Files.notExists(directory)
+                                ? " does not exist"
+                                : " is not a raftd data directory"),
+                NAME_DATA_DIRECTORY);
+    }
+
     /** Converts a storage failure into a {@link DirectoryException} with the same message. */
-    static DirectoryException inaccessible(StorageFailure e) {
+    static DirectoryException inaccessible(Path directory, StorageFailure e) {
         ErrorCode code =
                 e.kind() == StorageFailure.Kind.IN_USE ? ErrorCode.REFUSED : ErrorCode.FAILED;
-        return new DirectoryException(code, String.valueOf(e.getMessage()));
+        return unusable(code, directory, String.valueOf(e.getMessage()));
+    }
+
+    /** Converts a message of the storage layer, which may end with advice. */
+    static DirectoryException unusable(ErrorCode code, Path directory, String message) {
+        Advice advice = Advice.split(message);
+        return new DirectoryException(code, advice.problem(), steps(directory, advice));
+    }
+
+    /** Converts a message of the storage layer that reports damage. */
+    static DamageException damaged(Path directory, String message) {
+        Advice advice = Advice.split(message);
+        return new DamageException(
+                "the data directory " + directory + " is damaged",
+                List.of(advice.problem()),
+                steps(directory, advice));
+    }
+
+    /** Inserts the directory's path, which the storage layer does not know, into its advice. */
+    static String[] steps(Path directory, Advice advice) {
+        return advice.steps().stream()
+                .map(step ->
+                        step.replace("--data-dir DIR", "--data-dir " + ShellWord.of(directory)))
+                .toArray(String[]::new);
+    }
+
+    static DirectoryException missing(NoSuchFileException e) {
+        return new DirectoryException(
+                ErrorCode.NOT_FOUND, e.getFile() + " does not exist", NAME_DATA_DIRECTORY);
+    }
+
+    static DirectoryException failed(Path directory, IOException e) {
+        return new DirectoryException(
+                ErrorCode.FAILED,
+                "cannot use " + directory + ": " + FileProblem.reason(directory, e),
+                e instanceof AccessDeniedException
+                        ? "run this command as the user who owns the directory"
+                        : "check the path and its disk");
     }
 
     /** An operation on files. */
@@ -45,21 +100,20 @@ public final class StoppedDirectory {
         try {
             return work.run();
         } catch (NoSuchFileException e) {
-            throw new DirectoryException(ErrorCode.NOT_FOUND, "no file " + e.getMessage());
+            throw missing(e);
         } catch (StorageFailure e) {
             throw switch (e.kind()) {
-                case CORRUPT -> new DamageException(directory + ": " + e.getMessage());
-                case IN_USE -> inaccessible(e);
+                case CORRUPT -> damaged(directory, String.valueOf(e.getMessage()));
+                case IN_USE -> inaccessible(directory, e);
                 case FOREIGN, REMOVED ->
-                    new DirectoryException(ErrorCode.REFUSED, directory + ": " + e.getMessage());
+                    unusable(ErrorCode.REFUSED, directory, directory + ": " + e.getMessage());
                 case FAILED ->
-                    new DirectoryException(ErrorCode.FAILED, directory + ": " + e.getMessage());
+                    unusable(ErrorCode.FAILED, directory, directory + ": " + e.getMessage());
             };
         } catch (DamagedSnapshotException e) {
-            throw new DamageException("offset " + e.offset() + ": " + e.reason());
+            throw SnapshotFile.damaged("the snapshot", e);
         } catch (IOException e) {
-            throw new DirectoryException(
-                    ErrorCode.FAILED, directory + ": " + FileProblem.reason(directory, e));
+            throw failed(directory, e);
         }
     }
 }

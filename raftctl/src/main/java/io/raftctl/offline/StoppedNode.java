@@ -1,8 +1,6 @@
 package io.raftctl.offline;
 
-import io.raftd.files.FileProblem;
 import io.raftd.node.StorageFailure;
-import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.Entry;
 import io.raftd.raft.Snapshot;
 import io.raftd.storage.DataDirectory;
@@ -18,7 +16,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +51,7 @@ public final class StoppedNode {
      *
      * @param node the node's id, or null if the directory has no valid identity file
      * @param snapshots the snapshot files, oldest first
-     * @param damage defects that prevent the node from starting
+     * @param damage the error that describes why the node cannot start, or null if it can
      * @param crashLeftovers torn writes and incomplete files, which the next start removes
      */
     public record Contents(
@@ -63,7 +60,7 @@ public final class StoppedNode {
             long lastIndex,
             List<SegmentFile> segments,
             List<SnapshotEntry> snapshots,
-            List<String> damage,
+            @Nullable DamageException damage,
             List<String> crashLeftovers) {}
 
     private StoppedNode() {}
@@ -87,22 +84,20 @@ public final class StoppedNode {
         try (DiskFiles files = DiskFiles.openToRead(directory)) {
             Collector collector = new Collector(entries);
             Inspected inspected = DataDirectory.inspect(files, collector);
-            return collector.contents(inspected);
+            return collector.contents(directory, inspected);
         } catch (NoSuchFileException e) {
-            throw new DirectoryException(ErrorCode.NOT_FOUND, "no file " + e.getMessage());
+            throw StoppedDirectory.missing(e);
         } catch (StorageFailure e) {
-            throw StoppedDirectory.inaccessible(e);
+            throw StoppedDirectory.inaccessible(directory, e);
         } catch (IOException e) {
-            throw new DirectoryException(
-                    ErrorCode.FAILED,
-                    "can't read " + directory + ": " + FileProblem.reason(directory, e));
+            throw StoppedDirectory.failed(directory, e);
         }
     }
 
     private static final class Collector implements LogVisitor {
         private final Consumer<Entry> entries;
         private final List<SegmentFile> segments = new ArrayList<>();
-        private final List<String> damage = new ArrayList<>();
+        private final List<Defect> damage = new ArrayList<>();
         private final List<String> crashLeftovers = new ArrayList<>();
         private @Nullable SegmentFile segment;
         private long first;
@@ -134,9 +129,11 @@ public final class StoppedNode {
 
         @Override
         public void defect(Defect defect) {
-            boolean harmless =
-                    defect.kind() == Defect.Kind.TORN || defect.kind() == Defect.Kind.LEFTOVER;
-            (harmless ? crashLeftovers : damage).add(describe(defect));
+            if (defect.kind() == Defect.Kind.TORN || defect.kind() == Defect.Kind.LEFTOVER) {
+                crashLeftovers.add(DirectoryDamage.describe(defect));
+            } else {
+                damage.add(defect);
+            }
         }
 
         private void endSegment() {
@@ -146,7 +143,7 @@ public final class StoppedNode {
             }
         }
 
-        Contents contents(Inspected inspected) {
+        Contents contents(Path directory, Inspected inspected) {
             endSegment();
             String node =
                     inspected.identity() == null ? null : inspected.identity().node();
@@ -156,14 +153,9 @@ public final class StoppedNode {
                     first == 0 ? 0 : last,
                     List.copyOf(segments),
                     inspected.snapshots().stream().map(StoppedNode::snapshot).toList(),
-                    List.copyOf(damage),
+                    damage.isEmpty() ? null : DirectoryDamage.of(directory, node, damage),
                     List.copyOf(crashLeftovers));
         }
-    }
-
-    /** Returns the defect's file, offset, reason and kind as one line. */
-    static String describe(Defect defect) {
-        return defect + " (" + defect.kind().name().toLowerCase(Locale.ROOT) + ")";
     }
 
     private static SnapshotEntry snapshot(StoredSnapshot stored) {
@@ -177,6 +169,9 @@ public final class StoppedNode {
                         intact.digest());
         Defect defect = stored.defect();
         return new SnapshotEntry(
-                stored.file(), stored.bytes(), metadata, defect == null ? null : describe(defect));
+                stored.file(),
+                stored.bytes(),
+                metadata,
+                defect == null ? null : DirectoryDamage.describe(defect));
     }
 }

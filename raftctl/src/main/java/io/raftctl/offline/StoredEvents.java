@@ -5,7 +5,6 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.storage.DiskFiles;
 import io.raftd.storage.Files;
 import io.raftd.storage.journal.JournalReader;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +29,9 @@ public final class StoredEvents {
     public static Contents read(Path directory) {
         if (!java.nio.file.Files.isDirectory(directory.resolve(JournalReader.DIRECTORY))) {
             throw new DirectoryException(
-                    ErrorCode.NOT_FOUND, directory + " holds no journal of events");
+                    ErrorCode.NOT_FOUND,
+                    directory + " has no event journal",
+                    StoppedDirectory.NAME_DATA_DIRECTORY);
         }
         return StoppedDirectory.translated(directory, () -> {
             try (Files files = DiskFiles.openUnlocked(directory)) {

@@ -8,6 +8,8 @@ import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,6 +99,35 @@ public final class JsonFields {
         List<String> all = new ArrayList<>();
         array(name).forEach(item -> all.add(primitive(item, name).getAsString()));
         return all;
+    }
+
+    /**
+     * Returns the object as compact JSON. The result does not depend on the white space or the
+     * escapes of the parsed text.
+     *
+     * @param omitted the name of a top-level field to leave out
+     * @param order receives the keys of each object, and returns them in the order to write
+     */
+    public String compact(String omitted, Function<Set<String>, List<String>> order) {
+        JsonObject rest = object.deepCopy();
+        rest.remove(omitted);
+        return ordered(rest, order).toString();
+    }
+
+    private static JsonElement ordered(
+            JsonElement value, Function<Set<String>, List<String>> order) {
+        if (value instanceof JsonObject fields) {
+            JsonObject copy = new JsonObject();
+            order.apply(fields.keySet())
+                    .forEach(key -> copy.add(key, ordered(fields.get(key), order)));
+            return copy;
+        }
+        if (value instanceof JsonArray items) {
+            JsonArray copy = new JsonArray();
+            items.forEach(item -> copy.add(ordered(item, order)));
+            return copy;
+        }
+        return value;
     }
 
     private JsonElement present(String name) {

@@ -1,13 +1,14 @@
 package io.raftctl.recover;
 
+import io.raftctl.offline.StartAdvice;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
-import io.raftctl.recover.RecoverApply.Instructions;
 import io.raftctl.recover.RecoverApply.Step;
+import io.raftctl.recover.RecoverApply.SurveyedNode;
 import io.raftctl.recover.Survivor.MemberInfo;
 import io.raftctl.recover.Survivor.Position;
-
+import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -25,72 +26,83 @@ record ApplyDocument(PlanFile plan, RecoverApply recovery, boolean dryRun) imple
         return recovery.step() == Step.FOUND || recovery.step() == Step.FINISH;
     }
 
-    /** Returns a short description of the action for the confirmation prompt. */
-    String action() {
+    String question() {
         return createsCluster()
-                ? "found cluster " + plan.instructions().cluster() + " of " + recovery.node()
-                        + " alone"
-                : "move the old directory of " + recovery.node() + " aside";
+                ? "Create the new cluster?"
+                : "Move the old data of " + recovery.node() + " aside?";
     }
 
-    /** Returns the consequences to show before the confirmation prompt. */
-    String[] consequences() {
-        String moves = recovery.directory() + " moves to " + recovery.backup();
-        if (!createsCluster()) {
-            return new String[] {moves};
+    /** Returns the lines to show before the question. */
+    List<String> consequences() {
+        SurveyedNode chosen = plan.instructions().chosen();
+        List<String> lines = new ArrayList<>();
+        lines.add(recovery.node()
+                + (createsCluster()
+                        ? " starts a new cluster alone, with its log up to index " + last().index()
+                        : " needs an empty directory to join the new cluster of " + chosen.node()));
+        lines.add("Its old data " + (recovery.step() == Step.FINISH ? "is in " : "moves to ")
+                + recovery.backup() + "; nothing is deleted");
+        if (createsCluster() && chosen.damaged() && plan.mayHaveLost()) {
+            lines.add(chosen.node() + " is damaged: confirmed writes after index " + last().index()
+                    + " may be lost");
         }
-        return new String[] {
-            "cluster " + plan.instructions().parent()
-                    + " is given up: its members must never start again",
-            plan.mayHaveLost()
-                    ? "whatever was acknowledged after index " + last().index() + " may be lost"
-                    : "nothing that was acknowledged is lost",
-            moves + ", and the new one takes its place"
-        };
+        return lines;
     }
 
     @Override
     public void text(TextPage page) {
-        Instructions instructions = plan.instructions();
-        switch (recovery.step()) {
-            case NOTHING -> {
-                page.line("unchanged");
-                return;
-            }
-            case FOUND, FINISH -> {
-                page.line((dryRun ? "would found" : "founded") + " cluster "
-                        + instructions.cluster());
-                page.line(
-                        "of " + recovery.node() + " at " + instructions.address() + ", from index "
-                                + last().index() + ", term "
-                                + last().term());
-                page.line("in " + recovery.directory());
-            }
-            case LEAVE ->
-                page.line((dryRun ? "would move" : "moved") + " the old directory of "
-                        + recovery.node() + " aside");
+        if (recovery.step() == Step.NOTHING) {
+            page.line("unchanged");
+        } else if (dryRun) {
+            consequences().forEach(page::line);
+        } else if (createsCluster()) {
+            page.line("Created cluster " + plan.instructions().cluster().substring(0, 8));
+            page.next(advice().withReminder(startSteps()));
+        } else {
+            page.line("Moved the old data of " + recovery.node() + " to " + recovery.backup());
+            page.next(advice().withReminder(joinSteps()));
         }
-        page.line("old directory: " + recovery.backup());
-        page.line("next:");
-        next().forEach(line -> page.line("  " + line));
+    }
+
+    private StartAdvice advice() {
+        return new StartAdvice(plan.instructions().address());
+    }
+
+    /** Returns the steps for the chosen node. One other member serves as the example for all. */
+    private List<String> startSteps() {
+        List<MemberInfo> others = plan.others();
+        if (others.isEmpty()) {
+            return commands(others);
+        }
+        List<String> steps = commands(others.subList(0, 1));
+        List<String> rest = others.stream().skip(1).map(MemberInfo::id).toList();
+        steps.add((rest.isEmpty() ? "" : "the same for " + Phrases.and(rest) + "; each ")
+                + "DIR is a new, empty directory");
+        return steps;
+    }
+
+    private List<String> commands(List<MemberInfo> others) {
+        List<String> lines = new ArrayList<>();
+        lines.add(advice().start(recovery.node(), recovery.directory()));
+        others.forEach(other -> lines.add(advice().join(other.id(), other.address(), "DIR")));
+        others.forEach(other -> lines.add(advice().add(other.id(), other.address())));
+        return lines;
+    }
+
+    /** Returns the steps for a survivor that was not chosen. */
+    private List<String> joinSteps() {
+        String node = recovery.node();
+        String listen = plan.others().stream()
+                .filter(other -> other.id().equals(node))
+                .map(MemberInfo::address)
+                .findFirst()
+                .orElse("HOST:PORT");
+        return List.of(
+                advice().join(node, listen, recovery.directory()), advice().add(node, listen));
     }
 
     private List<String> next() {
-        String address = plan.instructions().address();
-        String start = "raftd --id %s --listen %s --data %s";
-        if (!createsCluster()) {
-            return List.of("start " + recovery.node() + " again, with --join " + address);
-        }
-        List<String> lines = new ArrayList<>();
-        lines.add(start.formatted(recovery.node(), address, recovery.directory()));
-        for (MemberInfo other : plan.others()) {
-            lines.add(start.formatted(other.id(), other.address(), "DIR") + " --join " + address);
-        }
-        for (MemberInfo other : plan.others()) {
-            lines.add(
-                    "raftctl -e " + address + " member add " + other.id() + " " + other.address());
-        }
-        return lines;
+        return createsCluster() ? commands(plan.others()) : joinSteps();
     }
 
     @Override

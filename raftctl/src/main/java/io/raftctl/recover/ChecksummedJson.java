@@ -1,36 +1,47 @@
 package io.raftctl.recover;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.offline.InputFile;
 import io.raftctl.output.Json;
 import io.raftctl.output.JsonFields;
-import io.raftd.files.FileProblem;
+import io.raftd.files.TextFile;
 import io.raftd.protocol.ErrorCode;
-
+import io.raftd.text.InvalidInputException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Encodes and decodes the JSON files that an operator copies between hosts during recovery. The
  * last field is the SHA-256 of all preceding text, so a truncated or edited file is detected.
+ *
+ * <p>Editors and tools such as jq change the encoding, the white space or the order of keys. The
+ * decoder therefore restores the original form before it verifies the checksum.
  */
 final class ChecksummedJson {
-    /** The maximum number of bytes to read. Every valid document is smaller. */
-    private static final int MAX_BYTES = 1 << 20;
+    private static final String CHECKSUM = "checksum";
 
-    private static final Pattern DOCUMENT = Pattern.compile(
-            "(\\{\"schema\":1,\"kind\":\"([a-z]+)\",.*),\"checksum\":\"([0-9a-f]{64})\"\\}\\s*",
-            Pattern.DOTALL);
+    /** The keys of each kind of object in surveys and plans, in the order of writing. */
+    private static final List<List<String>> KEY_ORDERS = Stream.of(
+                    "schema kind clusterId parent node diskId address dataDir removed rebuilding"
+                            + " term votedFor firstIndex lastIndex lastTerm lastTime"
+                            + " snapshotIndex snapshotTerm snapshotTime configIndex joint"
+                            + " voters learners oldVoters damaged damage",
+                    "schema kind clusterId parent chosen survivors configIndex halves missing"
+                            + " others mayHaveLost",
+                    "id diskId dataDir lastIndex lastTerm lastTime snapshotIndex voter state",
+                    "id address diskId",
+                    "clusterId index term",
+                    "voters needed sound")
+            .map(keys -> List.of(keys.split(" ")))
+            .toList();
 
     private ChecksummedJson() {}
 
@@ -38,39 +49,87 @@ final class ChecksummedJson {
     static String encode(String kind, Consumer<Json> members) {
         String whole = Json.object(json -> members.accept(json.put("kind", kind)));
         String open = whole.substring(0, whole.length() - 1);
-        return open + ",\"checksum\":\"" + sha256(open) + "\"}\n";
+        return open + ",\"checksum\":\"" + checksum(JsonFields.of(whole)) + "\"}\n";
     }
 
     /**
      * Reads and decodes a file. Fails if the file is missing, its checksum is wrong, its "kind"
      * field differs from {@code kind}, or the decoder rejects its fields.
      */
-    static <T> T decode(String kind, Path file, Function<JsonFields, T> decoder) {
-        Matcher matcher = DOCUMENT.matcher(read(file));
-        if (!matcher.matches() || !sha256(matcher.group(1)).equals(matcher.group(3))) {
-            throw new Failure(
-                    ErrorCode.CORRUPT,
-                    file + " is not, or not all of, a " + kind + " as raftctl" + " has written it");
+    static <T> T decode(String kind, InputFile file, Function<JsonFields, T> decoder) {
+        JsonFields fields = parse(kind, file);
+        if (!fields.has(CHECKSUM)) {
+            throw damaged(kind, file, "it has no checksum");
         }
-        if (!matcher.group(2).equals(kind)) {
-            throw Failure.usage(file + " is a " + matcher.group(2) + ", not a " + kind);
+        if (!matchesChecksum(fields)) {
+            throw damaged(kind, file, "its content does not match its checksum");
         }
         try {
-            return decoder.apply(JsonFields.of(matcher.group(1) + "}"));
+            if (fields.number("schema") != 1) {
+                throw new IllegalArgumentException("it has schema " + fields.number("schema"));
+            }
+            if (!fields.string("kind").equals(kind)) {
+                throw Failure.usage(
+                                file.name() + " is a " + fields.string("kind") + ", not a " + kind)
+                        .withNext("use the file that raftctl recover " + kind + " wrote");
+            }
+            return decoder.apply(fields);
         } catch (IllegalArgumentException e) {
-            throw Failure.usage(file + " is of another version of raftctl: " + e.getMessage());
+            throw Failure.usage(file.name() + " was written by another version of raftctl")
+                    .withDetails(List.of(String.valueOf(e.getMessage())))
+                    .withNext("use the same version of raftctl on all hosts");
         }
     }
 
-    private static String read(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8);
-        } catch (NoSuchFileException e) {
-            throw new Failure(ErrorCode.NOT_FOUND, "no file " + file);
+    private static JsonFields parse(String kind, InputFile file) {
+        try (TextFile in = new TextFile(file.open(), file.name())) {
+            String text = in.readAll();
+            if (text.isBlank()) {
+                throw new Failure(ErrorCode.CORRUPT, title(kind, file) + " is empty")
+                        .withNext("run raftctl recover " + kind + " again, and check for errors");
+            }
+            return JsonFields.of(text);
         } catch (IOException e) {
-            throw new Failure(
-                    ErrorCode.FAILED, "can't read " + file + ": " + FileProblem.reason(e));
+            throw file.unreadable(kind, e);
+        } catch (InvalidInputException e) {
+            throw damaged(kind, file, String.valueOf(e.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw damaged(kind, file, "it is not one complete JSON object");
         }
+    }
+
+    private static Failure damaged(String kind, InputFile file, String cause) {
+        return new Failure(ErrorCode.CORRUPT, title(kind, file) + " is incomplete or was edited")
+                .withDetails(List.of(cause))
+                .withNext("copy it again");
+    }
+
+    private static String title(String kind, InputFile file) {
+        return InputFile.isStream(file.path())
+                ? "the " + kind + " on stdin"
+                : kind + " " + file.name();
+    }
+
+    private static boolean matchesChecksum(JsonFields fields) {
+        try {
+            return checksum(fields).equalsIgnoreCase(fields.string(CHECKSUM));
+        } catch (IllegalArgumentException notText) {
+            return false;
+        }
+    }
+
+    /** Hashes the document as it was written, without its checksum and its closing brace. */
+    private static String checksum(JsonFields fields) {
+        String text = fields.compact(CHECKSUM, ChecksummedJson::originalOrder);
+        return sha256(text.substring(0, text.length() - 1));
+    }
+
+    /** An unknown set of keys keeps its order, because a newer version may have added a key. */
+    private static List<String> originalOrder(Set<String> keys) {
+        return KEY_ORDERS.stream()
+                .filter(order -> keys.equals(Set.copyOf(order)))
+                .findFirst()
+                .orElseGet(() -> List.copyOf(keys));
     }
 
     private static String sha256(String text) {

@@ -1,14 +1,18 @@
 package io.raftctl.recover;
 
+import io.raftctl.offline.InputFile;
 import io.raftctl.output.Column;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.Text;
 import io.raftctl.output.TextPage;
 import io.raftctl.recover.Survivor.MemberInfo;
-import io.raftctl.recover.Survivor.Position;
+import io.raftd.text.Phrases;
+import io.raftd.text.ShellWord;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,114 +20,109 @@ import org.jspecify.annotations.Nullable;
  * node that the new cluster starts from. It also says which writes may be lost and what to run
  * next.
  */
-record PlanDocument(RecoveryPlan plan, String cluster, String file) implements Document {
+record PlanDocument(RecoveryPlan plan, String cluster, Path file) implements Document {
     @Override
     public void text(TextPage page) {
         page.table(
                 List.of(
                         Column.of("NODE", Survivor::node),
-                        Column.of("TERM", s -> s.last().term()),
-                        Column.of("INDEX", s -> s.last().index()),
-                        Column.of("LAST ENTRY", PlanDocument::time),
-                        Column.of("SNAPSHOT", s -> s.log().snapshotIndex()),
-                        Column.of("VOTER", s -> plan.isVoter(s)),
                         Column.of("STATE", RecoveryPlan::state),
+                        Column.of("LAST-INDEX", s -> s.last().index()),
+                        Column.of("TERM", s -> s.last().term()),
+                        Column.of("LAST-ENTRY", PlanDocument::time),
+                        Column.wide("SNAPSHOT", s -> s.log().snapshotIndex()),
+                        Column.wide("VOTER", s -> plan.isVoter(s) ? "yes" : "no"),
                         Column.<Survivor>wide("DISK", s -> s.replica().disk()),
-                        Column.<Survivor>wide("DATA DIR", Survivor::dataDir)),
-                plan.ranked());
+                        Column.<Survivor>wide("DATA-DIR", Survivor::dataDir)),
+                plan.ranked().stream()
+                        .sorted(Comparator.comparing(Survivor::node))
+                        .toList());
         Survivor chosen = plan.chosen();
         page.line("");
-        page.line("cluster " + chosen.replica().cluster() + ", configuration "
-                + chosen.membership().index() + ":");
-        page.line("  " + plan.arithmetic());
-        page.line("  missing: " + missing());
-        page.line("chosen: " + chosen.node() + ", with all that it has, up to index "
-                + chosen.last().index() + ", term " + chosen.last().term());
-        kept(page);
+        page.line(plan.arithmetic() + missing());
+        page.line("Kept      everything on " + chosen.node() + " up to index "
+                + chosen.last().index() + " (" + time(chosen) + "), confirmed or not");
         lost(page);
         next(page);
     }
 
     private static @Nullable String time(Survivor survivor) {
-        return survivor.last().index() == 0 ? null : Text.time(survivor.last().timeMs());
+        return survivor.last().index() == 0
+                ? null
+                : Text.clock(survivor.last().timeMs(), System.currentTimeMillis());
     }
 
-    /**
-     * Lists the voters that can no longer vote. If a voter's data directory survived, the
-     * directory's condition follows the id, as in "n2 (damaged)".
-     */
+    private static List<String> ids(List<MemberInfo> members) {
+        return members.stream().map(MemberInfo::id).sorted().toList();
+    }
+
+    /** Says why each voter is lost: it has no survey, or its directory is not fit to vote. */
     private String missing() {
-        List<MemberInfo> absent = plan.absent();
-        return plan.missing().isEmpty()
-                ? "none"
-                : plan.missing().stream()
-                        .map(member -> member.id() + (absent.contains(member) ? "" : state(member)))
-                        .collect(Collectors.joining(", "));
-    }
-
-    private String state(MemberInfo member) {
-        return plan.ranked().stream()
-                .filter(survivor -> survivor.node().equals(member.id()))
-                .map(survivor -> " (" + RecoveryPlan.state(survivor) + ")")
-                .findFirst()
-                .orElse("");
-    }
-
-    private void kept(TextPage page) {
-        Survivor chosen = plan.chosen();
-        Position snapshot = chosen.log().snapshot();
-        long known = snapshot == null ? 1 : snapshot.index();
-        page.line("kept: everything up to an entry made at "
-                + Text.time(chosen.last().timeMs()));
-        if (known < chosen.last().index()) {
-            page.line("  entries after index " + known
-                    + " are kept, whether they were acknowledged or not");
+        List<String> absent = ids(plan.absent());
+        StringBuilder text = new StringBuilder();
+        if (!absent.isEmpty()) {
+            text.append("; " + Phrases.and(absent) + RecoveryPlan.are(absent.size()) + "missing");
         }
-        for (Survivor ahead : plan.ahead()) {
-            page.line("  not kept: what " + ahead.node() + ", which is " + RecoveryPlan.state(ahead)
-                    + ", has up to index " + ahead.last().index() + ", term "
-                    + ahead.last().term());
+        for (Survivor survivor : plan.ranked()) {
+            if (plan.missing().stream().anyMatch(survivor::is)) {
+                text.append("; " + RecoveryPlan.condition(survivor));
+            }
         }
+        return text.toString();
     }
 
     private void lost(TextPage page) {
-        if (plan.mayHaveLost()) {
-            Survivor chosen = plan.chosen();
-            page.line("may be lost: whatever was acknowledged after index "
-                    + chosen.last().index());
-            if (chosen.isIntact() && plan.missingAreQuorum()) {
-                page.line("  the missing were a majority without the survivors, who can't tell"
-                        + " whether");
-                page.line("  there was anything, or how much");
-            }
-            for (String damage : chosen.damage()) {
-                page.line("  " + chosen.node() + " is damaged: " + damage);
-            }
-        } else {
-            page.line("lost: nothing that was acknowledged");
-            page.line("  the missing were no majority: what they acknowledged a survivor has, too");
+        if (!plan.mayHaveLost()) {
+            page.line("Lost      no confirmed write: every quorum included a survivor");
+            return;
         }
+        List<String> reasons = new ArrayList<>();
+        List<String> missing = ids(plan.missing());
+        String chosen = plan.chosen().node();
+        if (plan.missingAreQuorum()) {
+            reasons.add(
+                    missing.contains(chosen)
+                            ? chosen + " may lack entries that it once confirmed"
+                            : Phrases.and(missing) + " could confirm them without " + chosen);
+        }
+        for (Survivor ahead : plan.ahead()) {
+            reasons.add(ahead.node() + " reaches index " + ahead.last().index() + " in term "
+                    + ahead.last().term() + ", but is not a member");
+        }
+        reasons.addAll(plan.chosen().damage());
+        page.line("May lose  newer writes: " + reasons.get(0));
+        reasons.stream().skip(1).forEach(reason -> page.line("          " + reason));
     }
 
     private void next(TextPage page) {
-        Survivor chosen = plan.chosen();
-        page.line("");
-        page.line("new cluster " + cluster + ", of " + chosen.node() + " alone: " + file);
-        page.line("on each survivor's host, " + chosen.node() + "'s first:");
+        page.line("Wrote " + (InputFile.isStream(file) ? "the plan to stdout" : file)
+                + "; nothing has changed yet");
+        page.line("  next, " + apply(plan.chosen()));
         for (Survivor survivor : plan.ranked()) {
-            page.line("  " + survivor.node() + ": raftctl recover apply " + file + " --data-dir "
-                    + survivor.dataDir());
+            if (!survivor.equals(plan.chosen())) {
+                page.line("  then, " + apply(survivor));
+            }
         }
-        if (!plan.absent().isEmpty()) {
-            page.line("The missing must never start again on their old directories: a majority of"
-                    + " them");
-            page.line("would be the old cluster, beside the new one. Move aside what turns up.");
+        List<String> absent = ids(plan.absent());
+        if (!absent.isEmpty()) {
+            boolean quorum = plan.missingAreQuorum() && plan.absent().equals(plan.missing());
+            page.line("  Never start " + Phrases.or(absent)
+                    + (absent.size() == 1 ? " with its" : " with their") + " old data: "
+                    + (quorum
+                            ? "the old cluster would come back."
+                            : "it belongs to the old cluster."));
         }
+    }
+
+    private String apply(Survivor survivor) {
+        return "on " + survivor.node() + ": raftctl recover apply "
+                + (InputFile.isStream(file) ? "PLAN" : ShellWord.of(file)) + " --data-dir "
+                + ShellWord.of(survivor.dataDir());
     }
 
     @Override
     public void json(Json json) {
-        json.put("file", file);
+        json.put("file", file.toString());
         PlanFile.fields(json, plan, cluster);
     }
 }

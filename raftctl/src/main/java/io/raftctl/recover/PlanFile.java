@@ -1,5 +1,6 @@
 package io.raftctl.recover;
 
+import io.raftctl.offline.InputFile;
 import io.raftctl.output.Json;
 import io.raftctl.output.JsonFields;
 import io.raftctl.recover.RecoverApply.Instructions;
@@ -7,8 +8,6 @@ import io.raftctl.recover.RecoverApply.SurveyedNode;
 import io.raftctl.recover.Survivor.MemberInfo;
 import io.raftctl.recover.Survivor.Parent;
 import io.raftctl.recover.Survivor.Position;
-
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 
@@ -60,7 +59,7 @@ record PlanFile(Instructions instructions, List<MemberInfo> others, boolean mayH
     }
 
     /** Reads a plan, or fails as described at {@link ChecksummedJson#decode}. */
-    static PlanFile read(Path file) {
+    static PlanFile read(InputFile file) {
         return ChecksummedJson.decode(KIND, file, PlanFile::plan);
     }
 
@@ -81,7 +80,7 @@ record PlanFile(Instructions instructions, List<MemberInfo> others, boolean mayH
                 survivors.stream()
                         .filter(survivor -> survivor.disk().equals(disk))
                         .findFirst()
-                        .orElseThrow(() -> new IllegalArgumentException("nobody is chosen")),
+                        .orElseThrow(() -> new IllegalArgumentException("it chooses no survivor")),
                 chosen.string("address"),
                 survivors.stream()
                         .filter(survivor -> !survivor.disk().equals(disk))

@@ -140,8 +140,7 @@ final class RecoverApply implements AutoCloseable {
         files = DiskFiles.openToRead(dataDir);
         Identity identity = Identity.read(files);
         if (identity == null) {
-            throw new DirectoryException(
-                    ErrorCode.NOT_FOUND, dataDir + " is no data directory of a node");
+            throw StoppedDirectory.notDataDirectory(dataDir);
         }
         node = identity.node();
         String cluster = String.valueOf(identity.cluster());
@@ -152,14 +151,20 @@ final class RecoverApply implements AutoCloseable {
         }
         SurveyedNode survivor = instructions.survivor(identity);
         if (survivor == null || !cluster.equals(instructions.parent)) {
-            throw unfit("it is that of "
-                    + new ReplicaId(node, identity.disk()) + " of cluster " + cluster
-                    + ", which the plan does not name");
+            throw new DirectoryException(
+                    ErrorCode.REFUSED,
+                    dataDir + " is not in the plan",
+                    List.of("it belongs to " + new ReplicaId(node, identity.disk())
+                            + (identity.cluster() == null ? "" : " of cluster " + cluster)),
+                    "check --data-dir, or survey this node too and plan again");
         }
         replica = checkUnchanged(survivor, OfflineReplica.read(files));
         step = survivor.equals(instructions.chosen) ? Step.FOUND : Step.LEAVE;
         if (DurableMoves.isOccupied(backup)) {
-            throw unfit(backup + ", where it is to be moved, is there already");
+            throw new DirectoryException(
+                    ErrorCode.REFUSED,
+                    "cannot move the old data: " + backup + " exists",
+                    "rename it, then run this command again");
         }
     }
 
@@ -172,7 +177,7 @@ final class RecoverApply implements AutoCloseable {
         Identity old = identity(backup);
         SurveyedNode survivor = old == null ? null : instructions.survivor(old);
         if (survivor == null) {
-            throw new DirectoryException(ErrorCode.NOT_FOUND, "no data directory " + dataDir);
+            throw StoppedDirectory.notDataDirectory(dataDir);
         }
         node = survivor.node;
         if (survivor.equals(instructions.chosen)) {
@@ -180,7 +185,8 @@ final class RecoverApply implements AutoCloseable {
             if (staged == null || !instructions.cluster.equals(String.valueOf(staged.cluster()))) {
                 throw new DirectoryException(
                         ErrorCode.NOT_FOUND,
-                        "no data directory " + dataDir + "; the old one is " + backup);
+                        dataDir + " is missing or empty; its old data is in " + backup,
+                        "move the old data back, then run this command again");
             }
             step = Step.FINISH;
         }
@@ -205,25 +211,27 @@ final class RecoverApply implements AutoCloseable {
     private OfflineReplica checkUnchanged(SurveyedNode survivor, OfflineReplica found) {
         Position now = Survivor.position(found.end());
         if (!now.equals(survivor.last)) {
-            throw unfit("it ends with index %d, term %d, but ended with index %d, term %d when it"
-                            .formatted(
-                                    now.index(),
-                                    now.term(),
-                                    survivor.last.index(),
-                                    survivor.last.term())
-                    + " was surveyed; survey and plan again");
+            throw new DirectoryException(
+                    ErrorCode.REFUSED,
+                    dataDir + " has changed since the survey",
+                    List.of(
+                            "its log ended at " + describe(survivor.last),
+                            "now it ends at " + describe(now)),
+                    "survey and plan again");
         }
         if (survivor.equals(instructions.chosen)
                 && !survivor.damaged
                 && !found.damage().isEmpty()) {
             throw new DamageException(
-                    dataDir + ": " + found.damage().get(0) + "; survey and plan again");
+                    dataDir + " was damaged after the survey",
+                    List.of(found.damage().get(0).toString()),
+                    "survey and plan again");
         }
         return found;
     }
 
-    private DirectoryException unfit(String why) {
-        return new DirectoryException(ErrorCode.REFUSED, dataDir + ": " + why);
+    private static String describe(Position last) {
+        return "index " + last.index() + ", term " + last.term();
     }
 
     Step step() {
@@ -306,7 +314,10 @@ final class RecoverApply implements AutoCloseable {
         try {
             return old.replay(Objects.requireNonNull(files), new KeyValueStore());
         } catch (IllegalStateException e) {
-            throw new DamageException(dataDir + ": an entry can't be applied: " + e.getMessage());
+            throw new DamageException(
+                    "cannot replay the log in " + dataDir,
+                    List.of(String.valueOf(e.getMessage())),
+                    "plan again without this node, or use raftctl snapshot restore");
         }
     }
 

@@ -3,8 +3,8 @@ package io.raftctl.recover;
 import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftctl.offline.InputFile;
 import io.raftctl.recover.RecoverApply.Step;
-
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
@@ -22,15 +22,18 @@ final class RecoverApplyCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Carries a plan out on a survivor's host. Asks before.",
-                "The chosen survivor becomes the only voter of a new cluster, with all that it",
-                "had; its old directory moves aside, like that of every other survivor, who can",
-                "then join. Nothing is deleted. Run again after a crash, it goes on; 'unchanged'",
-                "when all is done.",
-                "Exit code 6: the node runs, or the directory is not as it was surveyed; 7: there",
-                "is none.");
+                "Create the new cluster from the plan",
+                "Run this on each survivor, first on the chosen one. It asks for confirmation.",
+                "The chosen node keeps its keys and becomes the only voter of a new cluster.",
+                "The other survivors can then join it.",
+                "Each old data directory is renamed. Nothing is deleted.",
+                "If the command is interrupted, run it again to continue.",
+                "It prints 'unchanged' if the plan has been applied already.",
+                "Exit code 6: the node is running, or DIR does not match its survey.",
+                "Exit code 7: PLAN or DIR does not exist.",
+                "Exit code 9: PLAN is incomplete or was edited, or DIR has new damage.");
         syntax.parameter("PLAN")
-                .about("what plan has written")
+                .about("file from 'recover plan', or - for stdin")
                 .takes(Path.class, value -> file = value);
         syntax.option("--data-dir")
                 .label("DIR")
@@ -38,24 +41,34 @@ final class RecoverApplyCommand extends Verb implements Callable<Integer> {
                 .required()
                 .takes(Path.class, value -> directory = value);
         syntax.option("--dry-run")
-                .about("say what would be done, and do nothing")
+                .about("show the plan and change nothing")
                 .flag(on -> dryRun = on);
         syntax.examples(
-                "raftctl recover apply plan --data-dir /var/lib/raftd --dry-run",
-                "raftctl recover apply plan --data-dir /var/lib/raftd",
-                "sudo -u raftd raftctl recover apply plan --data-dir /var/lib/raftd --yes");
+                "raftctl recover apply rescue.plan --data-dir /var/lib/raftd --dry-run",
+                "raftctl recover apply rescue.plan --data-dir /var/lib/raftd",
+                "sudo -u raftd raftctl recover apply rescue.plan --data-dir /var/lib/raftd -y");
     }
 
     @Override
     public Integer call() {
-        PlanFile plan = PlanFile.read(file);
+        PlanFile plan = PlanFile.read(new InputFile(file, globals().console().in()));
         try (RecoverApply recovery = RecoverApply.open(plan.instructions(), directory)) {
             ApplyDocument document = new ApplyDocument(plan, recovery, dryRun);
             if (!dryRun && recovery.step() != Step.NOTHING) {
-                globals().confirm(document.action(), document.consequences());
+                globals()
+                        .confirm(
+                                document.question(),
+                                document.consequences().toArray(String[]::new));
+                if (globals().isConfirmed() && !globals().format().isJson()) {
+                    document.consequences().forEach(globals()::say);
+                }
                 Interrupts.holdOff(recovery::execute);
+                globals().changed();
             }
             globals().output().print(document);
+            if (recovery.step() == Step.NOTHING && !globals().format().isJson()) {
+                globals().say("The plan has been applied to " + recovery.node() + " already");
+            }
         }
         return 0;
     }

@@ -3,7 +3,6 @@ package io.raftctl.recover;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl recover}: groups the subcommands that recover from a permanent loss of quorum. */
@@ -11,14 +10,15 @@ public final class RecoverCommand extends VerbGroup {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Makes a new cluster of what is left, when a quorum is lost for good.",
-                "Offline, on stopped nodes: 'survey' on each host that has a directory left,",
-                "'plan' where all surveys have been brought together, 'apply' on each host.",
-                "What the lost nodes alone had acknowledged is lost.");
+                "Start again after a quorum is lost for good",
+                "Creates a new cluster from the nodes that are left. Stop those nodes first.",
+                "Run 'survey' on each of them, and copy the surveys to one host.",
+                "Run 'plan' there, copy the plan to each node, and run 'apply' on each.",
+                "You lose the writes that only the missing nodes had.");
         syntax.examples(
                 "raftctl recover survey --data-dir /var/lib/raftd > n1.survey",
-                "raftctl recover plan n1.survey n4.survey -o plan",
-                "raftctl recover apply plan --data-dir /var/lib/raftd");
+                "raftctl recover plan n1.survey n4.survey --plan rescue.plan",
+                "raftctl recover apply rescue.plan --data-dir /var/lib/raftd");
     }
 
     @Override

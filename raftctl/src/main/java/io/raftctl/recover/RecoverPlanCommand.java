@@ -5,13 +5,20 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.ParserSettings;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftctl.offline.InputFile;
 import io.raftctl.output.OutputFormat;
+import io.raftctl.output.TextPage;
+import io.raftctl.output.TextStyle;
+import io.raftd.text.Phrases;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -23,71 +30,113 @@ import picocli.CommandLine.Model.OptionSpec;
 final class RecoverPlanCommand extends Verb implements Callable<Integer>, ParserSettings {
     private List<Path> files = List.of();
 
-    private Path file = Path.of("");
+    private @Nullable Path planOption;
+    private @Nullable CommandSpec spec;
 
     private boolean overwrite;
 
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Ranks survivors by their surveys, says what may be lost, and writes a plan.",
-                "Survey every directory that is left: the more there are, the less is lost.",
-                "A damaged one counts, too, with what it has up to the damage.",
-                "Exit code 6: no quorum is lost, no survivor has a state to go on from, or they",
-                "are not of one cluster; 9: a survey is not as it was written.");
+                "Choose a survivor, show what is lost",
+                "Chooses the node with the newest log and writes a plan. No node is changed.",
+                "Give a survey of every node that is left, to lose as few writes as possible.",
+                "A damaged node helps too: its log counts up to the damage.",
+                "A survey may be reformatted, but its values must not change.",
+                "Exit code 6: a quorum is intact, no node is usable, or the clusters differ.",
+                "Exit code 9: a survey is incomplete or was edited.");
         syntax.parameters("FILE", 1)
-                .about("what survey has printed")
+                .about("output of 'recover survey', or - for stdin")
                 .takesAll(Path.class, values -> files = values);
         syntax.option("--plan")
                 .label("PLAN")
-                .about("the file to make, for apply")
-                .required()
-                .takes(Path.class, value -> file = value);
+                .about("file to write the plan to, or - for stdout (required)")
+                .takes(Path.class, value -> planOption = value);
         syntax.option("--overwrite").about("replace PLAN if it exists").flag(on -> overwrite = on);
         syntax.examples(
-                "raftctl recover plan n1.survey n4.survey -o plan",
-                "raftctl recover plan *.survey -o plan --overwrite --output json");
+                "raftctl recover plan n1.survey n4.survey --plan rescue.plan",
+                "raftctl recover plan *.survey --plan rescue.plan --overwrite -o json");
     }
 
-    /**
-     * Makes {@code -o} short for {@code --plan}. In other commands, {@code -o} is short for
-     * {@code --output}. A user might type {@code -o json} out of habit, so {@link #checkFile} does
-     * not accept an output format as the file name.
-     */
+    /** Separates {@code -o} from {@code --output}, because here it may also name the plan file. */
     @Override
     public void adapt(CommandSpec spec) {
-        rename(spec, "--output", "--output");
-        rename(spec, "--plan", "-o", "--plan");
+        this.spec = spec;
+        OptionSpec output = spec.findOption("--output");
+        spec.remove(output);
+        spec.addOption(OptionSpec.builder(output).names("--output").build());
+        spec.addOption(OptionSpec.builder("-o")
+                .paramLabel("FORMAT|PLAN")
+                .description("table, wide, json or jsonl; any other value means --plan")
+                .type(List.class)
+                .auxiliaryTypes(Path.class)
+                .build());
     }
 
-    private static void rename(CommandSpec spec, String name, String... names) {
-        OptionSpec option = spec.findOption(name);
-        spec.remove(option);
-        spec.addOption(OptionSpec.builder(option).names(names).build());
-    }
-
-    private void checkFile() {
-        String name = file.toString();
-        for (OutputFormat format : OutputFormat.values()) {
-            if (name.equals(format.name().toLowerCase(Locale.ROOT))) {
-                throw Failure.usage("-o names the file of the plan here; for the format: --output "
-                        + name + "; for a file of that name: -o ./" + name);
-            }
+    /** Applies each value of {@code -o} that is an output format, and returns the other values. */
+    private List<Path> applyFormats() {
+        CommandSpec parsed = Objects.requireNonNull(spec);
+        List<Path> others = new ArrayList<>();
+        for (String value : parsed.findOption("-o").stringValues()) {
+            Arrays.stream(OutputFormat.values())
+                    .filter(format -> format.name().equalsIgnoreCase(value))
+                    .findFirst()
+                    .ifPresentOrElse(
+                            parsed.findOption("--output")::setValue,
+                            () -> others.add(Path.of(value)));
         }
+        return others;
+    }
+
+    private Path planFile() {
+        List<Path> named = applyFormats();
+        if (planOption != null) {
+            named.add(planOption);
+        }
+        if (named.isEmpty()) {
+            throw Failure.usage("--plan is missing").withNext("add --plan rescue.plan");
+        }
+        if (named.size() > 1) {
+            throw Failure.usage("more than one plan file is named: " + Phrases.and(named))
+                    .withNext("give one --plan; use -o only for table, wide, json or jsonl");
+        }
+        return named.get(0);
+    }
+
+    private List<Survivor> surveys() {
+        if (files.stream().filter(InputFile::isStream).count() > 1) {
+            throw Failure.usage("only one survey can come from stdin (-)")
+                    .withNext("save the other surveys to files");
+        }
+        return files.stream()
+                .map(path ->
+                        SurveyFile.read(new InputFile(path, globals().console().in())))
+                .toList();
     }
 
     @Override
     public Integer call() {
-        checkFile();
-        Path target = AtomicFile.target(file, overwrite);
-        List<Survivor> surveyed = files.stream().map(SurveyFile::read).toList();
-        RecoveryPlan plan = RecoveryPlan.of(surveyed);
+        Path file = planFile();
+        Path target = InputFile.isStream(file) ? null : AtomicFile.target(file, overwrite);
+        RecoveryPlan plan = RecoveryPlan.of(surveys());
         String cluster = UUID.randomUUID().toString();
-        try (AtomicFile out = AtomicFile.create(target)) {
-            out.write(PlanFile.of(plan, cluster).getBytes(StandardCharsets.UTF_8));
-            out.publish();
+        byte[] bytes = PlanFile.of(plan, cluster).getBytes(StandardCharsets.UTF_8);
+        PlanDocument document = new PlanDocument(plan, cluster, file);
+        if (target == null) {
+            globals().output().write(bytes);
+            globals().output().flush();
+            TextPage page = new TextPage(
+                    new TextStyle(globals().format() == OutputFormat.WIDE, true, false));
+            document.text(page);
+            page.toString().lines().forEach(globals()::say);
+        } else {
+            try (AtomicFile out = AtomicFile.create(target)) {
+                out.write(bytes);
+                out.publish();
+            }
+            globals().changed();
+            globals().output().print(document);
         }
-        globals().output().print(new PlanDocument(plan, cluster, file.toString()));
         return 0;
     }
 }

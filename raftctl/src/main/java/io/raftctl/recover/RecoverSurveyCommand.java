@@ -4,7 +4,6 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.protocol.ErrorCode;
-
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
@@ -18,14 +17,16 @@ final class RecoverSurveyCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Prints what a stopped node still has, as one JSON document with a checksum.",
-                "The whole directory is read and verified, and nothing in it is changed.",
-                "Exit code 6: its node runs; 7: there is no directory of a member; 9: it is",
-                "damaged. The survey of a damaged one is printed, up to the damage, unless not",
-                "even its identity is sound.");
+                "Record what a stopped node still has",
+                "Prints one JSON document with a checksum. Save it for 'raftctl recover plan'.",
+                "Verifies the whole data directory and changes nothing.",
+                "A damaged node is surveyed up to the damage, if its identity file is intact.",
+                "Exit code 6: the node is running.",
+                "Exit code 7: DIR is not the data directory of a member.",
+                "Exit code 9: DIR is damaged.");
         syntax.option("--data-dir")
                 .label("DIR")
-                .about("the data directory of a node that is stopped")
+                .about("data directory of a stopped node")
                 .required()
                 .takes(Path.class, value -> directory = value);
         syntax.examples(
@@ -40,9 +41,10 @@ final class RecoverSurveyCommand extends Verb implements Callable<Integer> {
         globals().output().flush();
         if (!survivor.isIntact()) {
             throw new Failure(
-                    ErrorCode.CORRUPT,
-                    survivor.node() + " is damaged, and surveyed up to the damage:\n  "
-                            + String.join("\n  ", survivor.damage()));
+                            ErrorCode.CORRUPT,
+                            survivor.node() + " is damaged; the survey covers its intact part")
+                    .withDetails(survivor.damage())
+                    .withNext("give this survey to raftctl recover plan, with any others");
         }
         return 0;
     }

@@ -3,13 +3,12 @@ package io.raftctl.recover;
 import io.raftctl.cli.Failure;
 import io.raftctl.recover.Survivor.MemberInfo;
 import io.raftd.protocol.ErrorCode;
-
+import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Chooses the surviving node from which a new cluster starts after a loss of quorum, and determines
@@ -30,6 +29,7 @@ import java.util.stream.Collectors;
 record RecoveryPlan(
         List<Survivor> ranked, Survivor chosen, List<Half> halves, List<MemberInfo> missing) {
     static final String DAMAGED = "damaged";
+    private static final String UNLISTED = "unlisted";
 
     /** The size of a voter set, and the number of its voters that survived intact. */
     record Half(int voters, int intact) {
@@ -46,10 +46,13 @@ record RecoveryPlan(
             return voters - intact >= needed();
         }
 
-        @Override
-        public String toString() {
-            return voters + (voters == 1 ? " voter, " : " voters, ") + needed() + " needed, "
-                    + intact + " here and sound";
+        String describe(String noun) {
+            return share(noun) + "left, " + needed() + are(needed()) + "needed";
+        }
+
+        /** Returns the start of a sentence, such as "2 of 3 voters are ". */
+        private String share(String noun) {
+            return intact + " of " + Phrases.count(voters, noun) + are(intact);
         }
     }
 
@@ -68,14 +71,7 @@ record RecoveryPlan(
         Survivor chosen = ranked.stream()
                 .filter(RecoveryPlan::isEligible)
                 .findFirst()
-                .orElseThrow(() -> new Failure(
-                        ErrorCode.REFUSED,
-                        "no survivor has a state to go on from: "
-                                + ranked.stream()
-                                        .map(s -> s.node() + " is " + state(s))
-                                        .collect(Collectors.joining(", "))
-                                + "; raftctl snapshot restore makes a new cluster from a saved"
-                                + " snapshot, or from a sound one in DIR/snapshots"));
+                .orElseThrow(() -> noneEligible(ranked));
         List<MemberInfo> missing = chosen.membership()
                 .allVoters()
                 .filter(member -> ranked.stream().noneMatch(s -> s.is(member) && canVote(s)))
@@ -88,21 +84,28 @@ record RecoveryPlan(
         return plan;
     }
 
+    private static Failure noneEligible(List<Survivor> ranked) {
+        return new Failure(ErrorCode.REFUSED, "no surveyed node can start a new cluster")
+                .withDetails(ranked.stream().map(RecoveryPlan::condition).toList())
+                .withNext(
+                        "raftctl snapshot restore FILE --data-dir DIR --id ID --listen HOST:PORT",
+                        "FILE is a backup, or an intact file from a node's snapshots directory");
+    }
+
     private static void checkSameCluster(List<Survivor> surveyed) {
         Set<String> nodes = new HashSet<>();
         for (Survivor survivor : surveyed) {
             if (!nodes.add(survivor.node())) {
-                throw Failure.usage(survivor.node() + " is surveyed twice");
+                throw Failure.usage(survivor.node() + " is surveyed twice")
+                        .withNext("give only the newest survey of each node");
             }
         }
         if (surveyed.stream().map(s -> s.replica().cluster()).distinct().count() > 1) {
-            throw new Failure(
-                    ErrorCode.REFUSED,
-                    "not of one cluster: "
-                            + surveyed.stream()
-                                    .map(s -> s.node() + " of " + s.replica().cluster())
-                                    .collect(Collectors.joining(", "))
-                            + "; plan with the surveys of one");
+            throw new Failure(ErrorCode.REFUSED, "the surveys are from different clusters")
+                    .withDetails(surveyed.stream()
+                            .map(s -> s.node() + " is in cluster " + s.replica().cluster())
+                            .toList())
+                    .withNext("give only the surveys of one cluster");
         }
     }
 
@@ -130,14 +133,15 @@ record RecoveryPlan(
 
     private void checkQuorumIsLost() {
         if (halves.stream().allMatch(Half::isQuorum)) {
+            List<String> intact = ranked.stream()
+                    .filter(survivor -> canVote(survivor) && isVoter(survivor))
+                    .map(Survivor::node)
+                    .sorted()
+                    .toList();
             throw new Failure(
-                    ErrorCode.REFUSED,
-                    "no quorum is lost: " + arithmetic() + "; start "
-                            + ranked.stream()
-                                    .filter(survivor -> canVote(survivor) && isVoter(survivor))
-                                    .map(Survivor::node)
-                                    .collect(Collectors.joining(" and "))
-                            + ", and replace the others");
+                            ErrorCode.REFUSED,
+                            halves.get(0).share("voter") + "intact, which is a quorum")
+                    .withNext("start " + Phrases.and(intact) + ", do not recover");
         }
     }
 
@@ -159,15 +163,27 @@ record RecoveryPlan(
             return "empty";
         }
         if (survivor.member() == null) {
-            return "unlisted";
+            return UNLISTED;
         }
         return survivor.replica().rebuilding() ? "rebuilding" : "sound";
     }
 
     /** Describes how many voters exist, how many are needed, and how many survived intact. */
     String arithmetic() {
-        String text = halves.get(0).toString();
-        return halves.size() == 1 ? text : text + "; and of the old " + halves.get(1);
+        return halves.size() == 1
+                ? halves.get(0).describe("voter")
+                : halves.get(0).describe("new voter") + "; " + halves.get(1).describe("old voter");
+    }
+
+    /** Returns the survivor's condition as a sentence, such as "n2 is damaged". */
+    static String condition(Survivor survivor) {
+        String state = state(survivor);
+        return survivor.node() + " is " + (state.equals(UNLISTED) ? "not a member" : state);
+    }
+
+    /** Returns "is" or "are" for a count, with a space on each side. */
+    static String are(int count) {
+        return count == 1 ? " is " : " are ";
     }
 
     /** Returns whether the chosen survivor may lack an acknowledged write. */

@@ -1,5 +1,6 @@
 package io.raftctl.recover;
 
+import io.raftctl.offline.InputFile;
 import io.raftctl.output.Json;
 import io.raftctl.output.JsonFields;
 import io.raftctl.recover.Survivor.LogExtent;
@@ -9,7 +10,6 @@ import io.raftctl.recover.Survivor.Parent;
 import io.raftctl.recover.Survivor.Position;
 import io.raftctl.recover.Survivor.Replica;
 import io.raftctl.recover.Survivor.Vote;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -96,7 +96,7 @@ final class SurveyFile {
     }
 
     /** Reads a survey, or fails as described at {@link ChecksummedJson#decode}. */
-    static Survivor read(Path file) {
+    static Survivor read(InputFile file) {
         return ChecksummedJson.decode(KIND, file, SurveyFile::survivor);
     }
 
@@ -142,7 +142,7 @@ final class SurveyFile {
         try {
             return text == null ? 0 : Instant.parse(text).toEpochMilli();
         } catch (DateTimeParseException e) {
-            throw new IllegalArgumentException("no time: " + text, e);
+            throw new IllegalArgumentException("'" + text + "' is not a time", e);
         }
     }
 }

@@ -174,7 +174,8 @@ record Survivor(
         if (identity != null && identity.cluster() == null) {
             throw new DirectoryException(
                     ErrorCode.NOT_FOUND,
-                    directory + ": " + identity.node() + " belongs to no cluster, and has nothing");
+                    directory + " has no data: " + identity.node() + " never joined a cluster",
+                    "survey the other nodes, and plan without this one");
         }
         OfflineReplica stored = OfflineReplica.read(files);
         HardState hardState = stored.hardState();

@@ -2,9 +2,8 @@ package io.raftctl.snapshot;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
-import io.raftctl.output.Text;
 import io.raftd.protocol.ErrorCode;
-
+import io.raftd.text.Phrases;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
@@ -26,6 +25,7 @@ final class Deadline {
 
     private final Globals globals;
     private final Duration stallTimeout;
+    private final Duration timeout;
     private final long deadline;
     private long progressAt = System.nanoTime();
 
@@ -33,6 +33,7 @@ final class Deadline {
     Deadline(Globals globals, Duration stallTimeout, Duration timeout) {
         this.globals = globals;
         this.stallTimeout = stallTimeout;
+        this.timeout = timeout;
         this.deadline = progressAt + timeout.toNanos();
     }
 
@@ -64,15 +65,16 @@ final class Deadline {
         }
         long now = System.nanoTime();
         if (now - deadline >= 0) {
-            throw new Failure(
-                    last.code(), "not done in time: " + last.getMessage(), last.endpoints());
+            throw expired(last, "timed out after ", timeout, "--timeout");
         }
         if (now - progressAt >= stallTimeout.toNanos()) {
-            throw new Failure(
-                    last.code(),
-                    "no further within " + Text.duration(stallTimeout.toMillis()) + ": "
-                            + last.getMessage(),
-                    last.endpoints());
+            throw expired(last, "no progress for ", stallTimeout, "--stall-timeout");
         }
+    }
+
+    private static Failure expired(Failure last, String problem, Duration limit, String option) {
+        return last.withMessage(
+                        problem + Phrases.duration(limit.toMillis()) + ": " + last.getMessage())
+                .withNext("raftctl doctor, or try again with a longer " + option);
     }
 }

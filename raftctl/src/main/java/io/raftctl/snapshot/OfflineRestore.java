@@ -3,14 +3,20 @@ package io.raftctl.snapshot;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;
+import io.raftctl.offline.InputFile;
 import io.raftctl.offline.NewCluster;
-import io.raftctl.offline.SnapshotFile;
+import io.raftctl.offline.RestoreSource;
+import io.raftctl.offline.RewindableFile;
+import io.raftctl.offline.SnapshotFile.Contents;
+import io.raftctl.offline.StartAdvice;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.NodeId;
+import io.raftd.text.Phrases;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -30,57 +36,67 @@ final class OfflineRestore {
      * @param directory the data directory, which must be absent or empty
      * @param listen the address at which other nodes will reach the voter
      */
-    record Arguments(Path file, Path directory, String id, String listen, boolean dryRun) {}
+    record Arguments(
+            SnapshotArgument file, Path directory, String id, String listen, boolean dryRun) {}
 
     /** Verifies the file, asks for confirmation, creates the directory, and prints the result. */
     static void run(Globals globals, Arguments args) {
         String address = checked(args);
-        SnapshotDocument snapshot =
-                new SnapshotDocument(args.file.toString(), SnapshotFile.read(args.file));
-        NewCluster.checkEmpty(args.directory);
-        NewCluster[] created = new NewCluster[1];
-        if (!args.dryRun) {
-            globals.confirm(
-                    "found a new cluster of " + args.id + " alone in " + args.directory,
-                    args.file + ": " + snapshot.summary());
-            Interrupts.holdOff(() -> created[0] = NewCluster.create(
-                    args.file, snapshot.contents(), args.directory, args.id, address));
+        try (RewindableFile file = args.file.open(globals)) {
+            Contents contents = RestoreSource.read(file).contents();
+            NewCluster.checkEmpty(args.directory);
+            NewCluster[] created = new NewCluster[1];
+            if (!args.dryRun) {
+                globals.confirm(
+                        "Create a new cluster in " + args.directory + "?",
+                        consequences(args, address, contents).toArray(String[]::new));
+                Interrupts.holdOff(() -> created[0] =
+                        NewCluster.create(file, contents, args.directory, args.id, address));
+                globals.changed();
+            }
+            globals.output().print(new Report(args, address, file.input(), contents, created[0]));
         }
-        globals.output().print(new Report(args, address, snapshot, created[0]));
+    }
+
+    private static List<String> consequences(Arguments args, String address, Contents contents) {
+        return List.of(
+                "Now    " + args.directory + " has no data",
+                "After  " + RestoreDocument.state(contents),
+                "       " + args.id + " (" + address + ") is the only voter of a new cluster");
     }
 
     private static String checked(Arguments args) {
-        try {
-            NodeId.parse(args.id);
-            Endpoint address = Endpoint.parse(args.listen);
-            if (WILDCARDS.contains(address.host())) {
-                throw Failure.usage("--listen " + address
-                        + " is no address that others can dial; name one" + " that they can");
-            }
-            return address.toString();
-        } catch (IllegalArgumentException e) {
-            throw Failure.usage(String.valueOf(e.getMessage()));
+        NodeId.parse(args.id);
+        Endpoint address = Endpoint.parse(args.listen);
+        if (WILDCARDS.contains(address.host())) {
+            throw Failure.usage("other nodes cannot connect to --listen " + address)
+                    .withNext("use the name or IP address of this host");
         }
+        return address.toString();
     }
 
     /** The output. {@code created} is null in a dry run. */
     private record Report(
             Arguments args,
             String address,
-            SnapshotDocument snapshot,
-            @Nullable NewCluster created) implements Document {
+            InputFile file,
+            Contents contents,
+            @Nullable NewCluster created)
+            implements Document {
         @Override
         public void text(TextPage page) {
-            page.line(
-                    created == null
-                            ? "would found a cluster of " + args.id + " at " + address
-                            : "founded cluster " + created.id() + " of " + args.id + " at "
-                                    + address);
-            page.line("from " + args.file + ": " + snapshot.summary());
-            page.line("next:");
-            page.line("  raftd --id " + args.id + " --listen " + address + " --data "
-                    + args.directory);
-            page.line("  others: raftd --join " + address + " ..., then raftctl member add");
+            if (created == null) {
+                consequences(args, address, contents).forEach(page::line);
+                return;
+            }
+            page.line("Created cluster " + created.id().substring(0, 8) + " with "
+                    + Phrases.count(contents.keys(), "key") + " from " + file.name());
+            StartAdvice advice = new StartAdvice(address);
+            page.next(advice.withReminder(List.of(
+                    advice.start(args.id, args.directory),
+                    "then for each other node, with a new, empty DIR:",
+                    advice.join("ID", "HOST:PORT", "DIR"),
+                    advice.add("ID", "HOST:PORT"))));
         }
 
         @Override
@@ -90,17 +106,17 @@ final class OfflineRestore {
                     .put("clusterId", created == null ? null : created.id())
                     .object(
                             "parent",
-                            () -> json.put("clusterId", snapshot.contents().clusterId())
-                                    .put("index", snapshot.contents().index())
-                                    .put("term", snapshot.contents().term()))
+                            () -> json.put("clusterId", contents.clusterId())
+                                    .put("index", contents.index())
+                                    .put("term", contents.term()))
                     .put("node", args.id)
                     .put("diskId", created == null ? null : created.disk())
                     .put("address", address)
                     .put("dataDir", args.directory.toAbsolutePath().toString())
-                    .put("file", args.file.toString())
-                    .put("keys", snapshot.contents().keys())
-                    .put("sessions", snapshot.contents().sessions())
-                    .put("revision", snapshot.contents().revision());
+                    .put("file", file.path().toString())
+                    .put("keys", contents.keys())
+                    .put("sessions", contents.sessions())
+                    .put("revision", contents.revision());
         }
     }
 }

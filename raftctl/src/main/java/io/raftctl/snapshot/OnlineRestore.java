@@ -5,14 +5,14 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.offline.InputFile;
 import io.raftctl.offline.RestoreSource;
-import io.raftctl.output.Text;
 import io.raftd.client.view.ClusterView;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Page;
 import io.raftd.protocol.wire.Scan;
-
-import java.nio.file.Path;
+import io.raftd.text.Phrases;
+import java.util.List;
 import java.util.UUID;
 
 /**
@@ -22,9 +22,9 @@ import java.util.UUID;
 final class OnlineRestore {
     private final Globals globals;
     private final SnapshotTimeouts timeouts;
-    private final Path file;
+    private final InputFile file;
 
-    OnlineRestore(Globals globals, SnapshotTimeouts timeouts, Path file) {
+    OnlineRestore(Globals globals, SnapshotTimeouts timeouts, InputFile file) {
         this.globals = globals;
         this.timeouts = timeouts;
         this.file = file;
@@ -34,18 +34,22 @@ final class OnlineRestore {
     RestoreDocument execute(RestoreSource source, boolean dryRun) {
         if (source.bytes() > RestoreSource.maxBytes()) {
             throw new Failure(
-                    ErrorCode.TOO_LARGE,
-                    file + ": keys and values count for " + Text.size(source.bytes())
-                            + ", more than the " + Text.size(RestoreSource.maxBytes())
-                            + " that a running cluster takes");
+                            ErrorCode.TOO_LARGE,
+                            file.name() + " is too large to restore into a running cluster")
+                    .withDetails(List.of("its keys and values need " + Phrases.size(source.bytes())
+                            + "; the limit is " + Phrases.size(RestoreSource.maxBytes())))
+                    .withNext("create a new cluster from it with --data-dir, --id and --listen");
         }
         try (ClusterProbe probe = new ClusterProbe(globals, Globals.REQUEST_TIMEOUT)) {
             RestoreDocument plan = plan(probe, source);
             if (dryRun) {
                 return plan;
             }
-            globals.confirm("replace all keys of the cluster", plan.consequences());
+            globals.confirm(
+                    "Replace all keys of the cluster? Every later change is lost.",
+                    plan.consequences().toArray(String[]::new));
             long revision = restore(probe, source, plan.revisionBefore());
+            globals.changed();
             return new RestoreDocument(
                     plan.file(),
                     plan.contents(),
@@ -61,12 +65,13 @@ final class OnlineRestore {
                 probe.view(ClusterProbe.MAX_LAG, globals.timeout(Globals.REQUEST_TIMEOUT));
         UUID cluster = view.clusterId();
         if (cluster == null) {
-            throw new Failure(ErrorCode.NO_QUORUM, view.reasons().get(0).message());
+            throw new Failure(ErrorCode.NO_QUORUM, view.reasons().get(0).message())
+                    .withNext("raftctl doctor");
         }
         Scan any = Scan.newBuilder().setLimit(1).build();
         Page now = Failure.check(probe.client().scan(any)).response().getPage();
         return new RestoreDocument(
-                file.toString(),
+                file,
                 source.contents(),
                 cluster.toString(),
                 now.getKeys(),
@@ -91,40 +96,16 @@ final class OnlineRestore {
     private static void stage(RestoreSteps steps, RestoreSource source, ProgressReporter progress) {
         try {
             steps.begin(source);
-            RateMeter meter = new RateMeter(source.bytes(), progress);
+            TransferMeter meter = new TransferMeter(progress, "Sending the keys");
+            meter.start(0);
+            long[] sent = {0};
             source.forEachBatch(batch -> {
                 steps.send(batch);
-                meter.done(RestoreSource.bytes(batch));
+                sent[0] += RestoreSource.bytes(batch);
+                meter.show(sent[0], source.bytes());
             });
         } catch (RuntimeException e) {
             throw steps.abort(e);
-        }
-    }
-
-    /** Reports the bytes left, the transfer rate and the estimated time left. */
-    private static final class RateMeter {
-        private final long total;
-        private final ProgressReporter progress;
-        private final long begun = System.nanoTime();
-        private long done;
-
-        RateMeter(long total, ProgressReporter progress) {
-            this.total = total;
-            this.progress = progress;
-        }
-
-        void done(long bytes) {
-            done += bytes;
-            long left = total - done;
-            double perSecond = done * 1e9 / Math.max(1, System.nanoTime() - begun);
-            if (left > 0) {
-                progress.show(
-                        done,
-                        total,
-                        "restoring, " + Text.size(left) + " left, " + Text.size((long) perSecond)
-                                + "/s, " + Text.duration((long) (left / perSecond * 1000))
-                                + " to go");
-            }
         }
     }
 }

@@ -24,8 +24,8 @@ record PlannedSnapshot(
             List.of(
                     Column.of("NODE", PlannedSnapshot::node),
                     Column.of("APPLIED", PlannedSnapshot::appliedIndex),
-                    Column.of("NEWEST", PlannedSnapshot::snapshotIndex),
-                    Column.of("WOULD", PlannedSnapshot::action)),
+                    Column.of("SNAPSHOT", PlannedSnapshot::snapshotIndex),
+                    Column.of("PLAN", PlannedSnapshot::action)),
             PlannedSnapshot::json);
 
     static PlannedSnapshot of(NodeView node) {
@@ -43,8 +43,8 @@ record PlannedSnapshot(
 
     private String action() {
         return appliedIndex == null
-                ? "fail: does not answer"
-                : wouldTake ? "take a snapshot" : "leave it unchanged";
+                ? "none: unreachable"
+                : wouldTake ? "take a snapshot" : "none: up to date";
     }
 
     private static void json(Json json, PlannedSnapshot planned) {

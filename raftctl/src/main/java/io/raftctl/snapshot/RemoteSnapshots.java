@@ -12,7 +12,7 @@ import io.raftd.protocol.wire.SnapshotRead;
 import io.raftd.protocol.wire.SnapshotTake;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
-
+import io.raftd.text.Phrases;
 import java.util.List;
 
 /**
@@ -22,6 +22,8 @@ import java.util.List;
  * therefore counts as progress, so that the {@link Deadline} does not mistake the wait for a stall.
  */
 final class RemoteSnapshots {
+    static final String ANOTHER_NODE = "save from another node with --node ID";
+
     private static final int PART_BYTES = 1 << 20;
 
     private static final Request.Builder STATUS =
@@ -43,9 +45,9 @@ final class RemoteSnapshots {
         return node;
     }
 
-    /** Returns the name of a snapshot of this node, for messages. */
-    String name(SnapshotInfo snapshot) {
-        return "snapshot (" + snapshot.getIndex() + "," + snapshot.getTerm() + ") of " + node;
+    /** Returns the name of this node's snapshot, for messages. */
+    String name() {
+        return "the snapshot of " + node;
     }
 
     List<SnapshotInfo> list() {
@@ -67,10 +69,14 @@ final class RemoteSnapshots {
             }
             applied = status.getAppliedIndex();
             received = status.getTransfer().getDoneBytes();
-            progress.show(applied, index, node + " applies what is committed");
+            progress.show(
+                    applied,
+                    index,
+                    node + " catches up: " + Phrases.count(index - applied, "entry", "entries")
+                            + " left");
             deadline.awaitRetry(new Failure(
                     ErrorCode.WAIT_TIMED_OUT,
-                    node + " has applied index " + applied + ", of " + index));
+                    node + " has applied only " + applied + " of " + index + " entries"));
         }
     }
 
@@ -91,6 +97,8 @@ final class RemoteSnapshots {
      * the node has deleted the snapshot.
      */
     byte[] read(SnapshotInfo snapshot, long offset) {
+        // The time that the caller spent writing to a slow pipe is not a stall of the node.
+        deadline.recordProgress();
         Outcome outcome = ask(Request.newBuilder()
                 .setSnapshotRead(SnapshotRead.newBuilder()
                         .setIndex(snapshot.getIndex())
@@ -103,10 +111,10 @@ final class RemoteSnapshots {
                 || bytes.length == 0
                 || bytes.length > snapshot.getBytes() - offset) {
             throw new Failure(
-                    ErrorCode.CORRUPT,
-                    node + " has sent " + bytes.length + " bytes at " + offset + " of another "
-                            + "snapshot than the one of " + snapshot.getBytes()
-                            + " bytes that it has");
+                            ErrorCode.CORRUPT, node + " sent data that does not match its snapshot")
+                    .withDetails(List.of("received " + bytes.length + " bytes at offset " + offset
+                            + " of " + snapshot.getBytes()))
+                    .withNext(ANOTHER_NODE);
         }
         deadline.recordProgress();
         return bytes;
@@ -137,11 +145,15 @@ final class RemoteSnapshots {
     /** Builds a failure that names the node and omits the endpoints that were not contacted. */
     private Failure failure(Outcome outcome) {
         Failure failure = Failure.of(outcome);
+        String message = String.valueOf(failure.getMessage());
+        boolean named = message.startsWith(node + " ") || message.startsWith(node + ":");
         return new Failure(
-                failure.code(),
-                node + ": " + failure.getMessage(),
-                failure.endpoints().stream()
-                        .filter(each -> !each.cause().isEmpty())
-                        .toList());
+                        failure.code(),
+                        named ? message : node + ": " + message,
+                        failure.endpoints().stream()
+                                .filter(each -> !each.cause().isEmpty())
+                                .toList())
+                .withDetails(failure.details())
+                .withNext(failure.next().toArray(String[]::new));
     }
 }

@@ -1,11 +1,14 @@
 package io.raftctl.snapshot;
 
+import io.raftctl.offline.InputFile;
 import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.Text;
 import io.raftctl.output.TextPage;
-
+import io.raftd.text.Phrases;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param revision the revision after the restore, or null if the restore is only planned
  */
 record RestoreDocument(
-        String file,
+        InputFile file,
         Contents contents,
         String clusterId,
         long keysBefore,
@@ -26,37 +29,35 @@ record RestoreDocument(
     @Override
     public void text(TextPage page) {
         if (revision == null) {
-            page.line("would restore " + file + ":");
-            for (String line : consequences()) {
-                page.line(line);
-            }
+            consequences().forEach(page::line);
         } else {
-            page.line("restored " + file + ": " + keys(contents.keys()) + ", revision " + revision);
+            page.line("Restored " + Phrases.count(contents.keys(), "key") + " from " + file.name());
         }
     }
 
     /**
      * Returns lines that compare the cluster's current state with the state in the snapshot file.
      */
-    String[] consequences() {
-        boolean same = contents.clusterId().equals(clusterId);
-        return new String[] {
-            "now:    cluster " + clusterId + ", " + keys(keysBefore) + ", revision "
-                    + revisionBefore,
-            "file:   " + (same ? "the same cluster" : "ANOTHER CLUSTER, " + contents.clusterId())
-                    + ", " + keys(contents.keys()) + ", " + Text.size(contents.stateBytes())
-                    + ", index " + contents.index() + " of " + Text.time(contents.timeMs()),
-            "after:  the keys of the file, and no others; members and sessions stay"
-        };
+    List<String> consequences() {
+        List<String> lines = new ArrayList<>();
+        lines.add("Now    " + Phrases.count(keysBefore, "key"));
+        lines.add("After  " + state(contents));
+        if (!contents.clusterId().equals(clusterId)) {
+            lines.add(file.name() + " is from another cluster: "
+                    + contents.clusterId().substring(0, 8));
+        }
+        return lines;
     }
 
-    static String keys(long keys) {
-        return keys + (keys == 1 ? " key" : " keys");
+    /** Describes a snapshot by its number of keys and the time of its last entry. */
+    static String state(Contents contents) {
+        return Phrases.count(contents.keys(), "key") + ", as of "
+                + Text.clock(contents.timeMs(), System.currentTimeMillis());
     }
 
     @Override
     public void json(Json json) {
-        json.put("file", file)
+        json.put("file", file.path().toString())
                 .put("dryRun", revision == null)
                 .put("clusterId", clusterId)
                 .put("sourceClusterId", contents.clusterId())

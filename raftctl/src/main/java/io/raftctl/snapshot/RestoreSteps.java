@@ -2,7 +2,6 @@ package io.raftctl.snapshot;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.RestoreSource;
@@ -12,8 +11,9 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Restore;
-
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 
 /**
@@ -98,11 +98,16 @@ final class RestoreSteps {
     /** Pauses for a retry if the error is transient and time is left. Fails otherwise. */
     private void retryOrFail(Outcome outcome) {
         switch (outcome.code()) {
-            case UNKNOWN_OUTCOME, UNREACHABLE, NO_LEADER, NO_QUORUM, BUSY, NO_SPACE ->
+            case UNKNOWN_OUTCOME ->
+                deadline.awaitRetry(
+                        Failure.of(outcome).withMessage("the leader did not confirm the request"));
+            case UNREACHABLE, NO_LEADER, NO_QUORUM, BUSY, NO_SPACE ->
                 deadline.awaitRetry(Failure.of(outcome));
             // The cluster has discarded the unfinished restore. Report FAILED, because a user
             // would take NOT_FOUND to mean that the snapshot file is missing.
-            case NOT_FOUND -> throw new Failure(ErrorCode.FAILED, outcome.message());
+            case NOT_FOUND ->
+                throw new Failure(ErrorCode.FAILED, outcome.message())
+                        .withNext("run this command again");
             default -> throw Failure.of(outcome);
         }
     }
@@ -130,12 +135,15 @@ final class RestoreSteps {
 
     private Failure unknown(Failure cause) {
         return new Failure(
-                ErrorCode.UNKNOWN_OUTCOME,
-                "whether the restore was committed is not known: " + cause.getMessage()
-                        + "; if so, every key was made at a revision > " + revision
-                        + ", which is CREATED in: raftctl kv scan --limit 1 -o wide;"
-                        + " to restore again does no harm",
-                cause.endpoints());
+                        ErrorCode.UNKNOWN_OUTCOME,
+                        "the restore may have happened",
+                        cause.endpoints())
+                .withDetails(List.of(
+                        String.valueOf(cause.getMessage()),
+                        "if it happened, every key has a CREATED revision above " + revision))
+                .withNext(
+                        "check with: raftctl kv scan --limit 1 -o wide",
+                        "or run this command again");
     }
 
     /**
@@ -158,10 +166,12 @@ final class RestoreSteps {
         // Do not report UNKNOWN_OUTCOME: without a commit, no key can have changed.
         ErrorCode code =
                 failure.code() == ErrorCode.UNKNOWN_OUTCOME ? ErrorCode.NO_QUORUM : failure.code();
-        return new Failure(
-                code,
-                failure.getMessage() + "; no key has changed"
-                        + (dropped ? "" : "; what was staged is dropped after ten minutes"),
-                failure.endpoints());
+        List<String> details = new ArrayList<>(List.of(String.valueOf(failure.getMessage())));
+        if (!dropped) {
+            details.add("the cluster discards the uploaded keys after ten minutes");
+        }
+        return new Failure(code, "the restore stopped; no key has changed", failure.endpoints())
+                .withDetails(details)
+                .withNext(failure.next().toArray(String[]::new));
     }
 }

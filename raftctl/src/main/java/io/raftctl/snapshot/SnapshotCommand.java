@@ -3,7 +3,6 @@ package io.raftctl.snapshot;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +11,11 @@ import org.jspecify.annotations.Nullable;
 public final class SnapshotCommand extends VerbGroup {
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Takes snapshots of the state, keeps them as files, and restores them.");
+        syntax.about(
+                "Save all keys to a file and restore them",
+                "Use save and restore for backups.",
+                "Nodes also keep snapshots of their own, so that they can shorten their logs.",
+                "Use take, list and install for those.");
         syntax.examples(
                 "raftctl snapshot save backup.snap",
                 "raftctl snapshot verify backup.snap",

@@ -7,6 +7,7 @@ import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.Text;
 import io.raftctl.output.TextPage;
+import io.raftd.text.Phrases;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -28,9 +29,9 @@ record SnapshotDocument(String file, Contents contents) implements Document {
                         new Field("cluster", c.clusterId()),
                         new Field("index", c.index()),
                         new Field("term", c.term()),
-                        new Field("created", Text.time(c.timeMs())),
+                        new Field("created", Text.clock(c.timeMs(), System.currentTimeMillis())),
                         new Field("members", members(c.members())),
-                        new Field("lease", lease(c.leaseMs())),
+                        new Field("read-lease", lease(c.leaseMs())),
                         new Field("keys", c.keys()),
                         new Field("sessions", c.sessions()),
                         new Field("revision", c.revision()),
@@ -44,18 +45,17 @@ record SnapshotDocument(String file, Contents contents) implements Document {
         return members.stream()
                 .map(member ->
                         member.id() + "=" + member.address() + (member.voter() ? "" : " (learner)"))
-                .collect(Collectors.joining(", "));
+                .collect(Collectors.joining(","));
     }
 
     private static String lease(@Nullable Long ms) {
         return ms == null ? "off" : Text.exactly(ms);
     }
 
-    /** Returns the index, term, key count and size as one line. */
+    /** Returns the size, key count and index as one line. */
     String summary() {
-        return "index " + contents.index() + ", term " + contents.term() + ", "
-                + RestoreDocument.keys(contents.keys()) + ", "
-                + Text.size(contents.fileBytes());
+        return Phrases.size(contents.fileBytes()) + ", " + Phrases.count(contents.keys(), "key")
+                + ", up to index " + contents.index();
     }
 
     /**

@@ -1,22 +1,20 @@
 package io.raftctl.snapshot;
 
-import io.raftctl.cli.AtomicFile;
 import io.raftctl.cli.ProgressReporter;
-import io.raftctl.output.Text;
 import io.raftd.protocol.wire.SnapshotInfo;
-
 import java.io.InputStream;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /**
- * A stream that downloads a snapshot from a node in chunks. Each chunk is also written to a file,
- * so the caller can verify the snapshot while saving it.
+ * A stream that downloads a snapshot from a node in chunks. Each chunk is also passed to a
+ * consumer, so the caller can verify the snapshot while saving it.
  */
 final class SnapshotDownload extends InputStream {
     private final RemoteSnapshots snapshots;
     private final SnapshotInfo snapshot;
-    private final AtomicFile to;
-    private final ProgressReporter progress;
+    private final Consumer<byte[]> to;
+    private final TransferMeter meter;
     private byte[] part = {};
     private int at;
 
@@ -26,12 +24,13 @@ final class SnapshotDownload extends InputStream {
     SnapshotDownload(
             RemoteSnapshots snapshots,
             SnapshotInfo snapshot,
-            AtomicFile to,
+            Consumer<byte[]> to,
             ProgressReporter progress) {
         this.snapshots = snapshots;
         this.snapshot = snapshot;
         this.to = to;
-        this.progress = progress;
+        this.meter = new TransferMeter(progress, "Reading " + snapshots.name());
+        meter.start(0);
     }
 
     @Override
@@ -58,15 +57,9 @@ final class SnapshotDownload extends InputStream {
         if (at == part.length && done < snapshot.getBytes()) {
             part = snapshots.read(snapshot, done);
             at = 0;
-            to.write(part);
+            to.accept(part);
             done += part.length;
-            long left = snapshot.getBytes() - done;
-            if (left > 0) {
-                progress.show(
-                        done,
-                        snapshot.getBytes(),
-                        snapshots.name(snapshot) + ", " + Text.size(left) + " left");
-            }
+            meter.show(done, snapshot.getBytes());
         }
         return at < part.length;
     }

@@ -2,23 +2,21 @@ package io.raftctl.snapshot;
 
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
-import io.raftctl.offline.SnapshotFile;
-
-import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
 /** {@code raftctl snapshot inspect}: verifies a snapshot file and prints its metadata. */
 final class SnapshotInspectCommand extends Verb implements Callable<Integer> {
-    private Path file = Path.of("");
+    private final SnapshotArgument file = new SnapshotArgument();
 
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Shows what the file of a snapshot holds. All of it is verified.",
-                "Exit code 9: it is damaged; 7: there is no such file.",
-                "No node is asked. The file does not tell which node wrote it: of equal",
-                "states all nodes write equal bytes.");
-        syntax.parameter("FILE").about("the file").takes(Path.class, value -> file = value);
+                "Show what a snapshot file contains",
+                "Verifies the whole file and contacts no node.",
+                "The file does not name its source: nodes with equal state write equal files.",
+                "Exit code 7: the file does not exist.",
+                "Exit code 9: the file is damaged.");
+        file.describe(syntax);
         syntax.examples(
                 "raftctl snapshot inspect backup.snap",
                 "raftctl snapshot inspect backup.snap -o json");
@@ -26,7 +24,7 @@ final class SnapshotInspectCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        globals().output().print(new SnapshotDocument(file.toString(), SnapshotFile.read(file)));
+        globals().output().print(file.read(globals()));
         return 0;
     }
 }

@@ -8,7 +8,6 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.output.Document;
-import io.raftctl.output.Text;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Transfer;
@@ -38,10 +37,11 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Lets the leader send its newest snapshot to a member now, and waits until the",
-                "member has all that is in it. A member that lacks entries which the leader's log",
-                "has no more is sent it anyway. 'unchanged' when there is nothing in it that the",
-                "member has not acknowledged.");
+                "Send the leader's snapshot to a node",
+                "Waits until the node has all entries that the snapshot covers.",
+                "Prints 'unchanged' if the node has them already.",
+                "This is rarely needed. The leader sends a snapshot by itself when a node needs"
+                        + " entries that the log no longer has.");
         syntax.parameter("ID")
                 .about("id or address of the member")
                 .takes(String.class, value -> name = value);
@@ -58,13 +58,20 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
             ClusterView view = probe.view(ClusterProbe.MAX_LAG, timeout);
             NodeView member = view.member(name);
             if (member == null) {
-                throw new Failure(ErrorCode.NOT_FOUND, "no member " + name + " is known");
+                throw new Failure(ErrorCode.NOT_FOUND, "no member '" + name + "'")
+                        .withNext("raftctl member list");
             }
             SnapshotSent sent = send(probe, member);
             if (!sent.getUnchanged()) {
                 await(probe, member, sent.getSnapshot());
+                globals().changed();
             }
             globals().output().print(document(member.name(), sent));
+            if (sent.getUnchanged() && !globals().format().isJson()) {
+                globals()
+                        .say(member.name() + " already has all entries up to index "
+                                + sent.getSnapshot().getIndex());
+            }
             return 0;
         }
     }
@@ -90,6 +97,8 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
         Long askedTerm = null;
         long reached = -1;
         try (ProgressReporter progress = globals().progress()) {
+            TransferMeter meter =
+                    new TransferMeter(progress, member.name() + " receives a snapshot");
             while (true) {
                 ClusterView view = probe.tryView(ClusterProbe.MAX_LAG, deadline.requestTimeout());
                 NodeView now = view.member(member.name());
@@ -106,15 +115,14 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
                     askedLeader = view.leader();
                     askedTerm = view.term();
                 }
-                long further = show(progress, member.name(), now);
+                long further = show(meter, now);
                 if (further > reached) {
                     deadline.recordProgress();
                     reached = further;
                 }
                 deadline.check(new Failure(
                         ErrorCode.WAIT_TIMED_OUT,
-                        member.name() + " has not acknowledged all up to index "
-                                + snapshot.getIndex()));
+                        member.name() + " has not reached index " + snapshot.getIndex()));
                 globals().pause(INTERVAL);
             }
         }
@@ -124,15 +132,11 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
      * Shows the transfer's progress. Returns the bytes transferred plus the member's match index.
      * The caller uses this sum only to detect progress.
      */
-    private static long show(ProgressReporter progress, String name, @Nullable NodeView node) {
+    private static long show(TransferMeter meter, @Nullable NodeView node) {
         Transfer transfer = node == null ? null : node.transfer();
         NodeView.Progress match = node == null ? null : node.progress();
         if (transfer != null) {
-            long left = transfer.totalBytes() - transfer.doneBytes();
-            progress.show(
-                    transfer.doneBytes(),
-                    transfer.totalBytes(),
-                    name + " receives a snapshot, " + Text.size(left) + " left");
+            meter.show(transfer.doneBytes(), transfer.totalBytes());
         }
         return (transfer == null ? 0 : transfer.doneBytes())
                 + (match == null ? 0 : match.matchIndex());
@@ -142,8 +146,7 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
         SnapshotInfo snapshot = sent.getSnapshot();
         String line = sent.getUnchanged()
                 ? "unchanged"
-                : node + " has all that is in the leader's snapshot (" + snapshot.getIndex() + ","
-                        + snapshot.getTerm() + ")";
+                : node + " has all entries up to index " + snapshot.getIndex();
         return Document.line(
                 line,
                 json -> json.put("node", node)

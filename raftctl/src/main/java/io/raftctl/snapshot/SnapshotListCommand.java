@@ -2,6 +2,7 @@ package io.raftctl.snapshot;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.NodeArgument;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
@@ -10,33 +11,33 @@ import io.raftctl.output.Listing;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Phrases;
+import io.raftd.text.ShellWord;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl snapshot list}: lists the snapshots of running nodes or of a data directory. */
 final class SnapshotListCommand extends Verb implements Callable<Integer> {
-    private @Nullable String node;
+    private final NodeArgument node = new NodeArgument();
     private @Nullable Path directory;
 
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Lists the newest snapshot of each node; with --data-dir, all of one.",
-                "CREATED is when the last entry in it was made, CHECKSUM the SHA-256 of",
-                "its file: nodes with a snapshot of the same index have the same file.",
-                "With --data-dir each is verified, and exit code 9 when one is damaged.");
-        syntax.option("--node")
-                .label("ID")
-                .about("id or address of the node (default: every one that answers)")
-                .takes(String.class, value -> node = value);
+                "List the snapshots of the nodes",
+                "Shows the newest snapshot of each running node.",
+                "With --data-dir, it lists and verifies all snapshots of a stopped node.",
+                "CREATED is the time of the last entry in the snapshot.",
+                "CHECKSUM (-o wide) is the file's SHA-256. Snapshots of one index are identical.",
+                "Exit code 9: a snapshot in DIR is damaged.");
+        node.describe(syntax, "all that answer");
         syntax.option("--data-dir")
                 .label("DIR")
-                .about("the data directory of a node that is stopped")
+                .about("data directory of a stopped node")
                 .takes(Path.class, value -> directory = value);
         syntax.examples(
                 "raftctl snapshot list",
@@ -47,21 +48,20 @@ final class SnapshotListCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
         if (directory == null) {
-            listRunning();
-        } else if (node != null) {
-            throw Failure.usage("--node and --data-dir exclude each other");
+            listRunning(node.name());
         } else {
+            node.checkAbsent("--data-dir");
             listStopped(directory);
         }
         return 0;
     }
 
-    private void listRunning() {
+    private void listRunning(@Nullable String name) {
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
             ClusterView view = probe.view(ClusterProbe.MAX_LAG, timeout);
             List<NodeView> nodes =
-                    node == null ? view.nodes() : List.of(SnapshotNodeSelector.named(view, node));
+                    name == null ? view.nodes() : List.of(SnapshotNodeSelector.named(view, name));
             Listing<SnapshotRow> listing = globals().output().listing(SnapshotRow.SHAPE);
             for (NodeView each : nodes) {
                 if (each.isReachable()) {
@@ -71,7 +71,7 @@ final class SnapshotListCommand extends Verb implements Callable<Integer> {
                             .map(info -> SnapshotRow.of(each.name(), info))
                             .toList());
                 } else {
-                    globals().say(each.name() + " does not answer: " + each.error());
+                    globals().say(each.name() + " is unreachable: " + each.error());
                 }
             }
             listing.end();
@@ -85,12 +85,16 @@ final class SnapshotListCommand extends Verb implements Callable<Integer> {
                 .map(entry -> SnapshotRow.of(contents.node(), entry))
                 .toList());
         listing.end();
-        String defects = contents.snapshots().stream()
+        List<String> defects = contents.snapshots().stream()
                 .map(StoppedNode.SnapshotEntry::defect)
                 .filter(Objects::nonNull)
-                .collect(Collectors.joining("\n  "));
+                .toList();
         if (!defects.isEmpty()) {
-            throw new Failure(ErrorCode.CORRUPT, defects);
+            throw new Failure(
+                            ErrorCode.CORRUPT,
+                            from + " has " + Phrases.count(defects.size(), "damaged snapshot"))
+                    .withDetails(defects)
+                    .withNext("raftctl log rebuild --data-dir " + ShellWord.of(from));
         }
     }
 }

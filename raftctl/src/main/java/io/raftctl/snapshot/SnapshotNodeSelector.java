@@ -36,7 +36,7 @@ final class SnapshotNodeSelector {
                 deadline.recordProgress();
                 return after;
             }
-            deadline.awaitRetry(new Failure(ErrorCode.NO_LEADER, "no leader lasts"));
+            deadline.awaitRetry(new Failure(ErrorCode.NO_LEADER, "the leader keeps changing"));
         }
     }
 
@@ -54,13 +54,16 @@ final class SnapshotNodeSelector {
                 : view.nodes().stream()
                         .filter(each -> each.isCalled(name))
                         .findFirst()
-                        .orElseThrow(() ->
-                                new Failure(ErrorCode.NOT_FOUND, "no node " + name + " is known"));
+                        .orElseThrow(
+                                () -> new Failure(ErrorCode.NOT_FOUND, "no node '" + name + "'")
+                                        .withNext("raftctl member list"));
         if (!node.isReachable()) {
             throw new Failure(
-                    ErrorCode.UNREACHABLE,
-                    node.name() + " does not answer",
-                    List.of(new Failure.Endpoint(node.address(), String.valueOf(node.error()))));
+                            ErrorCode.UNREACHABLE,
+                            node.name() + " is unreachable",
+                            List.of(new Failure.Endpoint(
+                                    node.address(), String.valueOf(node.error()))))
+                    .withNext("raftctl doctor");
         }
         return node;
     }

@@ -4,6 +4,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.offline.RestoreSource;
+import io.raftctl.offline.RewindableFile;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * data directory of a new cluster.
  */
 final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
-    private Path file = Path.of("");
+    private final SnapshotArgument file = new SnapshotArgument();
 
     private @Nullable Path directory;
     private @Nullable String id;
@@ -25,35 +26,40 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Replaces all keys of the running cluster by those in FILE, on all nodes at",
-                "once. Asks before. The file is verified first (9: damaged; 7: none), and may",
-                "be of another cluster. Members, sessions and cluster time stay; to the",
-                "revisions the restore is one write that makes every key, so they only grow.",
-                "Until it is committed nothing changes. Exit code 10: whether it was committed",
-                "is unknown.",
-                "With --data-dir no node is asked: it makes a new cluster of one voter, with all",
-                "keys, sessions and revisions of the file, and an id of its own; others join it",
-                "with --join and 'member add'. Exit code 6: DIR is not empty.");
-        syntax.parameter("FILE").about("the file").takes(Path.class, value -> file = value);
+                "Replace all keys with those of a file",
+                "Verifies the file, then asks for confirmation.",
+                "The file may come from another cluster.",
+                "All keys change in one write, on all nodes. Until that write, nothing changes.",
+                "Revisions keep growing. Members, sessions and cluster time stay as they are.",
+                "With --data-dir, it creates a new cluster instead and contacts no node.",
+                "That cluster has a new id, one voter, and the file's sessions and revisions.",
+                "Add more nodes with 'raftd --join' and 'raftctl member add'.",
+                "Input from a pipe is first copied to TMPDIR (default /tmp).",
+                "Exit code 6: DIR is not empty.",
+                "Exit code 7: the file does not exist.",
+                "Exit code 9: the file is damaged.",
+                "Exit code 10: the restore may or may not have happened.");
+        file.describe(syntax);
         syntax.option("--data-dir")
                 .label("DIR")
-                .about("the data directory to make; absent or empty")
+                .about("create a new cluster in this new or empty directory")
                 .takes(Path.class, value -> directory = value);
         syntax.option("--id")
                 .label("ID")
-                .about("with --data-dir: of the only voter")
+                .about("with --data-dir: id of the only voter")
                 .takes(String.class, value -> id = value);
         syntax.option("--listen")
                 .label("HOST:PORT")
-                .about("with --data-dir: at which others will reach it")
+                .about("with --data-dir: address of the only voter")
                 .takes(String.class, value -> listen = value);
         syntax.option("--dry-run")
-                .about("say what would be done, and do nothing")
+                .about("show the plan and change nothing")
                 .flag(on -> dryRun = on);
         timeouts.describe(syntax);
         syntax.examples(
                 "raftctl snapshot restore backup.snap",
                 "raftctl snapshot restore backup.snap --yes -o json",
+                "gunzip <backup.snap.gz | raftctl snapshot restore - --yes",
                 "raftctl snapshot restore backup.snap --data-dir n1 --id n1 --listen h1:7001");
     }
 
@@ -61,17 +67,21 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
     public Integer call() {
         if (directory != null) {
             if (id == null || listen == null) {
-                throw Failure.usage("--data-dir needs --id and --listen: who is to be the voter");
+                throw Failure.usage("--data-dir needs --id and --listen")
+                        .withNext("name the first node, such as --id n1 --listen 10.0.0.1:7001");
             }
             OfflineRestore.run(
                     globals(), new OfflineRestore.Arguments(file, directory, id, listen, dryRun));
         } else if (id != null || listen != null) {
-            throw Failure.usage("--id and --listen are of a new cluster, in --data-dir");
+            throw Failure.usage("--id and --listen need --data-dir")
+                    .withNext(
+                            "add --data-dir DIR to create a new cluster",
+                            "or omit them to restore into the running cluster");
         } else {
-            RestoreSource source = RestoreSource.read(file);
-            globals()
-                    .output()
-                    .print(new OnlineRestore(globals(), timeouts, file).execute(source, dryRun));
+            try (RewindableFile opened = file.open(globals())) {
+                OnlineRestore restore = new OnlineRestore(globals(), timeouts, opened.input());
+                globals().output().print(restore.execute(RestoreSource.read(opened), dryRun));
+            }
         }
         return 0;
     }

@@ -36,7 +36,11 @@ record SnapshotRow(
                     Column.of("INDEX", SnapshotRow::index),
                     Column.of("TERM", SnapshotRow::term),
                     Column.of("SIZE", row -> Text.size(row.fileBytes)),
-                    Column.of("CREATED", row -> row.timeMs == null ? null : Text.time(row.timeMs)),
+                    Column.of(
+                            "CREATED",
+                            row -> row.timeMs == null
+                                    ? null
+                                    : Text.clock(row.timeMs, System.currentTimeMillis())),
                     Column.wide("FILE", SnapshotRow::file),
                     Column.wide("CHECKSUM", SnapshotRow::checksum)),
             SnapshotRow::json);

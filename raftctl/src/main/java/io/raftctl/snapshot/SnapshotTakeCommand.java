@@ -2,6 +2,7 @@ package io.raftctl.snapshot;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.NodeArgument;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -11,14 +12,14 @@ import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.SnapshotInfo;
+import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl snapshot take}: triggers a snapshot on one node or on every cluster member. */
 final class SnapshotTakeCommand extends Verb implements Callable<Integer> {
-    private @Nullable String node;
+    private final NodeArgument node = new NodeArgument();
     private boolean all;
     private boolean dryRun;
 
@@ -27,37 +28,38 @@ final class SnapshotTakeCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Lets a node take a snapshot of what it has applied, and waits for it.",
-                "A node whose newest snapshot has all of that takes no other.",
-                "A node that is still writing one is waited for.");
-        syntax.option("--node")
-                .label("ID")
-                .about("id or address of the node (default: the leader)")
-                .takes(String.class, value -> node = value);
-        syntax.option("--all").about("every member, one after the other").flag(on -> all = on);
+                "Take a snapshot on a node now",
+                "The snapshot stays on the node. For a backup, use 'raftctl snapshot save'.",
+                "Waits until the node has a snapshot of all entries that it has applied.",
+                "A node that already has such a snapshot keeps it.",
+                "Exit code 11: with --all, only some of the nodes took a snapshot.");
+        node.describe(syntax, "the leader");
+        syntax.option("--all").about("take one on each member in turn").flag(on -> all = on);
         syntax.option("--dry-run")
-                .about("say what would be done, and do nothing")
+                .about("show the plan and change nothing")
                 .flag(on -> dryRun = on);
         timeouts.describe(syntax);
         syntax.examples(
                 "raftctl snapshot take",
-                "raftctl snapshot take --node n2",
+                "raftctl snapshot take n2",
                 "raftctl snapshot take --all -o jsonl",
                 "raftctl snapshot take --all --dry-run");
     }
 
     @Override
     public Integer call() {
-        if (all && node != null) {
-            throw Failure.usage("--node and --all exclude each other");
+        String name = node.name();
+        if (all) {
+            node.checkAbsent("--all");
         }
         try (ClusterProbe probe = new ClusterProbe(globals(), Globals.REQUEST_TIMEOUT)) {
             ClusterView view =
                     probe.view(ClusterProbe.MAX_LAG, globals().timeout(Globals.REQUEST_TIMEOUT));
             List<NodeView> nodes =
-                    all ? view.members() : List.of(SnapshotNodeSelector.orLeader(view, node));
+                    all ? view.members() : List.of(SnapshotNodeSelector.orLeader(view, name));
             if (nodes.isEmpty()) {
-                throw new Failure(ErrorCode.NO_QUORUM, view.reasons().get(0).message());
+                throw new Failure(ErrorCode.NO_QUORUM, view.reasons().get(0).message())
+                        .withNext("raftctl doctor");
             }
             if (dryRun) {
                 plan(nodes);
@@ -85,6 +87,7 @@ final class SnapshotTakeCommand extends Verb implements Callable<Integer> {
                 new RemoteSnapshots(probe, from.name(), timeouts.begin(globals()));
         try (ProgressReporter progress = globals().progress()) {
             SnapshotInfo taken = snapshots.take(SnapshotNodeSelector.applied(from), progress);
+            globals().changed();
             return SnapshotRow.of(from.name(), taken);
         }
     }
@@ -99,7 +102,7 @@ final class SnapshotTakeCommand extends Verb implements Callable<Integer> {
                 done.add(member.name());
             } catch (Failure e) {
                 first = first == null ? e : first;
-                failed.add(member.name() + ": " + e.getMessage());
+                failed.add(String.valueOf(e.getMessage()));
             }
         }
         if (first == null) {
@@ -109,9 +112,9 @@ final class SnapshotTakeCommand extends Verb implements Callable<Integer> {
         } else {
             listing.end();
             throw new Failure(
-                    ErrorCode.PARTLY_DONE,
-                    "taken by " + String.join(", ", done) + ", not by " + String.join("; ", failed)
-                            + "; run it again to go on");
+                            ErrorCode.PARTLY_DONE, "only " + Phrases.and(done) + " took a snapshot")
+                    .withDetails(failed)
+                    .withNext("raftctl doctor, then run this command again");
         }
     }
 }

@@ -2,7 +2,6 @@ package io.raftctl.snapshot;
 
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
-
 import java.time.Duration;
 
 /**
@@ -18,8 +17,8 @@ final class SnapshotTimeouts {
     void describe(Syntax syntax) {
         syntax.option("--stall-timeout")
                 .label("DURATION")
-                .about("give up when the node neither sends anything nor says that it is at "
-                        + "work for so long (default 30s)")
+                .about("fail after this long without progress (default 30s);"
+                        + " the total time is unlimited unless you give --timeout")
                 .takes(Duration.class, value -> stallTimeout = value);
     }
 

@@ -2,30 +2,34 @@ package io.raftctl.snapshot;
 
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
-import io.raftctl.offline.SnapshotFile;
-
-import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
 /** {@code raftctl snapshot verify}: checks that a snapshot file is intact. */
 final class SnapshotVerifyCommand extends Verb implements Callable<Integer> {
-    private Path file = Path.of("");
+    private final SnapshotArgument file = new SnapshotArgument();
 
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Reads the file of a snapshot and checks every byte of it.",
-                "Exit code 9: it is damaged; 7: there is no such file. No node is asked.");
-        syntax.parameter("FILE").about("the file").takes(Path.class, value -> file = value);
+                "Check every byte of a snapshot file",
+                "Contacts no node.",
+                "Exit code 7: the file does not exist.",
+                "Exit code 9: the file is damaged.");
+        file.describe(syntax);
         syntax.examples(
                 "raftctl snapshot verify backup.snap",
-                "raftctl snapshot verify backup.snap && cp backup.snap /mnt/backups");
+                "raftctl snapshot verify backup.snap && cp backup.snap /mnt/backups",
+                "gunzip <backup.snap.gz | raftctl snapshot verify -");
     }
 
     @Override
     public Integer call() {
-        SnapshotDocument intact = new SnapshotDocument(file.toString(), SnapshotFile.read(file));
-        globals().output().print(file + " is sound: " + intact.summary(), intact::json);
+        SnapshotDocument intact = file.read(globals());
+        globals()
+                .output()
+                .print(
+                        file.input(globals()).name() + " is intact: " + intact.summary(),
+                        intact::json);
         return 0;
     }
 }

@@ -38,7 +38,11 @@ public final class Cli {
     }
 
     public Cli stdin(String text) {
-        in = text.getBytes(UTF_8);
+        return stdin(text.getBytes(UTF_8));
+    }
+
+    public Cli stdin(byte[] bytes) {
+        in = bytes;
         return this;
     }
 

@@ -52,7 +52,7 @@ class RebuildIT {
     private void rebuild(LaunchedDaemon node) {
         String data = node.data().toString();
         Ended plan = daemons.succeed("log", "rebuild", "--data-dir", data, "--dry-run");
-        assertThat(plan.out()).startsWith("would drop the log of " + node.id());
+        assertThat(plan.out()).startsWith("Now    " + node.id() + " is damaged");
         assertThat(daemons.ctl("log", "rebuild", "--data-dir", data).exit())
                 .as("without --yes or a terminal")
                 .isEqualTo(2);

@@ -81,7 +81,7 @@ class RecoverIT {
         Path plan = n1.data().resolveSibling("plan");
         Ended planned = recover("plan", survey.toString(), "-o", plan.toString());
         assertThat(planned.exit()).as("%s", planned).isZero();
-        assertThat(planned.out()).contains("3 voters, 2 needed, 1 here and sound");
+        assertThat(planned.out()).contains("1 of 3 voters is left, 2 are needed");
         String[] apply = {"apply", plan.toString(), "--data-dir", n1.data().toString(), "--yes"};
         Ended applied = recover(apply);
         assertThat(applied.exit()).as("%s", applied).isZero();
@@ -182,7 +182,8 @@ class RecoverIT {
                 "-o",
                 plan.toString());
         assertThat(planned.exit()).as("%s", planned).isZero();
-        assertThat(planned.out()).contains("chosen: n1", "5 voters, 3 needed, 2 here and sound");
+        assertThat(planned.out())
+                .contains("Kept      everything on n1", "2 of 5 voters are left, 3 are needed");
         for (LaunchedDaemon daemon : List.of(n1, n2)) {
             Ended applied = recover(
                     "apply", plan.toString(), "--data-dir", daemon.data().toString(), "--yes");

@@ -80,12 +80,12 @@ class LogCommandTest {
         assertThat(result.exit()).isZero();
         assertThat(result.out().lines().map(line -> line.replaceAll(" +", " ")))
                 .containsExactly(
-                        "INDEX TERM TYPE SIZE COMMITTED SUMMARY",
-                        "1 0 config 87B true voters n1=127.0.0.1:7001",
-                        "2 1 noop 48B true term 1 begins",
-                        "3 1 command 102B true put a (5 B)",
-                        "4 1 command 100B true cas b\\x0a (1 B), expecting absent",
-                        "5 1 command 101B false incr c by -3");
+                        "INDEX TERM TYPE SIZE COMMITTED WHAT",
+                        "1 0 config 87B yes voters n1=127.0.0.1:7001",
+                        "2 1 noop 48B yes term 1 begins",
+                        "3 1 command 102B yes put a (5 B)",
+                        "4 1 command 100B yes cas b\\x0a (1 B), expecting absent",
+                        "5 1 command 101B no incr c by -3");
         assertThat(asked).containsOnly("n1");
     }
 
@@ -161,7 +161,7 @@ class LogCommandTest {
         System.arraycopy(range, 0, words, 3, range.length);
         Result result = cluster.cli().run(Arrays.copyOf(words, 3 + range.length));
         assertThat(result.err()).contains("enough");
-        assertThat(result.out()).doesNotContain("false");
+        assertThat(result.out()).doesNotContain(" no ");
         return result.out().lines().map(line -> line.substring(0, 1)).toList();
     }
 
@@ -179,9 +179,9 @@ class LogCommandTest {
     @Test
     void statsShowIndexRangeAndSegments() {
         assertThat(cluster.cli().run("log", "stats").out())
-                .isEqualTo("n1: index 1 to 5, committed 4, applied 3, 8.0KiB\n\n"
+                .isEqualTo("n1: index 1 to 5, committed 4, applied 3, 8 KiB\n\n"
                         + "FILE                          FIRST  LAST  SIZE\n"
-                        + FILE + "  1      5     8.0KiB\n");
+                        + FILE + "  1      5     8KiB\n");
         assertThat(cluster.cli().run("log", "stats", "-o", "json").json().keySet())
                 .containsExactly(
                         "schema",
@@ -202,7 +202,7 @@ class LogCommandTest {
                     .setLogVerified(LogVerified.newBuilder().setNext(next).setDone(next > 5)));
         });
         assertThat(cluster.cli().run("log", "verify").out())
-                .isEqualTo("every record from 1 to 6 is sound\n");
+                .isEqualTo("The log of n1 is intact: index 1 to 6\n");
     }
 
     @Test
@@ -224,7 +224,7 @@ class LogCommandTest {
         });
         Result result = cluster.cli().run("log", "show");
         assertThat(result.exit()).isEqualTo(9);
-        assertThat(result.err()).contains("entry 5: record checksum");
+        assertThat(result.err()).contains("entry 5 arrived damaged: ", "checksum");
     }
 
     @Test
@@ -233,7 +233,7 @@ class LogCommandTest {
                 OpCase.LOG_READ,
                 (node, request, body) -> new Answer(Response.newBuilder(), log.records(2)));
         assertThat(cluster.cli().run("log", "show").err())
-                .contains("entry 2 stands where 1 should");
+                .contains("entry 1 arrived damaged: the record has index 2");
     }
 
     @Test
@@ -268,7 +268,7 @@ class LogCommandTest {
                         .lines())
                 .hasSize(2);
         assertThat(new Cli().run("log", "verify", "--data-dir", data).out())
-                .isEqualTo("every record from 1 to 5 is sound\n");
+                .isEqualTo("The log of n1 is intact: index 1 to 5\n");
         assertThat(new Cli().run("log", "stats", "--data-dir", data).out())
                 .startsWith("n1: index 1 to 5, ");
     }
@@ -281,7 +281,7 @@ class LogCommandTest {
             for (String verb : List.of("show", "stats", "verify")) {
                 Result result = new Cli().run("log", verb, "--data-dir", data.toString());
                 assertThat(result.exit()).isEqualTo(6);
-                assertThat(result.err()).contains("in use");
+                assertThat(result.err()).contains("uses " + data);
             }
         }
     }
@@ -295,7 +295,7 @@ class LogCommandTest {
         for (String verb : List.of("show", "stats", "verify")) {
             Result result = new Cli().run("log", verb, "--data-dir", data.toString());
             assertThat(result.exit()).isEqualTo(9);
-            assertThat(result.err()).contains(FILE + ": offset ");
+            assertThat(result.err()).contains(FILE + ", offset ");
         }
     }
 

@@ -79,13 +79,13 @@ class LogCompareCommandTest {
         assertThat(lines(result))
                 .containsExactly(
                         "TERM FIRST LAST COMMITTED NODES",
-                        "0 1 1 true n1,n2,n3",
-                        "1 2 5 true n1,n2,n3",
-                        "1 6 7 true n1,n2",
-                        "1 8 8 false n1,n2",
-                        "1 9 9 false n1",
+                        "0 1 1 yes n1,n2,n3",
+                        "1 2 5 yes n1,n2,n3",
+                        "1 6 7 yes n1,n2",
+                        "1 8 8 no n1,n2",
+                        "1 9 9 no n1",
                         "",
-                        "all agree as far as they reach, up to index 9");
+                        "No differences up to index 9");
     }
 
     @Test
@@ -114,8 +114,8 @@ class LogCompareCommandTest {
         Result result = cluster.cli().run("log", "compare");
         assertThat(result.exit()).isZero();
         assertThat(lines(result))
-                .contains("1 6 7 true n1,n2", "1 6 7 false n3")
-                .endsWith("committed entries agree; tails that are not committed part at index 6");
+                .contains("1 6 7 yes n1,n2", "1 6 7 no n3")
+                .endsWith("Committed entries agree; uncommitted entries first differ at index 6");
     }
 
     @Test
@@ -123,8 +123,8 @@ class LogCompareCommandTest {
         logs.put("n3", new FakeLog(new SampleLog(DISK).fill(9, 4), 7, 6));
         Result result = cluster.cli().run("log", "compare");
         assertThat(result.exit()).isEqualTo(9);
-        assertThat(lines(result)).contains("1 6 6 true n3");
-        assertThat(result.err()).contains("DIVERGED: committed entries differ from index 6 on");
+        assertThat(lines(result)).contains("1 6 6 yes n3");
+        assertThat(result.err()).contains("diverged: committed entries differ at index 6");
         Result json = cluster.cli().run("log", "compare", "-o", "json");
         assertThat(json.exit()).isEqualTo(9);
         assertThat(json.json().get("divergesAt").getAsLong()).isEqualTo(6);
@@ -137,7 +137,7 @@ class LogCompareCommandTest {
         cluster.node(3).close();
         Result result = cluster.cli().run("log", "compare");
         assertThat(result.exit()).isZero();
-        assertThat(result.err()).contains("n3 does not answer: ");
+        assertThat(result.err()).contains("n3 is unreachable: ");
         assertThat(cluster.cli().run("log", "compare", "n1", "n3").exit()).isEqualTo(3);
         assertThat(cluster.cli().run("log", "compare", "n9").exit()).isEqualTo(7);
     }
@@ -147,7 +147,7 @@ class LogCompareCommandTest {
         Path stopped = SampleLog.stoppedNode(dir.resolve("n1"));
         Result result = cluster.cli().run("log", "compare", "n2", "--data-dir", stopped.toString());
         assertThat(result.exit()).as(result.err()).isZero();
-        assertThat(lines(result)).contains("1 2 5 true n2,n1 (stopped)");
+        assertThat(lines(result)).contains("1 2 5 yes n1 (stopped),n2");
         for (int i = 1; i <= 3; i++) {
             cluster.node(i).close();
         }

@@ -75,11 +75,11 @@ class RepairAndRebuildTest {
         Result plan = run("repair", "--dry-run");
         assertThat(plan.exit()).isZero();
         assertThat(plan.out())
-                .startsWith("would cut " + FILE + " at offset ")
-                .endsWith(", and with that index 6 and what follows\n");
+                .startsWith("Now    " + FILE + " has a torn write at offset ")
+                .endsWith("After  the log ends at index 5\n");
         Result asked = run("repair");
         assertThat(asked.exit()).isEqualTo(2);
-        assertThat(asked.err()).contains("needs --yes");
+        assertThat(asked.err()).contains("add --yes");
         Result done = run("repair", "--yes", "-o", "json");
         assertThat(done.exit()).isZero();
         JsonObject json = done.json();
@@ -91,7 +91,7 @@ class RepairAndRebuildTest {
         assertThat(Files.size(data.resolve(FILE))).isEqualTo(json.get("offset").getAsLong());
         assertThat(run("repair").out()).isEqualTo("unchanged\n");
         assertThat(new Cli().run("log", "verify", "--data-dir", data.toString()).out())
-                .isEqualTo("every record from 1 to 5 is sound\n");
+                .isEqualTo("The log of n1 is intact: index 1 to 5\n");
     }
 
     @Test
@@ -109,7 +109,7 @@ class RepairAndRebuildTest {
         Result result = run("repair", "--yes");
         assertThat(result.exit()).isEqualTo(9);
         assertThat(result.err())
-                .contains(FILE + ": offset ", "raftctl log rebuild --data-dir " + data);
+                .contains(FILE + ", offset ", "raftctl log rebuild --data-dir " + data);
         Files.delete(data.resolve("hardstate"));
         assertThat(run("repair", "--yes").err()).contains("raftctl member replace");
     }
@@ -120,21 +120,23 @@ class RepairAndRebuildTest {
         Result plan = run("rebuild", "--dry-run");
         assertThat(plan.exit()).isZero();
         assertThat(plan.out())
-                .isEqualTo("would drop the log of n1:\n  " + FILE
-                        + "\nit begins again with index 1\n");
+                .startsWith("Now    n1 is damaged")
+                .contains("After  n1 fetches all entries from the leader\n", FILE + " is deleted");
         assertThat(segments()).hasSize(1);
         Result asked = run("rebuild");
         assertThat(asked.exit()).isEqualTo(2);
-        assertThat(asked.err()).contains("drop the log of n1 in " + data, "needs --yes");
+        assertThat(asked.err()).contains("Drop the log of n1 in " + data, "add --yes");
         assertThat(segments()).hasSize(1);
         Result done = run("rebuild", "--yes");
         assertThat(done.exit()).isZero();
-        assertThat(done.out()).contains("dropped the log of n1", "start the node: it votes again");
+        assertThat(done.out())
+                .contains("Dropped the log of n1; it votes again", "next: start raftd");
         assertThat(segments()).isEmpty();
         assertThat(Files.readString(data.resolve("identity"))).contains(" rebuilding\n");
         Result again = run("rebuild");
         assertThat(again.exit()).isZero();
-        assertThat(again.out()).startsWith("unchanged: n1 is being rebuilt already");
+        assertThat(again.out()).isEqualTo("unchanged\n");
+        assertThat(again.err()).startsWith("n1 is being rebuilt already");
         try (DataDirectory storage = SampleLog.open(data)) {
             assertThat(storage.stats()).isNotNull();
         }
@@ -198,7 +200,7 @@ class RepairAndRebuildTest {
                 for (String option : List.of("--yes", "--dry-run")) {
                     Result result = run(verb, option);
                     assertThat(result.exit()).isEqualTo(6);
-                    assertThat(result.err()).contains("in use");
+                    assertThat(result.err()).contains("uses " + data);
                 }
             }
         }

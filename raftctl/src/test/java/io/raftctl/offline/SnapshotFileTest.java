@@ -37,7 +37,7 @@ class SnapshotFileTest {
 
     @Test
     void summarizesValidFile() throws IOException {
-        Contents contents = SnapshotFile.read(file(SAMPLE.bytes()));
+        Contents contents = SnapshotFile.read(input(file(SAMPLE.bytes())));
         assertThat(contents.index()).isEqualTo(5);
         assertThat(contents.term()).isEqualTo(1);
         assertThat(contents.clusterId()).isEqualTo(SampleLog.CLUSTER.toString());
@@ -68,8 +68,13 @@ class SnapshotFileTest {
 
     private static void assertDamaged(byte[] bytes) {
         assertThatThrownBy(() -> SnapshotFile.read("x", new ByteArrayInputStream(bytes)))
-                .isInstanceOf(DamageException.class)
-                .hasMessageMatching("x: offset \\d+: .+");
+                .isInstanceOfSatisfying(
+                        DamageException.class,
+                        e -> assertThat(e.getMessage() + e.details())
+                                .matches(
+                                        bytes.length == 0
+                                                ? "x is empty.*"
+                                                : "x is .*offset \\d+: .+"));
     }
 
     @Test
@@ -94,17 +99,19 @@ class SnapshotFileTest {
                 9, 1, 0, 0, 0, 1, ConfigurationCodec.decode(log.entries().get(0).payload()));
         byte[] bytes = SampleSnapshot.of(log, elsewhere).bytes();
         assertThatThrownBy(() -> SnapshotFile.read("x", new ByteArrayInputStream(bytes)))
-                .isInstanceOf(DamageException.class)
-                .hasMessageContaining("it is that behind entry 5, not that behind 9");
+                .isInstanceOfSatisfying(
+                        DamageException.class,
+                        e -> assertThat(e.details().get(0))
+                                .contains("it ends at index 5, but the header says 9"));
     }
 
     @Test
     void readErrorsAreNotReportedAsDamage() throws IOException {
-        assertThatThrownBy(() -> SnapshotFile.read(dir.resolve("none")))
+        assertThatThrownBy(() -> SnapshotFile.read(input(dir.resolve("none"))))
                 .isInstanceOfSatisfying(
                         DirectoryException.class,
                         e -> assertThat(e.code()).isEqualTo(ErrorCode.NOT_FOUND));
-        assertThatThrownBy(() -> SnapshotFile.read(dir))
+        assertThatThrownBy(() -> SnapshotFile.read(input(dir)))
                 .isInstanceOfSatisfying(
                         DirectoryException.class,
                         e -> assertThat(e.code()).isEqualTo(ErrorCode.FAILED));
@@ -121,5 +128,9 @@ class SnapshotFileTest {
             }
         };
         assertThatThrownBy(() -> SnapshotFile.read("x", failing)).isSameAs(failure);
+    }
+
+    private static InputFile input(Path path) {
+        return new InputFile(path, InputStream.nullInputStream());
     }
 }

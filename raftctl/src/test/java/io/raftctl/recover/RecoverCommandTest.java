@@ -175,11 +175,11 @@ class RecoverCommandTest {
         }
         Result none = run("recover", "survey", "--data-dir", dir.resolve("n3"));
         assertThat(none.exit()).isEqualTo(7);
-        assertThat(none.err()).contains("n3 belongs to no cluster");
+        assertThat(none.err()).contains("n3 never joined a cluster");
         try (DiskFiles running = DiskFiles.open(n1, nanos -> {})) {
             Result held = run("recover", "survey", "--data-dir", n1);
             assertThat(held.exit()).isEqualTo(6);
-            assertThat(held.err()).contains("in use", "stop it first");
+            assertThat(held.err()).contains("uses " + n1, "stop it first");
             assertThat(running.list("")).isNotEmpty();
         }
         Files.write(n1.resolve("identity"), new byte[4]);
@@ -194,7 +194,7 @@ class RecoverCommandTest {
         Result result = run("recover", "survey", "--data-dir", n1);
         assertThat(result.exit()).isEqualTo(9);
         assertThat(result.err())
-                .contains("n1 is damaged, and surveyed up to the damage", "log/0000");
+                .contains("n1 is damaged; the survey covers its intact part", "log/0000");
         assertThat(result.json().get("damaged").getAsBoolean()).isTrue();
         assertThat(result.json().get("lastIndex").getAsLong()).isBetween(2L, 39L);
         Path plan = dir.resolve("plan");
@@ -213,15 +213,15 @@ class RecoverCommandTest {
         Result planned = succeed("recover", "plan", survey(n1), "-o", plan);
         assertThat(planned.out())
                 .contains(
-                        "  missing: n1 (damaged), n2, n3\n",
-                        "may be lost: whatever was acknowledged after index " + intact + "\n",
-                        "  n1 is damaged: log/00000000000000000001.log: offset ");
+                        "; n2 and n3 are missing; n1 is damaged\n",
+                        "Kept      everything on n1 up to index " + intact + " (",
+                        "May lose  newer writes: n1 may lack entries that it once confirmed\n",
+                        "  log/00000000000000000001.log: offset ");
         Cli terminal = new Cli().with("RAFTCTL_STDIN_TTY", "1").stdin("n\n");
         Result asked =
                 terminal.run("recover", "apply", plan.toString(), "--data-dir", n1.toString());
         assertThat(asked.exit()).isEqualTo(1);
-        assertThat(asked.err())
-                .contains("whatever was acknowledged after index " + intact + " may be lost");
+        assertThat(asked.err()).contains("confirmed writes after index " + intact + " may be lost");
         Map<String, Integer> before = content(n1);
         Result applied = apply(plan, n1, "--yes");
         assertThat(applied.exit()).as("%s", applied).isZero();
@@ -286,7 +286,7 @@ class RecoverCommandTest {
         for (String format : List.of("json", "jsonl", "table", "wide")) {
             Result result = run("recover", "plan", survey(n1), "-o", format);
             assertThat(result.exit()).isEqualTo(2);
-            assertThat(result.err()).contains("--output " + format, "-o ./" + format);
+            assertThat(result.err()).contains("--plan is missing", "add --plan rescue.plan");
             assertThat(Path.of(format)).doesNotExist();
         }
     }
@@ -296,8 +296,7 @@ class RecoverCommandTest {
         Result result = run("recover", "plan", survey(n1), survey(n2), "-o", dir.resolve("plan"));
         assertThat(result.exit()).isEqualTo(6);
         assertThat(result.err())
-                .contains("no quorum is lost: 3 voters, 2 needed, 2 here and sound;"
-                        + " start n1 and n2");
+                .contains("2 of 3 voters are intact", "next: start n1 and n2, do not recover");
     }
 
     @Test
@@ -307,13 +306,12 @@ class RecoverCommandTest {
         Result result = succeed("recover", "plan", survey(n1), "-o", plan);
         assertThat(result.out().lines())
                 .contains(
-                        "NODE  TERM  INDEX  LAST ENTRY                SNAPSHOT  VOTER  STATE",
-                        "n1    1     40     2023-11-14T22:13:20.456Z  20        true   sound",
-                        "  3 voters, 2 needed, 1 here and sound",
-                        "  missing: n2, n3",
-                        "chosen: n1, with all that it has, up to index 40, term 1",
-                        "  entries after index 20 are kept, whether they were acknowledged or not",
-                        "may be lost: whatever was acknowledged after index 40");
+                        "NODE  STATE  LAST-INDEX  TERM  LAST-ENTRY",
+                        "n1    sound  40          1     2023-11-14 22:13:20Z",
+                        "1 of 3 voters is left, 2 are needed; n2 and n3 are missing",
+                        "Kept      everything on n1 up to index 40 (2023-11-14 22:13:20Z),"
+                                + " confirmed or not",
+                        "May lose  newer writes: n2 and n3 could confirm them without n1");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(plan)))
                 .isEqualTo("rw-------");
         JsonObject json = succeed(
@@ -340,10 +338,10 @@ class RecoverCommandTest {
         Map<String, Integer> before = content(n1);
         Result result = apply(plan, n1, "--yes");
         assertThat(result.exit()).as("%s", result).isZero();
-        assertThat(result.out().lines())
+        assertThat(result.err()).contains("n1 starts a new cluster alone", "up to index 40");
+        assertThat(result.out())
                 .contains(
-                        "of n1 at 127.0.0.1:7001, from index 40, term 1",
-                        "  raftd --id n1 --listen 127.0.0.1:7001 --data " + n1,
+                        "  next: raftd --id n1 --listen 127.0.0.1:7001 --data " + n1,
                         "  raftd --id n2 --listen 127.0.0.1:7002 --data DIR --join 127.0.0.1:7001",
                         "  raftctl -e 127.0.0.1:7001 member add n2 127.0.0.1:7002");
         assertThat(content(sibling(n1, ".parent-"))).isEqualTo(before);
@@ -366,8 +364,7 @@ class RecoverCommandTest {
         assertThat(result.exit()).as("%s", result).isZero();
         assertThat(result.out())
                 .contains(
-                        "moved the old directory of n1 aside",
-                        "start n1 again, with --join 127.0.0.1:7002");
+                        "Moved the old data of n1 to ", "--data " + n1 + " --join 127.0.0.1:7002");
         assertThat(n1).doesNotExist();
         assertThat(content(sibling(n1, ".parent-"))).isEqualTo(before);
         assertThat(apply(plan, n1, "--yes").out()).isEqualTo("unchanged\n");
@@ -383,7 +380,7 @@ class RecoverCommandTest {
         Map<String, Integer> before = content(dir);
         Result asked = apply(plan, n1);
         assertThat(asked.exit()).isEqualTo(2);
-        assertThat(asked.err()).contains("needs --yes where nobody can be asked");
+        assertThat(asked.err()).contains("no terminal to ask for confirmation");
         Result dry = apply(plan, n1, "--dry-run", "-o", "json");
         assertThat(dry.exit()).isZero();
         assertThat(dry.json().get("action").getAsString()).isEqualTo("found");
@@ -476,7 +473,7 @@ class RecoverCommandTest {
             other.create("snapshots");
             Result result = apply(plan, n1, "--yes");
             assertThat(result.exit()).isEqualTo(6);
-            assertThat(result.err()).contains("in use");
+            assertThat(result.err()).contains("uses " + fresh);
             assertThat(other.list("")).containsExactly("lock", "snapshots");
         }
         assertThat(content(n1)).isEqualTo(before);

@@ -11,6 +11,7 @@ import io.raftctl.recover.Survivor.Position;
 import io.raftctl.recover.Survivor.Replica;
 import io.raftctl.recover.Survivor.Vote;
 import io.raftd.protocol.ErrorCode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -57,7 +58,7 @@ class RecoveryPlanTest {
     private static void assertRefused(ErrorCode code, String message, Survivor... survivors) {
         assertThatThrownBy(() -> plan(survivors))
                 .isInstanceOf(Failure.class)
-                .hasMessageContaining(message)
+                .satisfies(e -> assertThat(text((Failure) e)).contains(message))
                 .extracting(e -> ((Failure) e).code())
                 .isEqualTo(code);
     }
@@ -67,7 +68,7 @@ class RecoveryPlanTest {
         RecoveryPlan plan = plan(survivor("n2", 3, 120, voters(3)));
         assertThat(plan.chosen().node()).isEqualTo("n2");
         assertThat(plan.missing()).extracting(MemberInfo::id).containsExactly("n1", "n3");
-        assertThat(plan.arithmetic()).isEqualTo("3 voters, 2 needed, 1 here and sound");
+        assertThat(plan.arithmetic()).isEqualTo("1 of 3 voters is left, 2 are needed");
         assertThat(plan.mayHaveLost()).isTrue();
         assertThat(plan.others()).extracting(MemberInfo::id).containsExactly("n1", "n3");
     }
@@ -88,12 +89,12 @@ class RecoveryPlanTest {
     void refusesWhenQuorumSurvives() {
         assertRefused(
                 ErrorCode.REFUSED,
-                "no quorum is lost: 3 voters, 2 needed, 2 here and sound; start n1 and n3",
+                "2 of 3 voters are intact, which is a quorum; start n1 and n3",
                 survivor("n3", 1, 9, voters(3)),
                 survivor("n1", 1, 9, voters(3)));
         assertRefused(
                 ErrorCode.REFUSED,
-                "1 voter, 1 needed, 1 here and sound; start n1",
+                "1 of 1 voter is intact, which is a quorum; start n1",
                 survivor("n1", 1, 9, voters(1)));
     }
 
@@ -102,7 +103,7 @@ class RecoveryPlanTest {
     void halfOfTheVotersHaveEveryAcknowledgedWrite() {
         Membership four = voters(4);
         RecoveryPlan plan = plan(survivor("n1", 2, 50, four), survivor("n2", 2, 49, four));
-        assertThat(plan.arithmetic()).isEqualTo("4 voters, 3 needed, 2 here and sound");
+        assertThat(plan.arithmetic()).isEqualTo("2 of 4 voters are left, 3 are needed");
         assertThat(plan.mayHaveLost()).isFalse();
         assertThat(plan(survivor("n1", 2, 50, four)).mayHaveLost()).isTrue();
         assertThat(plan(survivor("n1", 2, 50, voters(2))).mayHaveLost()).isFalse();
@@ -131,7 +132,7 @@ class RecoveryPlanTest {
     void damagedSingleVoterIsChosen() {
         RecoveryPlan plan = plan(survivor("n1", 3, 100, voters(1), "flipped"));
         assertThat(plan.chosen().node()).isEqualTo("n1");
-        assertThat(plan.arithmetic()).isEqualTo("1 voter, 1 needed, 0 here and sound");
+        assertThat(plan.arithmetic()).isEqualTo("0 of 1 voter are left, 1 is needed");
         assertThat(plan.mayHaveLost()).isTrue();
         assertThat(plan.absent()).isEmpty();
     }
@@ -143,7 +144,7 @@ class RecoveryPlanTest {
                 List.of(new MemberInfo("n1", "a", "old"), members(2, 2).get(0)),
                 List.of(),
                 null);
-        assertRefused(ErrorCode.REFUSED, "n1 is unlisted", survivor("n1", 3, 100, other));
+        assertRefused(ErrorCode.REFUSED, "n1 is not a member", survivor("n1", 3, 100, other));
         RecoveryPlan plan = plan(survivor("n1", 3, 90, other), survivor("n2", 3, 80, other));
         assertThat(plan.chosen().node()).isEqualTo("n2");
         assertThat(plan.missing()).extracting(MemberInfo::disk).containsExactly("old");
@@ -156,7 +157,7 @@ class RecoveryPlanTest {
                 plan(survivor("n4", 3, 120, membership), survivor("n1", 3, 110, membership));
         assertThat(plan.chosen().node()).isEqualTo("n4");
         assertThat(plan.isVoter(plan.chosen())).isFalse();
-        assertThat(plan.arithmetic()).isEqualTo("3 voters, 2 needed, 1 here and sound");
+        assertThat(plan.arithmetic()).isEqualTo("1 of 3 voters is left, 2 are needed");
         assertThat(plan.others()).extracting(MemberInfo::id).containsExactly("n1", "n2", "n3");
     }
 
@@ -168,14 +169,14 @@ class RecoveryPlanTest {
         Membership joint = new Membership(30, members(3, 5), List.of(), members(1, 3));
         RecoveryPlan one = plan(survivor("n3", 3, 40, joint), survivor("n4", 3, 40, joint));
         assertThat(one.arithmetic())
-                .isEqualTo("3 voters, 2 needed, 2 here and sound; and of the old 3 voters,"
-                        + " 2 needed, 1 here and sound");
+                .isEqualTo("2 of 3 new voters are left, 2 are needed;"
+                        + " 1 of 3 old voters is left, 2 are needed");
         assertThat(one.missing()).extracting(MemberInfo::id).containsExactly("n5", "n1", "n2");
         assertThat(one.mayHaveLost()).isFalse();
         assertThat(plan(survivor("n3", 3, 40, joint)).mayHaveLost()).isTrue();
         assertRefused(
                 ErrorCode.REFUSED,
-                "no quorum is lost",
+                "which is a quorum",
                 survivor("n1", 3, 40, joint),
                 survivor("n3", 3, 40, joint),
                 survivor("n5", 3, 40, joint));
@@ -189,7 +190,7 @@ class RecoveryPlanTest {
     void theNewestConfigurationCounts() {
         Survivor old = survivor("n2", 3, 40, voters(3));
         Survivor newer = survivor("n1", 3, 50, voters(5));
-        assertThat(plan(old, newer).arithmetic()).isEqualTo("5 voters, 3 needed, 2 here and sound");
+        assertThat(plan(old, newer).arithmetic()).isEqualTo("2 of 5 voters are left, 3 are needed");
     }
 
     @Test
@@ -214,7 +215,7 @@ class RecoveryPlanTest {
         RecoveryPlan plan = plan(survivor("n1", 3, 40, voters(3)), rebuilding);
         assertThat(plan.chosen().node()).isEqualTo("n2");
         assertThat(RecoveryPlan.state(rebuilding)).isEqualTo("rebuilding");
-        assertThat(plan.arithmetic()).isEqualTo("3 voters, 2 needed, 1 here and sound");
+        assertThat(plan.arithmetic()).isEqualTo("1 of 3 voters is left, 2 are needed");
         assertThat(plan.mayHaveLost()).isTrue();
     }
 
@@ -243,7 +244,11 @@ class RecoveryPlanTest {
         Survivor n1 = survivor("n1", 1, 9, voters(3));
         assertRefused(ErrorCode.USAGE, "n1 is surveyed twice", n1, n1);
         Survivor foreign = with(n1, new Replica(NOBODY, null, "n2", "d2", false, false));
-        assertRefused(ErrorCode.REFUSED, "not of one cluster: n1 of c1, n2 of nobody", n1, foreign);
+        assertRefused(
+                ErrorCode.REFUSED,
+                "different clusters; n1 is in cluster c1; n2 is in cluster nobody",
+                n1,
+                foreign);
     }
 
     @Test
@@ -256,7 +261,7 @@ class RecoveryPlanTest {
                         .map(member -> survivor(member.id(), 1, 9, membership))
                         .toArray(Survivor[]::new);
                 if (2 * intact > voters) {
-                    assertRefused(ErrorCode.REFUSED, "no quorum is lost", survivors);
+                    assertRefused(ErrorCode.REFUSED, "which is a quorum", survivors);
                 } else {
                     assertThat(plan(survivors).mayHaveLost())
                             .as("%d of %d", intact, voters)
@@ -278,5 +283,12 @@ class RecoveryPlanTest {
         assertThat(plan.chosen().node()).isEqualTo("n2");
         assertThat(plan.missingAreQuorum()).isFalse();
         assertThat(plan.mayHaveLost()).isTrue();
+    }
+
+    /** Returns the message, the details and the advice in one line. */
+    private static String text(Failure failure) {
+        List<String> parts = new ArrayList<>(failure.details());
+        parts.addAll(failure.next());
+        return failure.getMessage() + "; " + String.join("; ", parts);
     }
 }

@@ -142,10 +142,10 @@ class OfflineRestoreTest {
     void asksForConfirmation() {
         Result asked = restore();
         assertThat(asked.exit()).isEqualTo(2);
-        assertThat(asked.err()).contains("needs --yes where nobody can be asked");
+        assertThat(asked.err()).contains("no terminal to ask for confirmation");
         Result dry = restore("--dry-run");
         assertThat(dry.exit()).isZero();
-        assertThat(dry.out()).contains("would found a cluster of n9 at 127.0.0.1:7009");
+        assertThat(dry.out()).contains("n9 (127.0.0.1:7009) is the only voter of a new cluster");
         assertThat(data).doesNotExist();
     }
 }

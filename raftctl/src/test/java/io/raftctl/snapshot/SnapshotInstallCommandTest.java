@@ -88,8 +88,7 @@ class SnapshotInstallCommandTest {
         Result result = cluster.cli()
                 .run("snapshot", "install", "n3", "--stall-timeout", "600ms", "--timeout", "20s");
         assertThat(result.exit()).isEqualTo(5);
-        assertThat(result.err())
-                .contains("no further within 600ms: n3 has not acknowledged all up to index 150");
+        assertThat(result.err()).contains("no progress for 600 ms: n3 has not reached index 150");
     }
 
     @Test

@@ -72,7 +72,7 @@ class SnapshotRestoreCommandTest {
     void sendsKeysInOrderAndCommits() {
         Result result = restore("--yes");
         assertThat(result.exit()).as(result.err()).isZero();
-        assertThat(result.out()).isEqualTo("restored " + file + ": 3 keys, revision 42\n");
+        assertThat(result.out()).isEqualTo("Restored 3 keys from " + file + "\n");
         assertThat(result.err()).isEmpty();
         assertThat(store.asked).containsExactly("begin 3", "batch 0 of 3", "commit");
         assertThat(store.keys).isSorted().hasSize(3);
@@ -113,8 +113,8 @@ class SnapshotRestoreCommandTest {
         Result result = restore("--dry-run");
         assertThat(result.exit()).isZero();
         assertThat(result.out())
-                .contains("would restore " + file, "7 keys, revision 40", "3 keys, ", "index 5 of")
-                .contains("ANOTHER CLUSTER, ");
+                .contains("Now    7 keys\n", "After  3 keys, as of 2023-11-14 22:13:20Z\n")
+                .contains(file + " is from another cluster: 00000000");
         assertThat(store.asked).isEmpty();
     }
 
@@ -122,12 +122,12 @@ class SnapshotRestoreCommandTest {
     void asksForConfirmation() {
         Result nobody = restore();
         assertThat(nobody.exit()).isEqualTo(2);
-        assertThat(nobody.err()).contains("needs --yes");
+        assertThat(nobody.err()).contains("add --yes");
         Cli no = cluster.cli().with("RAFTCTL_STDIN_TTY", "1").stdin("n\n");
         Result refused = restore(no);
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.err())
-                .contains("now:    cluster ", "7 keys", "file:   ANOTHER CLUSTER, ", "[y/N]");
+                .contains("Now    7 keys", "After  3 keys", " is from another cluster: ", "[y/N]");
         assertThat(store.asked).isEmpty();
         Cli yes = cluster.cli().with("RAFTCTL_STDIN_TTY", "1").stdin("y\n");
         assertThat(restore(yes).exit()).isZero();
@@ -143,7 +143,7 @@ class SnapshotRestoreCommandTest {
         Files.write(file, flipped);
         Result damaged = restore("--yes");
         assertThat(damaged.exit()).isEqualTo(9);
-        assertThat(damaged.err()).contains(file + ": offset ");
+        assertThat(damaged.err()).contains(file + " is damaged\n  offset ");
         Files.writeString(file, "something else");
         assertThat(restore("--yes", "-o", "json").error().get("error").getAsString())
                 .isEqualTo("CORRUPT");
@@ -161,7 +161,7 @@ class SnapshotRestoreCommandTest {
         assertThat(store.asked).hasSizeGreaterThan(10).endsWith("commit");
         assertThat(store.keys).isSorted().doesNotHaveDuplicates();
         assertThat(store.values()).hasSizeGreaterThan(115 * 22_000);
-        assertThat(result.err()).contains("restoring, ", " left, ", "/s, ", " to go (");
+        assertThat(result.err()).contains("Sending the keys: ", " of 2.4 MiB, about ", " s left");
         assertThat(restore("--yes", "-q").err()).isEmpty();
     }
 
@@ -206,7 +206,7 @@ class SnapshotRestoreCommandTest {
                         Answer.failed(ErrorCode.NOT_FOUND, "there is no such restore"));
         Result result = restore("--yes");
         assertThat(result.exit()).isEqualTo(1);
-        assertThat(result.err()).contains("there is no such restore; no key has changed");
+        assertThat(result.err()).contains("there is no such restore", "no key has changed");
         assertThat(store.asked).containsExactly("begin 3", "abort");
     }
 
@@ -218,7 +218,7 @@ class SnapshotRestoreCommandTest {
         Result result = restore("--yes", "--stall-timeout", "600ms", "--timeout", "30s");
         assertThat(result.exit()).isEqualTo(4);
         assertThat(result.err())
-                .contains("no further within 600ms: ", "no key has changed")
+                .contains("no progress for 600 ms: ", "no key has changed")
                 .doesNotContain("ten minutes");
         assertThat(store.asked).contains("abort").doesNotContain("commit");
     }
@@ -243,7 +243,7 @@ class SnapshotRestoreCommandTest {
         Result result = restore("--yes", "--stall-timeout", "600ms", "--timeout", "30s");
         assertThat(result.exit()).isEqualTo(10);
         assertThat(result.err())
-                .contains("is not known", "revision > 41", "raftctl kv scan --limit 1");
+                .contains("may have happened", "revision above 41", "raftctl kv scan --limit 1");
         assertThat(store.asked).doesNotContain("abort");
     }
 
@@ -254,7 +254,7 @@ class SnapshotRestoreCommandTest {
                 (node, request, body) -> Answer.failed(ErrorCode.FAILED, "not what was announced"));
         Result result = restore("--yes");
         assertThat(result.exit()).isEqualTo(1);
-        assertThat(result.err()).contains("not what was announced; no key has changed");
+        assertThat(result.err()).contains("not what was announced", "no key has changed");
         assertThat(store.asked).endsWith("abort");
     }
 

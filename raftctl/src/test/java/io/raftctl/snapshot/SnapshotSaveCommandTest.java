@@ -73,8 +73,7 @@ class SnapshotSaveCommandTest {
         Result result = save();
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(result.out())
-                .isEqualTo("saved n2's snapshot to " + file()
-                        + ": index 120, term 1, 118 keys, 2.4MiB\n");
+                .isEqualTo("Saved " + file() + ": 2.4 MiB, 118 keys, up to index 120\n");
         assertThat(file()).hasBinaryContent(SAMPLE.bytes());
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file())))
                 .isEqualTo("rw-------");
@@ -99,7 +98,8 @@ class SnapshotSaveCommandTest {
 
     @Test
     void hidesProgressInQuietAndJsonModes() {
-        assertThat(save().err()).isEqualTo("snapshot (120,1) of n2, 1.4MiB left (41%)\n");
+        assertThat(save().err())
+                .matches("Reading the snapshot of n2: 1 of 2.4 MiB, about \\d+ s left\n");
         assertThat(save("--overwrite", "-q").err()).isEmpty();
         assertThat(save("--overwrite", "-o", "json").err()).isEmpty();
     }
@@ -109,7 +109,7 @@ class SnapshotSaveCommandTest {
         Files.writeString(file(), "mine");
         Result refused = save();
         assertThat(refused.exit()).isEqualTo(6);
-        assertThat(refused.err()).contains(file() + " exists; to replace it: --overwrite");
+        assertThat(refused.err()).contains(file() + " exists", "--overwrite");
         assertThat(file()).hasContent("mine");
         assertThat(snapshots.asked).isEmpty();
         assertThat(save("--overwrite").exit()).isZero();
@@ -132,7 +132,7 @@ class SnapshotSaveCommandTest {
         Files.createDirectory(file());
         Result directory = save("--overwrite");
         assertThat(directory.exit()).isEqualTo(2);
-        assertThat(directory.err()).contains("is no regular file");
+        assertThat(directory.err()).contains("is not a regular file");
         Files.delete(file());
         Files.createSymbolicLink(file(), Path.of("/dev/null"));
         assertThat(save("--overwrite").exit()).isEqualTo(2);
@@ -159,7 +159,7 @@ class SnapshotSaveCommandTest {
         cluster.node(2).close();
         Result silent = save("--overwrite", "--node", "n2");
         assertThat(silent.exit()).isEqualTo(3);
-        assertThat(silent.err()).contains("n2 does not answer", "refused");
+        assertThat(silent.err()).contains("n2 is unreachable", "refused");
     }
 
     @Test
@@ -175,7 +175,7 @@ class SnapshotSaveCommandTest {
         Result result = save("--node", "n3");
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(applied.get()).isEqualTo(121);
-        assertThat(result.err()).contains("n3 applies what is committed");
+        assertThat(result.err()).contains("n3 catches up: ");
     }
 
     @Test
@@ -187,7 +187,7 @@ class SnapshotSaveCommandTest {
         Result result = save("--stall-timeout", "300ms");
         assertThat(result.exit()).isEqualTo(5);
         assertThat(result.err())
-                .contains("no further within 300ms: n2 has applied index 110, of 120");
+                .contains("no progress for 300 ms: n2 has applied only 110 of 120 entries");
         assertThat(snapshots.asked).isEmpty();
         assertNothingIsLeft();
     }
@@ -233,7 +233,7 @@ class SnapshotSaveCommandTest {
         });
         Result result = save();
         assertThat(result.exit()).as(result.err()).isZero();
-        assertThat(result.err()).contains("there is no such snapshot here; begins anew");
+        assertThat(result.err()).contains("there is no such snapshot here; starting again");
         assertThat(file()).hasBinaryContent(newer.bytes());
         assertThat(dir.toFile().list()).containsExactly("x.snap");
     }
@@ -254,7 +254,7 @@ class SnapshotSaveCommandTest {
         snapshots.replace(SampleSnapshot.small());
         Result result = save();
         assertThat(result.exit()).isEqualTo(1);
-        assertThat(result.err()).contains("a snapshot of index 5, although it had applied 120");
+        assertThat(result.err()).contains("ends at index 5, but must reach index 120");
         assertNothingIsLeft();
     }
 
@@ -264,9 +264,9 @@ class SnapshotSaveCommandTest {
         assertThat(flipped.exit()).isEqualTo(9);
         assertThat(flipped.err())
                 .contains(
-                        "snapshot (120,1) of n2: offset ",
-                        "block checksum is ",
-                        "nothing was saved; try another node with --node");
+                        "the snapshot of n2 is damaged; nothing was saved\n  offset ",
+                        "wrong block checksum",
+                        "next: save from another node with --node");
         Result foreign = saveOf(bytes -> Arrays.fill(bytes, (byte) 'x'));
         assertThat(foreign.exit()).isEqualTo(9);
         assertThat(foreign.err()).contains("not a snapshot");
@@ -294,7 +294,8 @@ class SnapshotSaveCommandTest {
                 SAMPLE.info().toBuilder().setDigest("0".repeat(64)).build(), SAMPLE.bytes()));
         Result result = save();
         assertThat(result.exit()).isEqualTo(9);
-        assertThat(result.err()).contains("its SHA-256 is " + SAMPLE.info().getDigest());
+        assertThat(result.err())
+                .contains("wrong SHA-256", "received " + SAMPLE.info().getDigest());
         assertNothingIsLeft();
     }
 
@@ -312,7 +313,7 @@ class SnapshotSaveCommandTest {
             cluster.on(OpCase.SNAPSHOT_READ, (node, request, body) -> answer);
             Result result = save();
             assertThat(result.exit()).isEqualTo(9);
-            assertThat(result.err()).contains("of another snapshot than the one of");
+            assertThat(result.err()).contains("does not match its snapshot");
             assertNothingIsLeft();
         }
     }
@@ -329,7 +330,7 @@ class SnapshotSaveCommandTest {
         Result result = save("--stall-timeout", "1s");
         never.countDown();
         assertThat(result.exit()).isEqualTo(3);
-        assertThat(result.err()).contains("no further within 1s: n2: no answer");
+        assertThat(result.err()).contains("no progress for 1 s: n2: no answer");
         assertNothingIsLeft();
     }
 
@@ -362,5 +363,30 @@ class SnapshotSaveCommandTest {
         never.countDown();
         assertThat(result.exit()).isEqualTo(130);
         assertNothingIsLeft();
+    }
+
+    @Test
+    void writesOnlyTheSnapshotToStandardOutput() {
+        for (String format : List.of("table", "json")) {
+            Result result = cli().run("snapshot", "save", "-", "-o", format);
+            assertThat(result.exit()).as(result.err()).isZero();
+            assertThat(result.bytes()).isEqualTo(SAMPLE.bytes());
+            assertThat(result.err()).contains("Saved to stdout: 2.4 MiB, 118 keys");
+        }
+        assertThat(Path.of("-")).doesNotExist();
+    }
+
+    @Test
+    void doesNotStartOverOnStandardOutput() {
+        cluster.on(OpCase.SNAPSHOT_READ, (node, request, body) -> {
+            if (request.getSnapshotRead().getOffset() > 0) {
+                snapshots.replace(sample(121));
+            }
+            return snapshots.read(node, request, body);
+        });
+        Result result = cli().run("snapshot", "save", "-");
+        assertThat(result.exit()).isEqualTo(7);
+        assertThat(result.bytes()).hasSize(PIECE);
+        assertThat(result.err()).contains("discard the output", "next: run this command again");
     }
 }

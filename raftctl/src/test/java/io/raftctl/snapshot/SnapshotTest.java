@@ -55,7 +55,7 @@ class SnapshotTest {
         assertThat(lines(result))
                 .containsExactly(
                         "NODE INDEX TERM SIZE CREATED",
-                        "n1 5 1 " + size(SAMPLE) + " 2023-11-14T22:13:20.456Z");
+                        "n1 5 1 " + size(SAMPLE) + " 2023-11-14 22:13:20Z");
         assertThat(snapshots.asked).containsExactly("n1 take 120");
     }
 
@@ -86,10 +86,10 @@ class SnapshotTest {
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(lines(result))
                 .containsExactly(
-                        "NODE APPLIED NEWEST WOULD",
+                        "NODE APPLIED SNAPSHOT PLAN",
                         "n1 120 5 take a snapshot",
-                        "n2 120 120 leave it unchanged",
-                        "n3 - - fail: does not answer");
+                        "n2 120 120 none: up to date",
+                        "n3 - - none: unreachable");
         Result json = cluster.cli().run("snapshot", "take", "--dry-run", "-o", "jsonl");
         assertThat(json.json().get("node").getAsString()).isEqualTo("n1");
         assertThat(json.json().get("wouldTake").getAsBoolean()).isTrue();
@@ -109,8 +109,9 @@ class SnapshotTest {
         assertThat(lines(result)).hasSize(2);
         assertThat(result.err())
                 .contains(
-                        "taken by n1, not by n2: n2: no snapshot was taken: disk full; ",
-                        "n3: n3 does not answer");
+                        "only n1 took a snapshot\n",
+                        "\n  n2: no snapshot was taken: disk full\n",
+                        "\n  n3 is unreachable\n");
         Result one = cluster.cli().run("snapshot", "take", "--node", "n2");
         assertThat(one.exit()).isEqualTo(1);
         assertThat(one.out()).isEmpty();
@@ -130,7 +131,7 @@ class SnapshotTest {
                         : snapshots.list(node, request, body));
         Result result = cluster.cli().run("snapshot", "list");
         assertThat(result.exit()).isZero();
-        String row = " 5 1 " + size(SAMPLE) + " 2023-11-14T22:13:20.456Z";
+        String row = " 5 1 " + size(SAMPLE) + " 2023-11-14 22:13:20Z";
         assertThat(lines(result))
                 .containsExactly("NODE INDEX TERM SIZE CREATED", "n1" + row, "n3" + row);
         assertThat(cluster.cli().run("snapshot", "list", "-o", "wide").out())
@@ -138,7 +139,7 @@ class SnapshotTest {
         cluster.node(3).close();
         Result less = cluster.cli().run("snapshot", "list", "--no-headers");
         assertThat(less.exit()).isZero();
-        assertThat(less.err()).startsWith("n3 does not answer: ");
+        assertThat(less.err()).startsWith("n3 is unreachable: ");
         assertThat(lines(less)).hasSize(1);
         assertThat(cluster.cli().run("snapshot", "list", "--node", "n3").exit()).isEqualTo(3);
     }
@@ -204,7 +205,7 @@ class SnapshotTest {
         Result result = new Cli().run("snapshot", "list", "--data-dir", data);
         assertThat(result.exit()).isEqualTo(9);
         assertThat(lines(result)).hasSize(3).element(1).isEqualTo("n1 - - " + bytes.length + "B -");
-        assertThat(result.err()).contains(name(5) + ": offset ", " (damage)");
+        assertThat(result.err()).contains(name(5) + ", offset ", "has 1 damaged snapshot");
     }
 
     private Path file(byte[] bytes) throws IOException {
@@ -222,7 +223,7 @@ class SnapshotTest {
                         "file " + file,
                         "index 5",
                         "members n1=127.0.0.1:7001",
-                        "lease off",
+                        "read-lease off",
                         "keys 3",
                         "sha256 " + SAMPLE.info().getDigest());
         Result json = new Cli().run("snapshot", "inspect", file, "-o", "json");
@@ -240,7 +241,8 @@ class SnapshotTest {
         assertThat(new Cli().run("snapshot", "verify", file, "-o", "json").out())
                 .isEqualTo(json.out());
         assertThat(new Cli().run("snapshot", "verify", file).out())
-                .isEqualTo(file + " is sound: index 5, term 1, 3 keys, " + size(SAMPLE) + "\n");
+                .isEqualTo(file + " is intact: " + SAMPLE.bytes().length
+                        + " B, 3 keys, up to index 5\n");
     }
 
     @Test
@@ -248,12 +250,12 @@ class SnapshotTest {
         byte[] bytes = SAMPLE.bytes();
         byte[] flipped = bytes.clone();
         flipped[bytes.length - 60] ^= 1;
-        assertDamaged(flipped, "block checksum is ");
+        assertDamaged(flipped, "wrong block checksum");
         assertDamaged(Arrays.copyOf(bytes, bytes.length - 1), "is cut off after ");
-        assertDamaged(new byte[0], "header of at least 80 bytes is cut off after 0");
+        assertDamaged(Arrays.copyOf(bytes, 1), "header of at least 80 bytes is cut off after 1");
         assertDamaged("hello\n".getBytes(UTF_8), "not a snapshot");
         assertDamaged(new SampleLog(new UUID(3, 3)).records(1), "not a snapshot");
-        assertDamaged(Arrays.copyOf(bytes, bytes.length + 1), "more bytes behind the end");
+        assertDamaged(Arrays.copyOf(bytes, bytes.length + 1), "extra bytes follow the end");
     }
 
     private void assertDamaged(byte[] bytes, String reason) throws IOException {
@@ -263,8 +265,9 @@ class SnapshotTest {
             assertThat(result.exit()).as(reason).isEqualTo(9);
             assertThat(result.out()).isEmpty();
             assertThat(result.error().get("error").getAsString()).isEqualTo("CORRUPT");
-            assertThat(result.error().get("message").getAsString())
-                    .startsWith(file + ": offset ")
+            assertThat(result.error().get("message").getAsString()).startsWith(file + " is ");
+            assertThat(result.error().get("details").getAsString())
+                    .startsWith("offset ")
                     .contains(reason);
         }
     }
@@ -274,7 +277,7 @@ class SnapshotTest {
         for (String verb : List.of("inspect", "verify")) {
             Result result = new Cli().run("snapshot", verb, dir + "/none");
             assertThat(result.exit()).isEqualTo(7);
-            assertThat(result.err()).isEqualTo("raftctl: no file " + dir + "/none\n");
+            assertThat(result.err()).startsWith("raftctl: " + dir + "/none does not exist\n");
             assertThat(new Cli().run("snapshot", verb, dir.toString()).exit()).isEqualTo(1);
             assertThat(new Cli().run("snapshot", verb).exit()).isEqualTo(2);
         }

@@ -1,0 +1,48 @@
+package io.raftctl.cli;
+
+import org.jspecify.annotations.Nullable;
+
+/** The node that a verb works on. The user may type either {@code n2} or {@code --node n2}. */
+public final class NodeArgument {
+    private @Nullable String parameter;
+    private @Nullable String option;
+
+    /** Declares both forms. {@code fallback} describes the default for the help. */
+    public void describe(Syntax syntax, String fallback) {
+        syntax.optionalParameter("ID")
+                .about("id or address of the node (default: " + fallback + ")")
+                .takes(String.class, value -> parameter = value);
+        syntax.option("--node")
+                .label("ID")
+                .about("another way to give ID")
+                .takes(String.class, value -> option = value);
+    }
+
+    /** Returns the node's id or address, or null if the user named no node. */
+    public @Nullable String name() {
+        if (parameter == null) {
+            return option;
+        }
+        if (parameter.startsWith("/") || parameter.startsWith(".")) {
+            throw Failure.usage("'" + parameter + "' is a path, not a node")
+                    .withNext(
+                            "name a node, such as n1",
+                            "to read a stopped node, use --data-dir DIR",
+                            "to write a backup, use raftctl snapshot save FILE");
+        }
+        if (option != null && !option.equals(parameter)) {
+            throw Failure.usage("two nodes are named: '" + parameter + "' and '" + option + "'")
+                    .withNext("name only one");
+        }
+        return parameter;
+    }
+
+    /** Fails if the user named a node. Call this if a conflicting option was given. */
+    public void checkAbsent(String otherOption) {
+        String name = name();
+        if (name != null) {
+            throw Failure.usage(otherOption + " cannot be used with node '" + name + "'")
+                    .withNext("omit one of them");
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package io.raftctl.offline;
+
+import io.raftd.files.FileProblem;
+import io.raftd.protocol.ErrorCode;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+
+/** A file to read, as named on the command line. The name {@code -} means standard input. */
+public record InputFile(Path path, InputStream stdin) {
+    /** Returns whether a file argument stands for a standard stream. */
+    public static boolean isStream(Path path) {
+        return path.toString().equals("-");
+    }
+
+    /** Returns the file's name for messages. */
+    public String name() {
+        return isStream(path) ? "stdin" : path.toString();
+    }
+
+    /** Opens the file, which may be a pipe. Closing the result leaves standard input open. */
+    public InputStream open() throws IOException {
+        return new FilterInputStream(isStream(path) ? stdin : Files.newInputStream(path)) {
+            @Override
+            public int available() {
+                // The stream of a file would seek to answer this, and seeking fails on a pipe.
+                return 0;
+            }
+
+            @Override
+            public void close() throws IOException {
+                if (!isStream(path)) {
+                    super.close();
+                }
+            }
+        };
+    }
+
+    /**
+     * Explains why the file could not be read.
+     *
+     * @param kind the expected content, such as "snapshot"
+     */
+    public DirectoryException unreadable(String kind, IOException e) {
+        if (e instanceof NoSuchFileException) {
+            return new DirectoryException(
+                    ErrorCode.NOT_FOUND,
+                    path + " does not exist",
+                    "check the name of the " + kind + " file");
+        }
+        if (Files.isDirectory(path)) {
+            return new DirectoryException(
+                    ErrorCode.FAILED,
+                    path + " is a directory, not a " + kind + " file",
+                    "name the " + kind + " file itself");
+        }
+        return new DirectoryException(
+                ErrorCode.FAILED,
+                "cannot read " + name() + ": " + FileProblem.reason(e),
+                "check the file and its permissions");
+    }
+}

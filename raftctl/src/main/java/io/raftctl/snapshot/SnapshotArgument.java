@@ -1,0 +1,40 @@
+package io.raftctl.snapshot;
+
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftctl.cli.Syntax;
+import io.raftctl.offline.InputFile;
+import io.raftctl.offline.RewindableFile;
+import io.raftctl.offline.SnapshotFile;
+import java.nio.file.Path;
+
+/** The parameter that names a snapshot file to read. */
+final class SnapshotArgument {
+    private Path path = Path.of("");
+
+    void describe(Syntax syntax) {
+        syntax.parameter("FILE")
+                .about("snapshot file, or - for stdin")
+                .takes(Path.class, value -> path = value);
+    }
+
+    /** Verifies and summarizes the file. */
+    SnapshotDocument read(Globals globals) {
+        InputFile file = input(globals);
+        return new SnapshotDocument(path.toString(), SnapshotFile.read(file));
+    }
+
+    /** Opens the file for a restore. */
+    RewindableFile open(Globals globals) {
+        String scratch = globals.console().environment().getOrDefault("TMPDIR", "");
+        return RewindableFile.open(input(globals), Path.of(scratch.isEmpty() ? "/tmp" : scratch));
+    }
+
+    InputFile input(Globals globals) {
+        if (InputFile.isStream(path) && globals.console().isTerminal("STDIN")) {
+            throw Failure.usage("cannot read a snapshot from a terminal")
+                    .withNext("name a file, or pipe the snapshot into this command");
+        }
+        return new InputFile(path, globals.console().in());
+    }
+}
