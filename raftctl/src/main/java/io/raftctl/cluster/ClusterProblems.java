@@ -27,6 +27,12 @@ public final class ClusterProblems {
         return all(new ProblemAdvice(view));
     }
 
+    /** Like {@link #forDashboard}, but the advice names commands instead of keys. */
+    public static List<ClusterProblem> of(
+            ClusterView view, Function<NodeView, @Nullable Long> silentMs) {
+        return all(new ProblemAdvice(view, false, silentMs));
+    }
+
     /**
      * Returns all problems with advice for the dashboard, which has keys and a memory of past
      * polls.

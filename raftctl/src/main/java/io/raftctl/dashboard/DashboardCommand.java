@@ -6,14 +6,15 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.Poll;
+import io.raftctl.output.Text;
 import io.raftd.protocol.ErrorCode;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +28,8 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
     /** The pause between the two polls of {@code --once}. Two polls are needed to measure rates. */
     private static final Duration ONCE_INTERVAL = Duration.ofMillis(500);
 
-    /** With {@code --once}, the screen is drawn from this many polls at the end of a recording. */
-    private static final int HISTORY = 600;
+    /** The file name that means standard input or standard output. */
+    private static final String STREAM = "-";
 
     private static final int VIEWS = 6;
 
@@ -45,34 +46,34 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Shows the cluster live: its nodes, elections, logs and events, with"
-                        + " what an operator "
-                        + "may do about them.",
-                "On a terminal; ? shows the keys, q leaves. Whatever it is to change, it shows the "
-                        + "plan of first, and asks.",
-                "With --once it prints one view, of COLUMNS and LINES in the"
-                        + " environment or 80 by 24, "
-                        + "and needs no terminal; exit code 3 when no node answers.");
+                "Watch the cluster live",
+                "The first line says whether all is well and how many more voters can fail."
+                        + " Six views show the nodes, elections, network, log, events and speed.",
+                "Press ? for the keys and q to quit. The keys T, S, A and R change the cluster."
+                        + " Each change first shows its effect and asks for confirmation.",
+                "A node counts as unreachable if it does not answer within --timeout (default 2s).",
+                "--once prints one screen and needs no terminal. COLUMNS and LINES set its size"
+                        + " (default 80 by 24). The exit code is 3 if no node answers.");
         syntax.option("--readonly")
-                .about("offer nothing that changes the cluster")
+                .about("disable the keys that change the cluster")
                 .flag(on -> readonly = on);
         syntax.option("--refresh")
                 .label("DURATION")
-                .about("between two looks, 100ms to 1m (default 1s)")
+                .about("time between polls, 100ms to 1m (default 1s)")
                 .takes(Duration.class, value -> refresh = value);
-        syntax.option("--ascii").about("no characters beyond ASCII").flag(on -> ascii = on);
-        syntax.option("--once").about("print one view as text, and end").flag(on -> once = on);
+        syntax.option("--ascii").about("draw only ASCII characters").flag(on -> ascii = on);
+        syntax.option("--once").about("print one screen as text and exit").flag(on -> once = on);
         syntax.option("--view")
                 .label("N")
-                .about("the view to begin with, 1 to 6 (default 1)")
+                .about("view to start with, 1 to 6 (default 1)")
                 .takes(Integer.class, value -> view = value);
         syntax.option("--record")
                 .label("FILE")
-                .about("write down what is seen, to a new file")
+                .about("record to a new file; - records to stdout and shows no screen")
                 .takes(Path.class, value -> record = value);
         syntax.option("--replay")
                 .label("FILE")
-                .about("show what was recorded, at its own pace, without any cluster")
+                .about("play a recording at its original pace; - is stdin (with --once)")
                 .takes(Path.class, value -> replay = value);
         syntax.examples(
                 "raftctl dashboard",
@@ -85,39 +86,56 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
         checkOptions();
+        if (isStream(record)) {
+            return recordToStdout();
+        }
         if (!once) {
             checkTerminal();
         }
         return replay == null ? showCluster() : showRecording(replay);
     }
 
+    private static boolean isStream(@Nullable Path file) {
+        return file != null && file.toString().equals(STREAM);
+    }
+
     private void checkOptions() {
         if (refresh.compareTo(MIN_REFRESH) < 0 || refresh.compareTo(MAX_REFRESH) > 0) {
-            throw Failure.usage("--refresh is not within 100ms and 1m");
+            throw Failure.usage("--refresh " + Text.exactly(refresh.toMillis())
+                            + " is not between 100ms and 1m")
+                    .withNext("--refresh 1s");
         }
         if (view < 1 || view > VIEWS) {
-            throw Failure.usage("--view " + view + " is not within 1 and " + VIEWS);
+            throw Failure.usage("--view " + view + " is not between 1 and " + VIEWS)
+                    .withDetails(
+                            List.of("1 Overview, 2 Elections, 3 Network, 4 Log, 5 Events, 6 Speed"))
+                    .withNext("--view 1");
         }
         if (replay != null && (record != null || globals().hasEndpoints())) {
-            throw Failure.usage("--replay and --record or --endpoints exclude each other");
+            String other = record != null ? "--record" : "--endpoints";
+            throw Failure.usage("--replay cannot be used with " + other).withNext("omit " + other);
         }
         if (once && record != null) {
-            throw Failure.usage("--once and --record exclude each other");
+            throw Failure.usage("--once cannot be used with --record").withNext("omit --once");
+        }
+        if (isStream(replay) && !once) {
+            throw Failure.usage("stdin cannot supply both the recording and your keys")
+                    .withNext("add --once, or save the recording to a file");
         }
     }
 
     private void checkTerminal() {
         if (globals().isNested()) {
-            throw Failure.usage("within a shell there is no room for a dashboard: leave the shell,"
-                    + " or use dashboard --once");
+            throw Failure.usage("the dashboard cannot run inside raftctl shell")
+                    .withNext("dashboard --once, or leave the shell first");
         }
+        String next = replay == null ? "raftctl dashboard --once" : "add --once";
         if (!globals().console().isTerminal("STDIN") || !globals().console().isTerminal("STDOUT")) {
-            throw Failure.usage("a dashboard needs a terminal; without one there are raftctl "
-                    + "dashboard --once and raftctl status --watch -o jsonl");
+            throw Failure.usage("the dashboard needs a terminal").withNext(next);
         }
         if (!terminal().canDraw()) {
-            throw Failure.usage("TERM says that nothing can be drawn on this terminal; raftctl "
-                    + "status --watch needs no more than it can");
+            throw Failure.usage("the dashboard cannot draw because TERM is 'dumb' or not set")
+                    .withNext("export TERM=xterm, or " + next);
         }
     }
 
@@ -147,7 +165,7 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
         try (RecordingWriter recorder = RecordingWriter.create(record, refresh)) {
             int exit = runner.live(new Poller(globals(), refresh, recorder));
             if (recorder.error() != null) {
-                globals().say("raftctl: the recording ended early: " + recorder.error());
+                globals().say("raftctl: the recording stopped early: " + recorder.error());
             }
             return exit;
         }
@@ -162,17 +180,20 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
                 globals().pause(ONCE_INTERVAL);
                 polls.add(probe.poll());
             }
-            runner.printOnce(polls, terminal().columns(), terminal().rows());
+            runner.printOnce(polls.stream(), terminal().columns(), terminal().rows());
             return answered ? 0 : ErrorCode.UNREACHABLE.exit();
         }
     }
 
     private int showRecording(Path file) {
-        try (RecordingReader recording = RecordingReader.open(file)) {
+        try (RecordingReader recording = isStream(file)
+                ? RecordingReader.open(globals().console().in(), "stdin")
+                : RecordingReader.open(file)) {
             DashboardRunner runner = runner(true, recording.refreshMs());
             int exit = 0;
             if (once) {
-                printLastScreen(recording, runner);
+                Stream<Poll> polls = Stream.generate(recording::next).takeWhile(Objects::nonNull);
+                runner.printOnce(polls, terminal().columns(), terminal().rows());
             } else {
                 exit = runner.live(new RecordingPlayer(recording));
             }
@@ -186,15 +207,17 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    /** Prints the screen as it was at the end of the recording. */
-    private void printLastScreen(RecordingReader recording, DashboardRunner runner) {
-        Deque<Poll> polls = new ArrayDeque<>();
-        for (Poll next = recording.next(); next != null; next = recording.next()) {
-            polls.add(next);
-            if (polls.size() > HISTORY) {
-                polls.remove();
+    /** Writes a recording to standard output until the command is interrupted. */
+    private int recordToStdout() {
+        RecordingCodec codec = new RecordingCodec();
+        try (DashboardProbe probe = new DashboardProbe(globals())) {
+            globals().say("Recording to stdout; press Ctrl-C to stop");
+            globals().output().write(RecordingWriter.header(refresh) + "\n");
+            while (true) {
+                globals().output().write(codec.write(probe.poll()) + "\n");
+                globals().output().flush();
+                globals().pause(refresh);
             }
         }
-        runner.printOnce(List.copyOf(polls), terminal().columns(), terminal().rows());
     }
 }

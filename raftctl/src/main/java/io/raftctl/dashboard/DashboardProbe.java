@@ -10,9 +10,9 @@ import io.raftd.client.Outcome;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Sighting;
-
 import java.io.Closeable;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -27,28 +27,37 @@ import java.util.concurrent.TimeUnit;
  * connection per node and is not thread-safe.
  */
 final class DashboardProbe implements Closeable {
-    /** How long to wait for a node's answer. */
-    private static final Duration TIMEOUT = Duration.ofMillis(500);
+    /** How long to wait for a node's answer, unless {@code --timeout} is given. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
+    /** If collecting the statuses takes longer, the nodes' clocks cannot be compared with ours. */
+    private static final long MAX_MS_FOR_CLOCKS = 500;
+
+    private final Duration timeout;
     private final ClusterProbe probe;
     private final JournalTail journals;
     private final LogTailReader tails;
 
     DashboardProbe(Globals globals) {
-        probe = new ClusterProbe(globals, TIMEOUT);
-        journals = new JournalTail(probe.client(), TIMEOUT);
-        tails = new LogTailReader(probe, TIMEOUT);
+        timeout = globals.timeout(TIMEOUT);
+        probe = new ClusterProbe(globals, timeout);
+        journals = new JournalTail(probe.client(), timeout);
+        tails = new LogTailReader(probe, timeout);
     }
 
     /** Polls once. Fails if the thread is interrupted. */
     Poll poll() {
-        return poll(TIMEOUT);
+        return poll(timeout);
     }
 
     /** Polls once, with a custom timeout for the status requests. */
-    Poll poll(Duration timeout) {
-        List<Sighting> sightings = probe.statuses(timeout);
+    Poll poll(Duration statusTimeout) {
+        long startMs = System.currentTimeMillis();
+        List<Sighting> sightings = new ArrayList<>(probe.statuses(statusTimeout));
         long timeMs = System.currentTimeMillis();
+        if (timeMs - startMs > MAX_MS_FOR_CLOCKS) {
+            sightings.replaceAll(s -> new Sighting(s.address(), s.status(), s.error(), null));
+        }
         UUID clusterId = probe.client().cluster();
         ClusterView view = ClusterView.of(clusterId, sightings, ClusterProbe.MAX_LAG);
         List<String> answering = view.nodes().stream()
@@ -59,7 +68,7 @@ final class DashboardProbe implements Closeable {
         String readError = null;
         if (view.leaderNode() != null) {
             long begin = System.nanoTime();
-            Outcome outcome = probe.read(TIMEOUT);
+            Outcome outcome = probe.read(timeout);
             readUs = outcome.ok() ? TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - begin) : null;
             readError = outcome.ok() ? null : outcome.message();
         }

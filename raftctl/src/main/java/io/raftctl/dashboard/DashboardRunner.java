@@ -13,10 +13,9 @@ import io.raftctl.dashboard.terminal.TextRenderer;
 import io.raftctl.dashboard.terminal.UiEventQueue;
 import io.raftctl.dashboard.ui.Dashboard;
 import io.raftd.protocol.ErrorCode;
-
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
+import java.util.stream.Stream;
 
 /** Runs a dashboard interactively on the terminal, or prints a single dashboard screen as text. */
 final class DashboardRunner {
@@ -49,10 +48,13 @@ final class DashboardRunner {
             return switch (end) {
                 case QUIT -> 0;
                 case INTERRUPTED -> ErrorCode.INTERRUPTED.exit();
-                case DISCONNECTED -> throw new Failure(ErrorCode.FAILED, "the terminal is gone");
+                case DISCONNECTED ->
+                    throw new Failure(ErrorCode.FAILED, "the terminal was closed")
+                            .withNext("use tmux to keep the dashboard running");
             };
         } catch (IOException e) {
-            throw new Failure(ErrorCode.FAILED, "can't use the terminal: " + e.getMessage());
+            throw new Failure(ErrorCode.FAILED, "cannot use the terminal: " + e.getMessage())
+                    .withNext("raftctl dashboard --once");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new Failure(ErrorCode.INTERRUPTED, "interrupted");
@@ -60,7 +62,7 @@ final class DashboardRunner {
     }
 
     /** Feeds the poll results to a new dashboard and prints its screen to standard output. */
-    void printOnce(List<Poll> polls, int columns, int rows) {
+    void printOnce(Stream<Poll> polls, int columns, int rows) {
         Dashboard dashboard = dashboard(new NoActions());
         polls.forEach(each -> dashboard.on(new UiEvent.Polled(each)));
         globals.output().write(TextRenderer.of(dashboard, columns, rows, options.color()));
@@ -77,7 +79,7 @@ final class DashboardRunner {
     private record NoActions() implements ActionRunner {
         @Override
         public void plan(Action action) {
-            throw new IllegalStateException("asked for " + action + ", though nothing may be done");
+            throw new IllegalStateException("a read-only dashboard requested " + action);
         }
 
         @Override

@@ -1,7 +1,6 @@
 package io.raftctl.dashboard;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.events.EventDecoder;
 import io.raftctl.events.timeline.NodeEvent;
@@ -11,7 +10,6 @@ import io.raftctl.output.Json;
 import io.raftctl.output.JsonFields;
 import io.raftd.client.view.Sighting;
 import io.raftd.protocol.wire.Status;
-
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -107,7 +105,7 @@ final class RecordingCodec {
         for (String event : poll.strings("events")) {
             NodeEvent decoded = EventDecoder.read(Base64.getDecoder().decode(event));
             if (decoded == null) {
-                throw new IllegalArgumentException("an event is none");
+                throw new IllegalArgumentException("an event cannot be decoded");
             }
             events.add(decoded);
         }
@@ -137,7 +135,7 @@ final class RecordingCodec {
                     node.stringOrNull("error"),
                     node.numberOrNull("clockOffsetMs"));
         } catch (InvalidProtocolBufferException e) {
-            throw new IllegalArgumentException("a status is none", e);
+            throw new IllegalArgumentException("a status cannot be decoded", e);
         }
     }
 

@@ -4,21 +4,22 @@ import io.raftctl.cli.Failure;
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.output.JsonFields;
 import io.raftd.files.FileProblem;
+import io.raftd.files.TextFile;
 import io.raftd.protocol.ErrorCode;
-import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
+import io.raftd.text.InvalidInputException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a dashboard recording made by {@link RecordingWriter}. The file has a header line, followed
- * by one line per poll. If the last line is incomplete, the lines before it can still be played.
+ * by one line per poll. Blank lines are ignored. If the last line is incomplete, the lines before
+ * it can still be played.
  */
 final class RecordingReader implements Closeable {
     /** The header value that identifies a file as a recording. */
@@ -27,66 +28,79 @@ final class RecordingReader implements Closeable {
     /** The format version of the lines after the header. */
     static final int FORMAT = 1;
 
-    private static final int MAX_LINE_BYTES = 64 << 20;
+    private static final String CHECK_FILE = "name a file that raftctl dashboard --record wrote";
 
     private final String name;
-    private final InputStream in;
+    private final TextFile in;
     private final RecordingCodec codec = new RecordingCodec();
     private long refreshMs;
-    private long number;
     private @Nullable Failure error;
     private @Nullable String truncation;
 
-    private RecordingReader(String name, InputStream in) {
+    private RecordingReader(InputStream in, String name) {
         this.name = name;
-        this.in = in;
+        this.in = new TextFile(in, name);
     }
 
-    /**
-     * Opens a recording. Fails if the file is missing or is not a recording in a supported format.
-     */
+    /** Opens a file. Fails if it is missing or is not a recording in a supported format. */
     static RecordingReader open(Path file) {
         try {
-            RecordingReader recording = new RecordingReader(
-                    file.toString(), new BufferedInputStream(Files.newInputStream(file)));
-            try {
-                recording.readHeader();
-                return recording;
-            } catch (IOException | Failure e) {
-                recording.close();
-                throw e;
-            }
+            return open(Files.newInputStream(file), file.toString());
         } catch (NoSuchFileException e) {
-            throw new Failure(ErrorCode.NOT_FOUND, "no file " + file);
+            throw new Failure(ErrorCode.NOT_FOUND, file + " does not exist").withNext(CHECK_FILE);
         } catch (IOException e) {
-            throw new Failure(
-                    ErrorCode.FAILED, "can't read " + file + ": " + FileProblem.reason(e));
+            throw unreadable(file.toString(), e);
         }
     }
 
-    private void readHeader() throws IOException {
-        String line = line();
-        if (line == null) {
-            throw notARecording();
-        }
+    /** Reads a recording from a stream. Error messages call the stream {@code name}. */
+    static RecordingReader open(InputStream in, String name) {
+        RecordingReader recording = new RecordingReader(in, name);
         try {
+            recording.readHeader();
+            return recording;
+        } catch (Failure e) {
+            recording.close();
+            throw e;
+        }
+    }
+
+    private void readHeader() {
+        try {
+            String line = line();
+            if (line == null) {
+                throw notARecording("it is empty");
+            }
             JsonFields header = JsonFields.of(line);
             if (!header.string("recording").equals(KIND)) {
-                throw notARecording();
+                throw notARecording("its header does not say '" + KIND + "'");
             }
             if (header.number("format") != FORMAT) {
                 throw Failure.usage(name + " is a recording of format " + header.number("format")
-                        + ", made by version " + header.string("version")
-                        + "; this one plays format " + FORMAT);
+                                + "; this raftctl plays format " + FORMAT)
+                        .withNext("play it with raftctl " + header.string("version"));
             }
             refreshMs = header.number("refreshMs");
+        } catch (InvalidInputException e) {
+            throw notARecording("it is not UTF-8 or UTF-16 text");
         } catch (IllegalArgumentException e) {
-            throw notARecording();
+            throw notARecording(
+                    "line " + in.lineNumber() + " is not its header: " + e.getMessage());
+        } catch (IOException e) {
+            throw unreadable(name, e);
         }
     }
 
-    private Failure notARecording() {
-        return Failure.usage(name + " is no recording of a dashboard");
+    private Failure notARecording(String cause) {
+        return Failure.usage(name + " is not a dashboard recording")
+                .withDetails(List.of(cause))
+                .withNext(CHECK_FILE);
+    }
+
+    private static Failure unreadable(String name, IOException cause) {
+        return new Failure(
+                        ErrorCode.FAILED, "cannot read " + name + ": " + FileProblem.reason(cause))
+                .withNext("check the path and its permissions");
     }
 
     /** Returns the poll interval that was used while recording. */
@@ -101,17 +115,29 @@ final class RecordingReader implements Closeable {
             String line = error == null ? line() : null;
             return line == null ? null : codec.read(line);
         } catch (IOException e) {
-            error = new Failure(ErrorCode.FAILED, "can't read " + name + ": " + e.getMessage());
+            error = unreadable(name, e);
         } catch (IllegalArgumentException e) {
-            error = new Failure(
-                    ErrorCode.CORRUPT, name + ":" + number + ": no look: " + e.getMessage());
+            rejectLine(e);
         }
         return null;
     }
 
-    /**
-     * Returns the I/O error or corruption that made this reader stop, or null if there was none.
-     */
+    private void rejectLine(IllegalArgumentException cause) {
+        String place = name + ":" + in.lineNumber();
+        if (in.lineEnd().isEmpty()) {
+            truncation = place + ": the last line is incomplete and was skipped";
+        } else if (cause instanceof InvalidInputException input) {
+            error = new Failure(ErrorCode.CORRUPT, String.valueOf(input.getMessage()))
+                    .withNext(input.next());
+        } else {
+            error = new Failure(
+                            ErrorCode.CORRUPT,
+                            place + ": the line is damaged: " + cause.getMessage())
+                    .withNext("copy the recording again");
+        }
+    }
+
+    /** Returns the I/O error or the damage that stopped this reader, or null if there was none. */
     @Nullable
     Failure error() {
         return error;
@@ -123,22 +149,13 @@ final class RecordingReader implements Closeable {
         return truncation;
     }
 
-    /** Returns the next complete line, or null if none is left. */
+    /** Returns the next line that is not blank, or null if none is left. */
     private @Nullable String line() throws IOException {
-        number++;
-        ByteArrayOutputStream line = new ByteArrayOutputStream();
-        int b = in.read();
-        while (b >= 0 && b != '\n' && line.size() < MAX_LINE_BYTES) {
-            line.write(b);
-            b = in.read();
+        String line = in.readLine();
+        while (line != null && line.isBlank()) {
+            line = in.readLine();
         }
-        if (b == '\n') {
-            return line.toString(StandardCharsets.UTF_8);
-        }
-        if (line.size() > 0) {
-            truncation = name + ":" + number + ": the recording is cut off within a look";
-        }
-        return null;
+        return line;
     }
 
     @Override
@@ -146,7 +163,7 @@ final class RecordingReader implements Closeable {
         try {
             in.close();
         } catch (IOException e) {
-            error = new Failure(ErrorCode.FAILED, "can't read " + name + ": " + e.getMessage());
+            error = unreadable(name, e);
         }
     }
 }

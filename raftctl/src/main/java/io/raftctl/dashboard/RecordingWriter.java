@@ -52,20 +52,28 @@ final class RecordingWriter implements Closeable {
             recorder.writeHeader(refresh);
             return recorder;
         } catch (FileAlreadyExistsException e) {
-            throw new Failure(ErrorCode.REFUSED, file + " exists");
+            throw new Failure(ErrorCode.REFUSED, file + " exists")
+                    .withNext("give --record the name of a new file");
         } catch (NoSuchFileException e) {
-            throw new Failure(ErrorCode.NOT_FOUND, "no directory for " + file);
+            throw new Failure(ErrorCode.NOT_FOUND, "the directory of " + file + " does not exist")
+                    .withNext("create the directory first");
         } catch (IOException e) {
             throw new Failure(
-                    ErrorCode.FAILED, "can't write " + file + ": " + FileProblem.reason(e));
+                            ErrorCode.FAILED, "cannot write " + file + ": " + FileProblem.reason(e))
+                    .withNext("give --record a file in a directory that you can write to");
         }
     }
 
     void writeHeader(Duration refresh) throws IOException {
-        append(Json.object(json -> json.put("recording", RecordingReader.KIND)
+        append(header(refresh));
+    }
+
+    /** Returns the first line of a recording. */
+    static String header(Duration refresh) {
+        return Json.object(json -> json.put("recording", RecordingReader.KIND)
                 .put("format", RecordingReader.FORMAT)
                 .put("version", VersionCommand.current())
-                .put("refreshMs", refresh.toMillis())));
+                .put("refreshMs", refresh.toMillis()));
     }
 
     /** Appends a poll. Does nothing after a write error. */
@@ -94,7 +102,7 @@ final class RecordingWriter implements Closeable {
             file.setLength(length);
             return "";
         } catch (IOException e) {
-            return "; its last line is cut off: " + e.getMessage();
+            return "; its last line is incomplete: " + e.getMessage();
         }
     }
 

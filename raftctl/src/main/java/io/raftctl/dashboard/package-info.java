@@ -11,7 +11,7 @@
  *   <li>The <b>cluster view</b> is a {@code ClusterView} with a {@code NodeView} per node. It
  *       compares all statuses to determine the leader, the quorum, each node's lag and the health.
  *   <li>The <b>dashboard state</b> is a {@code DashboardState} with a {@code NodeState} per node.
- *       It adds history, such as the last status of a node that no longer answers.
+ *       It adds history, such as the time at which a node stopped answering.
  * </ol>
  *
  * <p>A {@code Poll} carries the first two shapes from the polling thread to the UI thread. The

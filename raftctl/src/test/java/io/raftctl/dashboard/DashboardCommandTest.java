@@ -7,11 +7,14 @@ import io.raftctl.cli.Cli.Result;
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode.Answer;
 import io.raftctl.dashboard.model.Poll;
+import io.raftctl.events.timeline.NodeEvent;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.EventsPage;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -84,7 +87,8 @@ class DashboardCommandTest {
     void suggestsAlternativesWithoutUsableTerminal() {
         Result result = cli().with("RAFTCTL_STDIN_TTY", "1").run("dashboard");
         assertThat(result.exit()).isEqualTo(2);
-        assertThat(result.err()).contains("raftctl status --watch -o jsonl");
+        assertThat(result.err())
+                .contains("the dashboard needs a terminal\n  next: raftctl dashboard --once");
         Result in = cli().with("RAFTCTL_STDOUT_TTY", "1").run("dashboard", "--readonly");
         assertThat(in.exit()).isEqualTo(2);
         Result dumb = terminal().with("TERM", "dumb").run("dashboard");
@@ -92,21 +96,22 @@ class DashboardCommandTest {
         assertThat(dumb.err()).contains("TERM");
         Result shell = cli().stdin("dashboard --readonly\n").run("shell");
         assertThat(shell.exit()).isEqualTo(2);
-        assertThat(shell.err()).contains("within a shell");
+        assertThat(shell.err()).contains("inside raftctl shell");
     }
 
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "--refresh 99ms | --refresh is not within 100ms and 1m",
-                "--refresh 61s | --refresh is not within 100ms and 1m",
-                "--refresh soon | is no duration such as",
-                "--view 0 | --view 0 is not within 1 and 6",
-                "--view 7 | --view 7 is not within 1 and 6",
-                "--replay f --record g | --replay and --record or --endpoints exclude each other",
-                "--replay f -e h:1 | --replay and --record or --endpoints exclude each other",
-                "--once --record f | --once and --record exclude each other"
+                "--refresh 99ms | --refresh 99ms is not between 100ms and 1m",
+                "--refresh 61s | --refresh 61s is not between 100ms and 1m",
+                "--refresh soon | is not a duration",
+                "--view 0 | --view 0 is not between 1 and 6",
+                "--view 7 | --view 7 is not between 1 and 6",
+                "--replay f --record g | --replay cannot be used with --record",
+                "--replay f -e h:1 | --replay cannot be used with --endpoints",
+                "--once --record f | --once cannot be used with --record",
+                "--replay - | next: add --once"
             })
     void rejectsInvalidOptions(String options, String message) {
         List<String> words = Arrays.asList(("dashboard " + options).split(" "));
@@ -138,7 +143,7 @@ class DashboardCommandTest {
         Files.write(file, Arrays.copyOf(whole, whole.length - 5));
         Result cut = new Cli().run("dashboard", "--once", "--replay", file.toString());
         assertThat(cut.exit()).isZero();
-        assertThat(cut.err()).contains(file + ":3: the recording is cut off within a look");
+        assertThat(cut.err()).contains(file + ":3: the last line is incomplete");
         Files.writeString(file, "{}\n{}\n");
         Result none = new Cli().run("dashboard", "--once", "--replay", file.toString());
         assertThat(none.exit()).isEqualTo(2);
@@ -183,6 +188,46 @@ class DashboardCommandTest {
                                         : node.status().setCluster(Uuids.bytes(other)))));
         String own = Uuids.uuid(cluster.node(1).status().getCluster()).toString();
         Result result = cli().with("COLUMNS", "120").run("dashboard", "--once", "--cluster", own);
-        assertThat(result.out().lines().findFirst().orElseThrow()).contains(own.substring(0, 8));
+        assertThat(result.out().lines().toList().get(1)).contains(own.substring(0, 8));
+    }
+
+    @Test
+    void dashRecordsToStdoutAndReplaysFromStdin() {
+        ByteArrayOutputStream pipe = new ByteArrayOutputStream() {
+            @Override
+            public void flush() throws IOException {
+                if (toString(StandardCharsets.UTF_8).lines().count() > 1) {
+                    throw new IOException("Broken pipe");
+                }
+            }
+        };
+        assertThat(cli().run(pipe, "dashboard", "--record", "-").exit()).isZero();
+        Result result = new Cli()
+                .stdin(pipe.toString(StandardCharsets.UTF_8))
+                .run("dashboard", "--once", "--replay", "-");
+        assertThat(result.out()).as(result.err()).contains("HEALTHY      leader n1");
+        assertThat(Path.of("-")).doesNotExist();
+    }
+
+    @Test
+    void onceShowsEventsFromTheStartOfLongRecording() {
+        Path file = directory.resolve("long");
+        NodeEvent event = new NodeEvent(0, "n1", 1, "stopping", 1, Map.of());
+        try (RecordingWriter recorder = RecordingWriter.create(file, Duration.ofSeconds(1))) {
+            for (int i = 0; i < 1000; i++) {
+                recorder.add(Poll.of(
+                        null,
+                        i,
+                        List.of(),
+                        i == 0 ? List.of(event) : List.of(),
+                        Map.of(),
+                        null,
+                        null));
+            }
+        }
+        assertThat(new Cli()
+                        .run("dashboard", "--once", "--replay", file.toString())
+                        .out())
+                .contains("n1  stopped on request");
     }
 }

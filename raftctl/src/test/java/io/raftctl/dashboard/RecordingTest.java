@@ -16,6 +16,8 @@ import io.raftd.protocol.wire.Status;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -30,6 +32,8 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests writing and reading dashboard recordings, including truncated files and a full disk. */
 class RecordingTest {
@@ -125,18 +129,18 @@ class RecordingTest {
         for (int length = 0; length <= whole.length; length++) {
             byte[] bytes = Arrays.copyOf(whole, length);
             Files.write(cut, bytes);
-            if (length < header) {
+            if (length < header - 1) {
                 assertThatThrownBy(() -> RecordingReader.open(cut))
                         .isInstanceOfSatisfying(
                                 Failure.class,
                                 e -> assertThat(e.code()).isEqualTo(ErrorCode.USAGE));
                 continue;
             }
-            List<Integer> ends = lineEnds(bytes, length);
+            List<Integer> ends = lineEnds(whole, Math.min(whole.length, length + 1));
             try (RecordingReader recording = RecordingReader.open(cut)) {
                 assertThat(all(recording)).isEqualTo(POLLS.subList(0, ends.size() - 1));
                 assertThat(recording.error()).isNull();
-                boolean between = ends.get(ends.size() - 1) == length;
+                boolean between = ends.get(ends.size() - 1) >= length;
                 assertThat(recording.truncation() == null).as("%d", length).isEqualTo(between);
             }
         }
@@ -163,7 +167,7 @@ class RecordingTest {
                 assertThat(all(recording)).isEqualTo(POLLS.subList(0, 1));
                 Failure error = recording.error();
                 assertThat(error).isNotNull();
-                assertThat(error).hasMessageStartingWith(file + ":3: no look: ");
+                assertThat(error).hasMessageStartingWith(file + ":3: the line is damaged: ");
                 assertThat(error.code()).isEqualTo(ErrorCode.CORRUPT);
             }
         }
@@ -182,7 +186,7 @@ class RecordingTest {
             Path file = Files.writeString(directory.resolve("other"), text);
             assertThatThrownBy(() -> RecordingReader.open(file))
                     .isInstanceOf(Failure.class)
-                    .hasMessageEndingWith("other is no recording of a dashboard");
+                    .hasMessageEndingWith("other is not a dashboard recording");
         }
         String header = Files.readAllLines(recorded()).get(0);
         Path newer = Files.writeString(
@@ -250,5 +254,36 @@ class RecordingTest {
                 .setCluster(Uuids.bytes(cluster))
                 .build();
         return Sighting.answered(node + ":1", status, 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void readsRecordingThatAnEditorSavedAgain(String charset) throws IOException {
+        String text = Files.readString(recorded());
+        for (String saved : List.of(
+                text.strip(),
+                "\ufeff" + text,
+                "\n" + text + " \n\n",
+                text.replace("\n", " \r\n\r\n\t"))) {
+            Path file =
+                    Files.writeString(directory.resolve("saved"), saved, Charset.forName(charset));
+            try (RecordingReader recording = RecordingReader.open(file)) {
+                assertThat(all(recording)).isEqualTo(POLLS);
+                assertThat(recording.truncation()).isNull();
+                assertThat(recording.error()).isNull();
+            }
+        }
+    }
+
+    @Test
+    void namesLineInOldCodePage() throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("saved"),
+                Files.readString(recorded()),
+                StandardCharsets.ISO_8859_1);
+        try (RecordingReader recording = RecordingReader.open(file)) {
+            assertThat(all(recording)).hasSize(1);
+            assertThat(recording.error()).hasMessage(file + ":3: the line is not UTF-8 text");
+        }
     }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DashboardIT {
     private static final Pattern LEADER = Pattern.compile("leader (n[123])\\b");
 
-    private static final String POPUP = "Esc closes";
+    private static final String NODE_PAGE = "Esc back";
 
     @TempDir
     private Path dir;
@@ -101,11 +101,11 @@ class DashboardIT {
         }
         tmux.press("1");
         tmux.press("Enter");
-        tmux.await(screen -> screen.contains(POPUP));
+        tmux.await(screen -> screen.contains(NODE_PAGE));
         tmux.press("Escape");
-        tmux.await(screen -> !screen.contains(POPUP));
+        tmux.await(screen -> !screen.contains(NODE_PAGE));
         tmux.press("Down");
-        tmux.await(screen -> screen.contains("2 of 3 nodes"));
+        tmux.await(screen -> screen.lines().anyMatch(line -> line.matches("\u25b8 . n2 .*")));
     }
 
     /** Transfers leadership through the dialog and returns the new leader. */
@@ -128,7 +128,7 @@ class DashboardIT {
     void restoresTerminalOnEveryKindOfExit(String key, String signal, int exit) throws Exception {
         try (Tmux tmux = tmux("127.0.0.1:1")) {
             dashboard(tmux, "--refresh 200ms");
-            tmux.await(screen -> screen.contains("127.0.0.1:1 does not answer"));
+            tmux.await(screen -> screen.contains("127.0.0.1:1  connection refused"));
             if (key != null) {
                 tmux.press(key);
             } else {
@@ -145,7 +145,7 @@ class DashboardIT {
         ProcessHandle program;
         try (Tmux tmux = tmux("127.0.0.1:1")) {
             dashboard(tmux, "--refresh 200ms");
-            tmux.await(screen -> screen.contains("127.0.0.1:1 does not answer"));
+            tmux.await(screen -> screen.contains("127.0.0.1:1  connection refused"));
             program = tmux.program();
         }
         await().atMost(ProcessCluster.BOUND).until(() -> !program.isAlive());

@@ -2,13 +2,21 @@ package io.raftctl.dashboard.canvas;
 
 import com.googlecode.lanterna.TextCharacter;
 import com.googlecode.lanterna.graphics.TextGraphics;
-
 import java.util.List;
 
 /**
  * A rectangular area of the terminal screen to draw text on. All drawing is clipped to the area.
  */
 public final class Canvas {
+    /** The width of a split pane. A narrower window shows only the essentials. */
+    public static final int NARROW = 60;
+
+    /** The width of a standard terminal. A narrower window loses some columns and words. */
+    public static final int NORMAL = 80;
+
+    /** From this width on, a window has room for extra columns. */
+    public static final int WIDE = 120;
+
     private final TextGraphics graphics;
     private final boolean ascii;
     private final boolean color;
@@ -77,6 +85,11 @@ public final class Canvas {
         return TextWidth.width(TextWidth.clean(text, ascii));
     }
 
+    /** Truncates the text to the given width, and marks the cut with an ellipsis. */
+    public String fit(String text, int columns) {
+        return TextWidth.fit(TextWidth.clean(text, ascii), columns, glyph(Glyph.DOTS));
+    }
+
     /** Wraps the text to the given width. */
     public List<String> wrap(String text, int columns) {
         return TextWidth.wrap(TextWidth.clean(text, ascii), columns);
@@ -99,7 +112,7 @@ public final class Canvas {
             return;
         }
         TextCharacter sample = style.blank(color);
-        String line = TextWidth.fit(TextWidth.clean(text, ascii), space, glyph(Glyph.DOTS));
+        String line = fit(text, space);
         int at = area.left + column;
         for (int i = 0; i < line.length(); i = line.offsetByCodePoints(i, 1)) {
             int c = line.codePointAt(i);

@@ -3,6 +3,7 @@ package io.raftctl.dashboard.canvas;
 import com.googlecode.lanterna.SGR;
 import com.googlecode.lanterna.TextCharacter;
 import com.googlecode.lanterna.TextColor.ANSI;
+import io.raftctl.output.Tone;
 
 /**
  * The colour and emphasis of text on the dashboard. Styles are named after their meaning. A style
@@ -24,6 +25,16 @@ public enum CellStyle {
 
     CellStyle(ANSI color) {
         this.color = color;
+    }
+
+    /** Returns the style that corresponds to a tone of raftctl's other output. */
+    public static CellStyle of(Tone tone) {
+        return switch (tone) {
+            case GOOD -> GOOD;
+            case WARNING -> WARNING;
+            case BAD -> BAD;
+            default -> PLAIN;
+        };
     }
 
     /** Returns a blank cell in this style. Without colours, only bold and reverse video remain. */

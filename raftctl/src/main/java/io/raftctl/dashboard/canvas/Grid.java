@@ -1,7 +1,6 @@
 package io.raftctl.dashboard.canvas;
 
 import io.raftctl.dashboard.canvas.GridColumn.Align;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -71,7 +70,7 @@ public final class Grid<T> {
     }
 
     /** Returns the index of the first visible row, centring the selected row if possible. */
-    static int first(int rows, int selected, int space) {
+    public static int first(int rows, int selected, int space) {
         return Math.max(0, Math.min(selected - space / 2, rows - space));
     }
 

@@ -9,17 +9,14 @@ public final class Sparkline {
     private Sparkline() {}
 
     /**
-     * Renders the last {@code columns} values, scaled to the largest of them. A null value becomes
-     * a space.
+     * Renders one bar per value. A null value becomes a space.
      *
+     * @param max the value of the highest bar
      * @param ramp the bar characters, from lowest to highest
      */
-    public static String of(List<@Nullable Double> values, int columns, String ramp) {
-        List<@Nullable Double> shown =
-                values.subList(Math.max(0, values.size() - Math.max(0, columns)), values.size());
-        double max = max(shown);
+    public static String of(List<@Nullable Double> values, double max, String ramp) {
         StringBuilder line = new StringBuilder();
-        for (Double value : shown) {
+        for (Double value : values) {
             line.append(value == null ? ' ' : ramp.charAt(level(value, max, ramp.length())));
         }
         return line.toString();

@@ -10,4 +10,9 @@ package io.raftctl.dashboard.model;
  * @param refreshMs the poll interval
  */
 public record DashboardOptions(
-        boolean readonly, boolean ascii, boolean color, boolean replayed, long refreshMs) {}
+        boolean readonly, boolean ascii, boolean color, boolean replayed, long refreshMs) {
+    /** Returns true if the keys that change the cluster are enabled. */
+    public boolean mayChange() {
+        return !readonly && !replayed;
+    }
+}

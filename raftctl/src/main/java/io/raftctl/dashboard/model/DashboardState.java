@@ -24,11 +24,12 @@ import org.jspecify.annotations.Nullable;
  * @param polled the view from the latest poll, or null before the first poll
  * @param answered the view from the last poll that got an answer, or null if no node has answered
  *     yet
- * @param nodes the nodes, in the order of the latest poll
+ * @param nodes the nodes, sorted by id
  * @param events the last {@link #EVENTS} events that the nodes reported, oldest first
  * @param changes the changes of leader that {@code events} shows, oldest first
  * @param samples the last {@link #SAMPLES} performance samples, oldest first
  * @param logs each node's last log entries, by node id
+ * @param outages the failures that the dashboard saw itself
  */
 public record DashboardState(
         long nowMs,
@@ -41,12 +42,23 @@ public record DashboardState(
         List<NodeEvent> events,
         List<LeaderChange> changes,
         List<PerformanceSample> samples,
-        Map<String, NodeLog> logs) {
+        Map<String, NodeLog> logs,
+        Outages outages) {
     public static final int EVENTS = 2000;
-    public static final int SAMPLES = 512;
+    public static final int SAMPLES = 600;
 
     public static final DashboardState EMPTY = new DashboardState(
-            0, null, 0, null, null, List.of(), List.of(), List.of(), List.of(), Map.of());
+            0,
+            null,
+            0,
+            null,
+            null,
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            Map.of(),
+            Outages.NONE);
 
     public DashboardState {
         nodes = List.copyOf(nodes);
@@ -68,12 +80,14 @@ public record DashboardState(
                 events,
                 changes,
                 samples,
-                logs);
+                logs,
+                outages);
     }
 
     /** Returns the state after a new poll. */
     public DashboardState with(Poll poll) {
         ClusterView cluster = poll.cluster();
+        List<NodeState> next = NodeState.next(nodes, cluster.nodes(), poll.timeMs());
         boolean anyAnswer = cluster.isAnswered();
         List<NodeEvent> all = last(events, poll.events(), EVENTS);
         return new DashboardState(
@@ -82,18 +96,16 @@ public record DashboardState(
                 anyAnswer || polled == null ? poll.timeMs() : answeredMs,
                 cluster,
                 anyAnswer ? cluster : answered,
-                NodeState.next(nodes, cluster.nodes(), poll.timeMs()),
+                next,
                 all,
-                poll.events().isEmpty() ? changes : ElectionHistory.of(all),
-                last(
-                        samples,
-                        List.of(PerformanceSample.of(cluster.nodes(), poll.readUs())),
-                        SAMPLES),
-                logs(poll));
+                poll.events().isEmpty() ? changes : ElectionHistory.withLosses(all),
+                last(samples, List.of(PerformanceSample.of(poll)), SAMPLES),
+                logs(poll),
+                outages.with(poll, nodes, next));
     }
 
     /** Concatenates the two lists and keeps the last {@code max} elements. */
-    private static <T> List<T> last(List<T> before, List<T> more, int max) {
+    static <T> List<T> last(List<T> before, List<T> more, int max) {
         if (more.isEmpty()) {
             return before;
         }
@@ -124,5 +136,19 @@ public record DashboardState(
     /** Returns how long the whole cluster has been unreachable, or 0 if a node answers. */
     public long silentMs() {
         return isSilent() ? Math.max(0, nowMs - answeredMs) : 0;
+    }
+
+    /**
+     * Returns the time since a node last answered the dashboard or the leader, or null if unknown.
+     */
+    public @Nullable Long silentMs(NodeState node) {
+        Long heardMs = node.heardMs();
+        return heardMs == null ? null : (Long) Math.max(0, nowMs - heardMs);
+    }
+
+    /** Returns the time since the cluster last had a leader, or null if that is unknown. */
+    public @Nullable Long leaderlessMs() {
+        Long endMs = outages.leaderEndMs(events);
+        return endMs == null ? null : (Long) Math.max(0, nowMs - endMs);
     }
 }

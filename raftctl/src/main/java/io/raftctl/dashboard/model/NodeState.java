@@ -3,21 +3,27 @@ package io.raftctl.dashboard.model;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.wire.Status;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the dashboard knows about one node. The node's last status is kept, so that the dashboard
- * can still show values after the node stops answering.
+ * What the dashboard knows about one node. Of a node that stops answering, it remembers only the
+ * identity and the time, because old values would mislead. Times are in ms since the epoch.
  *
  * @param view the node according to the latest poll
- * @param status the last status received, or null if the node has never answered
- * @param seenMs when that status arrived, in ms since the epoch
+ * @param seenMs when the node last answered the dashboard, or null if it never has
+ * @param heardMs when the node last answered the dashboard or a leader, or null if unknown
  */
 public record NodeState(
-        NodeView view, @Nullable Status status, @Nullable Long seenMs) {
+        NodeView view, @Nullable Long seenMs, @Nullable Long heardMs) {
+    /** Returns the node's status, or null if the node did not answer the latest poll. */
+    public @Nullable Status status() {
+        return view.status();
+    }
+
     /** Returns true if the node answered the latest poll. */
     public boolean isLive() {
         return view.isReachable();
@@ -49,15 +55,18 @@ public record NodeState(
      */
     static List<NodeState> next(List<NodeState> before, List<NodeView> found, long timeMs) {
         boolean answered = found.stream().anyMatch(NodeView::isReachable);
-        boolean known = before.stream().anyMatch(node -> node.status != null);
+        boolean known = before.stream().anyMatch(node -> node.seenMs != null);
         return answered || !known
-                ? found.stream().map(view -> next(before, view, timeMs)).toList()
+                ? found.stream()
+                        .map(view -> next(before, view, timeMs).heardByLeader(timeMs))
+                        .sorted(Comparator.comparing(NodeState::name).thenComparing(NodeState::key))
+                        .toList()
                 : silent(before, found);
     }
 
     private static NodeState next(List<NodeState> before, NodeView view, long timeMs) {
         if (view.status() != null) {
-            return new NodeState(view, view.status(), timeMs);
+            return new NodeState(view, timeMs, timeMs);
         }
         for (NodeState node : before) {
             boolean nameless = view.id() == null && node.view.address().equals(view.address());
@@ -65,10 +74,17 @@ public record NodeState(
                 return node.silent(view.error());
             }
             if (key(view).equals(node.key())) {
-                return new NodeState(view, node.status, node.seenMs);
+                return new NodeState(view, node.seenMs, node.heardMs);
             }
         }
         return new NodeState(view, null, null);
+    }
+
+    private NodeState heardByLeader(long timeMs) {
+        Long agoMs = view.progress() == null ? null : view.progress().lastContactMs();
+        return agoMs == null || heardMs != null && heardMs >= timeMs - agoMs
+                ? this
+                : new NodeState(view, seenMs, timeMs - agoMs);
     }
 
     private static List<NodeState> silent(List<NodeState> before, List<NodeView> found) {
@@ -93,6 +109,6 @@ public record NodeState(
                 null,
                 null,
                 null);
-        return new NodeState(silent, status, seenMs);
+        return new NodeState(silent, seenMs, heardMs);
     }
 }

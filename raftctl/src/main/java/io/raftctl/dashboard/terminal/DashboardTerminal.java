@@ -82,7 +82,7 @@ public final class DashboardTerminal implements Closeable {
         Terminal system = SystemTerminal.open();
         if (system.getType().startsWith(Terminal.TYPE_DUMB)) {
             system.close();
-            throw new IOException("it is none that can be drawn on");
+            throw new IOException("it cannot move the cursor");
         }
         DashboardTerminal terminal = new DashboardTerminal(system, in, out, queue);
         terminal.begin();

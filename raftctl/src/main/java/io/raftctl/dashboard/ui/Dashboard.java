@@ -2,6 +2,7 @@ package io.raftctl.dashboard.ui;
 
 import com.googlecode.lanterna.graphics.TextGraphics;
 import com.googlecode.lanterna.input.KeyStroke;
+import com.googlecode.lanterna.input.KeyType;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.model.Action;
@@ -17,6 +18,8 @@ import io.raftctl.dashboard.popup.ExitCodeText;
 import io.raftctl.dashboard.popup.HelpPopup;
 import io.raftctl.dashboard.popup.Popup;
 import io.raftctl.dashboard.view.Details.Field;
+import io.raftctl.dashboard.view.NodeItem;
+import io.raftctl.dashboard.view.NodePage;
 import io.raftctl.dashboard.view.Pane;
 import io.raftctl.dashboard.view.ViewItem;
 import io.raftd.client.view.NodeView.Membership;
@@ -34,6 +37,9 @@ public final class Dashboard {
     private static final int PAGE = ScreenFrame.ROWS - 10;
     private static final int MAX_FILTER_LENGTH = 60;
     private static final int SHORT_DISK_ID_LENGTH = 8;
+
+    private static final String TOO_SMALL =
+            "Changes need a " + ScreenFrame.COLUMNS + "x" + ScreenFrame.ROWS + " window";
 
     private final DashboardOptions options;
     private final ActionRunner actions;
@@ -56,6 +62,9 @@ public final class Dashboard {
     private @Nullable Popup popup;
     /** The item in the details popup, or null if that popup is not open. */
     private @Nullable ViewItem detailsItem;
+    /** The page of one node, which replaces the current view while it is open. */
+    private @Nullable NodePage page;
+
     /** The action in progress, or null if there is none. */
     private @Nullable Action runningAction;
 
@@ -91,6 +100,10 @@ public final class Dashboard {
         latest = state;
         if (!paused) {
             shown = state;
+            panes.forEach(pane -> pane.pinSelection(state, columns));
+            if (page != null && !page.update(state)) {
+                page = null;
+            }
             if (detailsItem != null && popup instanceof DetailsPopup detailsPopup) {
                 detailsPopup.show(pane().updated(detailsItem, shown, columns).details());
             }
@@ -129,23 +142,25 @@ public final class Dashboard {
         return columns >= ScreenFrame.COLUMNS && rows >= ScreenFrame.ROWS;
     }
 
-    /** Handles a key. If the screen is too small for the dashboard, only the quit keys work. */
+    /** Handles a key. A change cannot be confirmed in a window too small to show its plan. */
     private void press(KeyStroke key) {
         KeyMap.Binding binding = KeyMap.of(key);
         if (KeyMap.isQuit(key)) {
             quit = true;
-        } else if (!fits()) {
-            quit = binding != null && binding.strokes().contains("q");
+        } else if (popup instanceof ActionDialog && !fits() && key.getKeyType() != KeyType.Escape) {
+            message = TOO_SMALL;
         } else if (popup != null) {
             pressPopup(popup, key);
         } else if (typing) {
             pressFilter(key);
         } else if (binding != null) {
             message = "";
-            if (binding.changes() && !mayChange()) {
+            if (binding.changes() && !options.mayChange()) {
                 message = options.replayed()
-                        ? "This is a recording: it shows, and changes nothing."
-                        : "This dashboard is read-only: it changes nothing.";
+                        ? "A replay cannot change the cluster"
+                        : "Changes are disabled by --readonly";
+            } else if (binding.changes() && !fits()) {
+                message = TOO_SMALL;
             } else {
                 binding.action().accept(this);
             }
@@ -179,22 +194,23 @@ public final class Dashboard {
         }
     }
 
-    private boolean mayChange() {
-        return !options.readonly() && !options.replayed();
-    }
-
     /** Switches to the view with the given zero-based index. */
     public void show(int view) {
         current = view;
+        page = null;
     }
 
     /** Moves forward or back by a number of views, wrapping around at the ends. */
     void cycleView(int by) {
-        current = Math.floorMod(current + by, panes.size());
+        show(Math.floorMod(current + by, panes.size()));
     }
 
     void move(long by) {
-        pane().move(shown, columns, by);
+        if (page != null) {
+            page.scroll(by);
+        } else {
+            pane().move(shown, columns, by);
+        }
     }
 
     void movePages(int pages) {
@@ -209,17 +225,24 @@ public final class Dashboard {
 
     /** Starts editing the filter. */
     void editFilter() {
+        page = null;
         typing = true;
     }
 
     void escape() {
         typing = false;
-        pane().filter("");
+        if (page == null) {
+            pane().filter("");
+        }
+        page = null;
     }
 
     void details() {
-        detailsItem = pane().selected(shown, columns);
-        if (detailsItem != null) {
+        ViewItem item = pane().selected(shown, columns);
+        if (item instanceof NodeItem node) {
+            page = page == null ? new NodePage(node) : null;
+        } else if (item != null) {
+            detailsItem = item;
             popup = new DetailsPopup(detailsItem.details());
         }
     }
@@ -284,7 +307,7 @@ public final class Dashboard {
      * characters of the disk id are appended.
      */
     private @Nullable String selectedNode() {
-        ViewItem selection = pane().selected(shown, columns);
+        ViewItem selection = page != null ? page.node() : pane().selected(shown, columns);
         if (selection == null || selection.node() == null) {
             return null;
         }
@@ -311,47 +334,43 @@ public final class Dashboard {
         columns = canvas.columns();
         rows = canvas.rows();
         canvas.clear();
-        if (!fits()) {
-            ScreenFrame.drawTooSmall(canvas);
-            return;
-        }
+        new HealthLine(canvas, shown).draw(paused ? latest.nowMs() - shown.nowMs() : null);
         ScreenFrame frame = new ScreenFrame(canvas, shown);
-        frame.drawCluster();
-        frame.drawViews(panes, current, tags());
-        frame.drawHeading(pane().heading(shown, columns));
-        Canvas body = frame.body();
-        if (shown.polled() == null) {
-            body.middle(24, 1).put(0, 0, "Waiting for the cluster.", CellStyle.STRONG);
-        } else {
-            pane().draw(body, shown, options.refreshMs());
+        frame.drawViews(panes, current, tag());
+        if (page != null) {
+            page.draw(frame.body());
+        } else if (shown.polled() != null) {
+            pane().draw(frame.drawHeading(pane().heading(shown, columns)), shown, options);
         }
-        drawBottom(frame);
+        drawBottom(frame, keys(canvas));
         if (popup != null) {
             popup.draw(canvas.part(0, 1, columns, rows - 2));
         }
     }
 
-    private void drawBottom(ScreenFrame frame) {
+    private void drawBottom(ScreenFrame frame, String keys) {
         if (typing) {
-            frame.drawBottom(
-                    "/" + pane().filter() + "_   Enter keeps it, Esc shows all", CellStyle.STRONG);
+            frame.drawBottom("/" + pane().filter() + "_   Enter keep  Esc clear", CellStyle.STRONG);
         } else if (!message.isEmpty()) {
             frame.drawBottom(message, CellStyle.WARNING);
         } else {
-            frame.drawBottom(frame.keys(mayChange()), CellStyle.FAINT);
+            frame.drawKeys(keys);
         }
     }
 
-    private String tags() {
-        List<String> tags = new ArrayList<>();
-        if (paused) {
-            tags.add("paused");
+    private String keys(Canvas canvas) {
+        boolean changes =
+                options.mayChange() && shown.polled() != null && shown.polled().leader() != null;
+        if (page != null) {
+            return KeyLine.ofOneNode(canvas, changes);
         }
+        return pane().isHistory() ? KeyLine.ofHistory(canvas) : KeyLine.ofNodes(canvas, changes);
+    }
+
+    private String tag() {
         if (options.replayed()) {
-            tags.add(replayEnded ? "replay ended" : "replay");
-        } else if (options.readonly()) {
-            tags.add("readonly");
+            return replayEnded ? "replay ended" : "replay";
         }
-        return String.join(" ", tags);
+        return options.readonly() ? "readonly" : "";
     }
 }

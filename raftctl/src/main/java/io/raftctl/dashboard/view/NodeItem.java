@@ -1,26 +1,24 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.cluster.NodeStateText;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Glyph;
 import io.raftctl.dashboard.canvas.GridColumn;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.NodeState;
-import io.raftctl.output.ProgressBar;
 import io.raftctl.output.Text;
-import io.raftd.client.view.NodeView.Progress;
-import io.raftd.client.view.NodeView.Transfer;
-import io.raftd.client.view.StateSize;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Phrases;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One cluster node as the dashboard shows it. The methods format the node's data for table cells,
- * for the Overview's cards and for the details popup.
- */
-record NodeItem(NodeState nodeState, DashboardState dashboard) implements ViewItem {
+/** One node as the dashboard shows it. The methods return cells, with {@code -} for unknown. */
+public record NodeItem(NodeState nodeState, DashboardState dashboard) implements ViewItem {
     static List<NodeItem> all(DashboardState dashboard) {
         return dashboard.nodes().stream()
                 .map(node -> new NodeItem(node, dashboard))
@@ -29,7 +27,7 @@ record NodeItem(NodeState nodeState, DashboardState dashboard) implements ViewIt
 
     /** Returns the table column with each node's glyph and name. */
     static GridColumn<NodeItem> nameColumn(Canvas canvas) {
-        return GridColumn.<NodeItem>left("NODE", 0, item -> item.label(canvas))
+        return GridColumn.<NodeItem>left("  NODE", 0, item -> item.label(canvas))
                 .styled(NodeItem::style);
     }
 
@@ -49,91 +47,96 @@ record NodeItem(NodeState nodeState, DashboardState dashboard) implements ViewIt
 
     @Override
     public String text() {
-        return String.join(" ", name(), nodeState.view().address(), role(), state(), note());
+        return String.join(
+                " ", name(), view().address(), role(), state(), ShortText.orNone(view().error()));
+    }
+
+    @Override
+    public Details details() {
+        return NodeDetails.of(this);
     }
 
     String name() {
         return nodeState.name();
     }
 
-    /**
-     * Formats a field of the node's last status. Returns {@code -} if the status or the field is
-     * missing.
-     */
+    NodeView view() {
+        return nodeState.view();
+    }
+
+    ClusterView cluster() {
+        return Objects.requireNonNull(dashboard.polled(), "a node is known only after a poll");
+    }
+
+    /** Formats a field of the node's status. */
     String field(Function<Status, @Nullable Object> field) {
-        return nodeState.status() == null ? "-" : ShortText.orNone(field.apply(nodeState.status()));
+        Status status = nodeState.status();
+        return ShortText.orNone(status == null ? null : field.apply(status));
     }
 
     String role() {
-        return field(Status::getRole);
+        return ShortText.orNone(NodeStateText.role(cluster(), view()));
     }
 
-    private boolean isLeader() {
-        return nodeState.isLive() && role().equals("leader");
-    }
-
-    /** Returns true if the dashboard can reach the node but the leader cannot. */
-    boolean isCutOff() {
-        Progress progress = nodeState.view().progress();
-        return nodeState.isLive() && progress != null && !progress.reachable();
+    /** Returns true if this node is the leader that a quorum confirms. */
+    boolean isLeader() {
+        return view().equals(cluster().leaderNode());
     }
 
     String state() {
-        Transfer transfer = nodeState.view().transfer();
-        if (!nodeState.isLive()) {
-            return ShortText.lastSeen(nodeState.ageMs(dashboard.nowMs()));
+        Long silentMs = dashboard.silentMs(nodeState);
+        if (dashboard.isSilent()) {
+            return silentMs == null ? "no answer" : "seen " + ShortText.age(silentMs) + " ago";
         }
-        if (isCutOff()) {
-            return "cut off";
-        }
-        return transfer == null
-                ? field(Status::getState)
-                : "receives " + ProgressBar.percent(transfer.doneBytes(), transfer.totalBytes())
-                        + "%";
+        return nodeState.isLive()
+                ? NodeStateText.of(cluster(), view())
+                : NodeStateText.unreachable(silentMs);
+    }
+
+    /** Returns true if the node answers but has a problem. */
+    boolean hasWarning() {
+        return stateStyle() == CellStyle.WARNING;
     }
 
     Glyph glyph() {
         if (!nodeState.isLive()) {
-            return Glyph.DOWN;
-        }
-        if (isCutOff() || !alarms().isEmpty() || nodeState.view().isRebuilding()) {
-            return Glyph.WARNING;
+            return dashboard.isSilent() ? Glyph.UNKNOWN : Glyph.DOWN;
         }
         return isLeader() ? Glyph.LEADER : Glyph.UP;
     }
 
     /** Returns the style for the node's name. */
     CellStyle style() {
-        return switch (glyph()) {
-            case DOWN -> CellStyle.BAD;
-            case WARNING -> CellStyle.WARNING;
-            case LEADER -> CellStyle.STRONG;
-            default -> CellStyle.GOOD;
-        };
+        if (stateStyle() != CellStyle.PLAIN) {
+            return stateStyle();
+        }
+        return isLeader() ? CellStyle.STRONG : CellStyle.GOOD;
     }
 
-    /** Returns the style for the node's values. They are faint if stale. */
     CellStyle valueStyle() {
         return nodeState.isLive() ? CellStyle.PLAIN : CellStyle.FAINT;
     }
 
     CellStyle stateStyle() {
-        return glyph() == Glyph.DOWN || glyph() == Glyph.WARNING ? style() : CellStyle.PLAIN;
+        return CellStyle.of(NodeStateText.tone(cluster(), view()));
     }
 
     String lag() {
-        Progress progress = nodeState.view().progress();
-        Long lag = progress == null ? null : progress.lag();
-        return lag == null ? "-" : String.valueOf(lag);
+        return ShortText.orNone(NodeStateText.lag(view()));
     }
 
-    String contact() {
-        Progress progress = nodeState.view().progress();
-        if (progress == null || isLeader()) {
-            return "-";
-        }
-        Long ms = progress.lastContactMs();
-        return ms == null ? "never" : Text.duration(ms);
+    /** Returns the time since the leader heard from this follower, or null if that is unknown. */
+    @Nullable
+    Long heardAgoMs() {
+        NodeView.Progress progress = view().progress();
+        return progress == null || isLeader() || !nodeState.isLive()
+                ? null
+                : progress.lastContactMs();
+    }
+
+    String heard() {
+        Long ms = heardAgoMs();
+        return ms == null ? "-" : Text.duration(ms);
     }
 
     String disk() {
@@ -145,123 +148,37 @@ record NodeItem(NodeState nodeState, DashboardState dashboard) implements ViewIt
                 status.hasForceP99Us() ? ShortText.micros((double) status.getForceP99Us()) : null);
     }
 
-    /** Returns the node's most important problem in one line, or an empty string if it has none. */
-    String note() {
-        String error = nodeState.view().error();
-        List<String> problems = problems();
-        if (error != null) {
-            return error;
-        }
-        if (isCutOff()) {
-            return "the leader does not hear from it";
-        }
-        if (!alarms().isEmpty()) {
-            return "raises " + String.join(", ", alarms());
-        }
-        return problems.isEmpty() ? "" : "no connection to " + problems.get(0);
-    }
-
-    List<String> alarms() {
-        Status status = nodeState.view().status();
-        return status == null ? List.of() : status.getAlarmsList();
+    String ops() {
+        return field(status -> ShortText.rate(status.getOpsPerSecond()));
     }
 
     /** Returns the node's failed peer connections, such as {@code n3: connection refused}. */
     List<String> problems() {
-        Status status = nodeState.view().status();
+        Status status = nodeState.status();
         return status == null ? List.of() : status.getProblemsList();
     }
 
-    @Override
-    public Details details() {
-        Long age = nodeState.ageMs(dashboard.nowMs());
-        Details.Builder all = new Details.Builder("Node " + name())
-                .put("id", nodeState.view().id())
-                .put("address", nodeState.view().address())
-                .put("disk id", nodeState.view().diskId())
-                .put("membership", ShortText.name(nodeState.view().membership()))
-                .put("answers", nodeState.isLive() ? "yes" : "no, " + ShortText.lastSeen(age));
-        if (nodeState.view().error() != null) {
-            all.put(nodeState.isLive() ? "hint" : "error", nodeState.view().error());
+    /** Returns the element of {@link #problems} that is about a peer, or null if there is none. */
+    @Nullable
+    String problemWith(String peer) {
+        return problems().stream()
+                .filter(line -> line.startsWith(peer + ":"))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns how much of a snapshot the node has received, or null if it receives none. */
+    @Nullable
+    String transfer() {
+        NodeView.Transfer transfer = view().transfer();
+        if (transfer == null || !nodeState.isLive()) {
+            return null;
         }
-        all.putAll("alarm", alarms()).putAll("no connection to", problems());
-        consensus(all);
-        progress(all);
-        machine(all);
-        return all.build();
-    }
-
-    private void consensus(Details.Builder all) {
-        all.put("role", role())
-                .put("state", field(Status::getState))
-                .put("term", field(Status::getTerm))
-                .put("vote", field(Status::getVotedFor))
-                .put("leader", field(Status::getLeader))
-                .put("configuration", field(Status::getConfigIndex) + (isJoint() ? ", joint" : ""))
-                .put("commit index", field(Status::getCommitIndex))
-                .put("applied index", field(Status::getAppliedIndex))
-                .put(
-                        "log",
-                        field(s -> "from " + s.getFirstIndex() + " to " + s.getLastIndex()
-                                + ", last of term " + s.getLastTerm() + ", "
-                                + Text.size(s.getLogBytes())))
-                .put("snapshot", field(NodeItem::snapshot))
-                .put("digest", field(NodeItem::digest));
-    }
-
-    private boolean isJoint() {
-        return nodeState.status() != null && nodeState.status().getJoint();
-    }
-
-    private static @Nullable Object snapshot(Status status) {
-        return status.getSnapshotIndex() == 0
-                ? null
-                : "up to " + status.getSnapshotIndex() + " of term " + status.getSnapshotTerm();
-    }
-
-    private static @Nullable Object digest(Status status) {
-        return status.getDigestIndex() == 0
-                ? null
-                : "%016x at %d".formatted(status.getStateDigest(), status.getDigestIndex());
-    }
-
-    private void progress(Details.Builder all) {
-        Progress progress = nodeState.view().progress();
-        Transfer transfer = nodeState.view().transfer();
-        all.put("match index", progress == null ? null : progress.matchIndex())
-                .put("lag", progress == null ? null : lag() + " entries")
-                .put("last contact", contact())
-                .put(
-                        "heard by leader",
-                        progress == null ? null : progress.reachable() ? "yes" : "no");
-        if (transfer != null) {
-            Long eta = transfer.etaMs();
-            all.put(
-                    "receives",
-                    transfer.kind() + " "
-                            + ProgressBar.of(transfer.doneBytes(), transfer.totalBytes())
-                            + " of " + Text.size(transfer.totalBytes())
-                            + (eta == null ? "" : ", " + Text.duration(eta) + " to go"));
-        }
-    }
-
-    private void machine(Details.Builder all) {
-        Long offset = nodeState.view().clockOffsetMs();
-        Status status = nodeState.status();
-        if (status != null && status.getStateLimit() > 0) {
-            all.put("state size", new StateSize(status.getStateSize(), status.getStateLimit()));
-        }
-        all.put("disk free", disk())
-                .put("force p99", fsync())
-                .put("ops", field(s -> ShortText.rate((Double) s.getOpsPerSecond())))
-                .put("clock offset", offset == null ? null : offset + "ms")
-                .put("up for", field(s -> Text.duration(s.getUptimeMs())))
-                .put("version", field(Status::getVersion));
-        if (status != null && status.hasFaults()) {
-            all.put(
-                    "faults",
-                    status.getFaults().getLinksCount() + " links, forces "
-                            + status.getFaults().getForceDelayMs() + "ms slower");
-        }
+        Long etaMs = transfer.etaMs();
+        return Phrases.sizeOf(transfer.doneBytes(), transfer.totalBytes())
+                + (etaMs == null
+                        ? ""
+                        : ", about " + Phrases.duration(Math.max(1, etaMs / 1000) * 1000)
+                                + " left");
     }
 }

@@ -1,17 +1,20 @@
 package io.raftctl.dashboard.view;
 
 import io.raftctl.dashboard.canvas.Canvas;
+import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.DashboardState;
+import io.raftd.text.Phrases;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** One tab of the dashboard: a view, plus the operator's selection and filter in that view. */
 public final class Pane<T extends ViewItem> {
     private final String name;
 
-    /** The plural noun for the items, as in "2 of 3 nodes". */
-    private final String itemNoun;
+    /** Formats a number of items, such as "3 nodes". */
+    private final IntFunction<String> count;
 
     private final View<T> view;
 
@@ -36,22 +39,27 @@ public final class Pane<T extends ViewItem> {
     private @Nullable DashboardState cachedState;
     private int cachedColumns;
 
-    private Pane(String name, String itemNoun, View<T> view, boolean followsEnd) {
+    private Pane(String name, IntFunction<String> count, View<T> view, boolean followsEnd) {
         this.name = name;
-        this.itemNoun = itemNoun;
+        this.count = count;
         this.view = view;
         this.followsEnd = followsEnd;
     }
 
     /** Creates a pane for each view, ordered by the keyboard shortcuts 1 to 6. */
     public static List<Pane<?>> all() {
+        IntFunction<String> nodes = n -> Phrases.count(n, "node");
         return List.of(
-                new Pane<>("Overview", "nodes", new Overview(), false),
-                new Pane<>("Elections", "lines", new ElectionsView(), true),
-                new Pane<>("Matrix", "nodes", new ConnectivityMatrix(), false),
-                new Pane<>("Log", "entries", new LogsView(), true),
-                new Pane<>("Events", "events", new EventsView(), true),
-                new Pane<>("Performance", "nodes", new PerformanceView(), false));
+                new Pane<>("Overview", nodes, new Overview(), false),
+                new Pane<>(
+                        "Elections",
+                        n -> Phrases.count(n, "change") + " of leader",
+                        new ElectionsView(),
+                        true),
+                new Pane<>("Network", nodes, new NetworkView(), false),
+                new Pane<>("Log", n -> Phrases.count(n, "entry", "entries"), new LogsView(), true),
+                new Pane<>("Events", n -> Phrases.count(n, "event"), new EventsView(), true),
+                new Pane<>("Speed", nodes, new SpeedView(), false));
     }
 
     public String name() {
@@ -94,18 +102,32 @@ public final class Pane<T extends ViewItem> {
         return old;
     }
 
-    /** Returns a heading that shows the selected item's position and the filter text. */
-    public String heading(DashboardState state, int columns) {
-        List<T> items = filtered(state, columns);
-        String position = items.isEmpty() ? "no" : (index(items) + 1) + " of " + items.size();
-        boolean follows = followsEnd && selectedKey == null && !items.isEmpty();
-        return position + " " + itemNoun + (follows ? ", follows the end" : "")
-                + (filter.isEmpty() ? "" : ", with \"" + filter + "\"");
+    /** Returns true if the view lists a history, newest last, and false if it lists the nodes. */
+    public boolean isHistory() {
+        return followsEnd;
     }
 
-    public void draw(Canvas canvas, DashboardState state, long refreshMs) {
+    /** Ties the selection to its node, so that it does not move when other nodes come or go. */
+    public void pinSelection(DashboardState state, int columns) {
+        if (!followsEnd) {
+            move(state, columns, 0);
+        }
+    }
+
+    /** Returns the line above the view. A list of nodes has one only while it is filtered. */
+    public String heading(DashboardState state, int columns) {
+        int size = filtered(state, columns).size();
+        String filtered = filter.isEmpty() ? "" : "; filter: " + filter;
+        if (!followsEnd) {
+            return filter.isEmpty() ? "" : count.apply(size) + filtered;
+        }
+        boolean follows = selectedKey == null && size > 0;
+        return view.heading(state, count.apply(size)) + (follows ? ", following" : "") + filtered;
+    }
+
+    public void draw(Canvas canvas, DashboardState state, DashboardOptions options) {
         List<T> items = filtered(state, canvas.columns());
-        view.draw(canvas, new ViewInput<>(state, items, index(items), refreshMs));
+        view.draw(canvas, new ViewInput<>(state, items, index(items), options));
     }
 
     /** Returns all items. The cache compares states by identity because equals() is expensive. */

@@ -1,11 +1,12 @@
 package io.raftctl.dashboard.view;
 
 import io.raftctl.output.Text;
+import io.raftd.text.Phrases;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Formats times, latencies and rates compactly for the dashboard's table cells. */
-final class ShortText {
+public final class ShortText {
     private static final String NONE = "-";
 
     private ShortText() {}
@@ -38,32 +39,29 @@ final class ShortText {
         return time.substring(0, time.indexOf('T'));
     }
 
-    /** Formats the age of a node's last answer, such as {@code seen 12s ago}. */
-    static String lastSeen(@Nullable Long ageMs) {
-        return ageMs == null ? "never answered" : "seen " + Text.duration(ageMs) + " ago";
+    /** Formats a running time in whole seconds, such as {@code 0s} or {@code 4m12s}. */
+    public static String age(long ms) {
+        return ms < 1000 ? "0s" : Text.duration(ms - ms % 1000);
     }
 
-    /** Formats a latency, such as {@code 840us}, {@code 2.1ms} or {@code 1.2s}. */
+    /** Formats a time in whole seconds, for a list whose heading says that times are UTC. */
+    static String utc(long epochMs, long nowMs) {
+        return Text.clock(epochMs, nowMs).replace("Z", "");
+    }
+
+    /** Formats a latency, such as {@code 0.84ms}, {@code 2.1ms} or {@code 1.2s}. */
     static String micros(@Nullable Double us) {
-        if (us == null) {
-            return NONE;
-        }
-        if (us < 1000) {
-            return Math.round(us) + "us";
-        }
-        return us < 1_000_000
-                ? String.format(Locale.ROOT, "%.1fms", us / 1000)
-                : String.format(Locale.ROOT, "%.1fs", us / 1_000_000);
+        return us == null ? NONE : Phrases.cell(Phrases.latency(Math.round(us)));
     }
 
-    /** Formats a rate, such as {@code 1234/s}. Rates below 10 get one decimal. */
+    /** Formats a rate without its unit. Rates below 10 get one decimal. */
     static String rate(@Nullable Double perSecond) {
         if (perSecond == null) {
             return NONE;
         }
         return perSecond > 0 && perSecond < 10
-                ? String.format(Locale.ROOT, "%.1f/s", perSecond)
-                : Math.round(perSecond) + "/s";
+                ? String.format(Locale.ROOT, "%.1f", perSecond)
+                : Long.toString(Math.round(perSecond));
     }
 
     /** Formats an enum constant as lower-case words, such as {@code leader silent}. */

@@ -2,7 +2,6 @@ package io.raftctl.dashboard.view;
 
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.model.DashboardState;
-
 import java.util.List;
 
 /**
@@ -12,6 +11,16 @@ import java.util.List;
 interface View<T extends ViewItem> {
     /** Returns all items in display order, for a screen of the given width. */
     List<T> items(DashboardState state, int columns);
+
+    /**
+     * Returns the line above the view, such as "214 events, newest last". The pane appends
+     * "following" and the filter.
+     *
+     * @param count the number of items with their noun, such as "214 events"
+     */
+    default String heading(DashboardState state, String count) {
+        return count + ", newest last";
+    }
 
     void draw(Canvas canvas, ViewInput<T> input);
 }

@@ -1,7 +1,7 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.DashboardState;
-
 import java.util.List;
 
 /**
@@ -9,6 +9,5 @@ import java.util.List;
  *
  * @param items the items that match the filter
  * @param selected the index of the selected item, or -1 if there are no items
- * @param refreshMs the poll interval
  */
-record ViewInput<T>(DashboardState state, List<T> items, int selected, long refreshMs) {}
+record ViewInput<T>(DashboardState state, List<T> items, int selected, DashboardOptions options) {}

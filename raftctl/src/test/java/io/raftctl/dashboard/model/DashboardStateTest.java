@@ -48,7 +48,7 @@ class DashboardStateTest {
     }
 
     @Test
-    void keepsLastStatusOfUnreachableNode() {
+    void keepsAgeButNotStatusOfUnreachableNode() {
         DashboardState state = DashboardState.EMPTY
                 .with(poll(1000, answered(1), answered(2), silent(3)))
                 .with(poll(4000, answered(1), silent(2), silent(3)))
@@ -56,7 +56,8 @@ class DashboardStateTest {
         assertThat(state.nodes()).extracting(NodeState::isLive).containsExactly(true, false, false);
         NodeState stale = state.nodes().get(1);
         assertThat(stale.ageMs(state.nowMs())).isEqualTo(8000);
-        assertThat(stale.status()).isNotNull();
+        assertThat(stale.status()).isNull();
+        assertThat(state.outages().silences()).containsExactly(new Outages.Silence("n2", 1000));
         assertThat(stale.view().error()).isEqualTo("refused");
         assertThat(state.nodes().get(2).ageMs(state.nowMs())).isNull();
         assertThat(state.isSilent()).isFalse();

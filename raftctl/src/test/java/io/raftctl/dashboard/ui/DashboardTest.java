@@ -62,7 +62,7 @@ class DashboardTest {
 
     @Test
     void numberKeySwitchesView() {
-        String[] views = {"Overview", "Elections", "Matrix", "Log", "Events", "Performance"};
+        String[] views = {"Overview", "Elections", "Network", "Log", "Events", "Speed"};
         for (int i = 0; i < views.length; i++) {
             screen.type(String.valueOf(i + 1));
             assertThat(row(1)).contains("[" + (i + 1) + " " + views[i] + "]");
@@ -74,7 +74,7 @@ class DashboardTest {
         screen.press(KeyType.Tab);
         assertThat(row(1)).contains("[2 Elections]");
         screen.press(KeyType.ReverseTab, KeyType.ReverseTab);
-        assertThat(row(1)).contains("[6 Performance]");
+        assertThat(row(1)).contains("[6 Speed]");
         screen.press(KeyType.Tab);
         assertThat(row(1)).contains("[1 Overview]");
     }
@@ -117,16 +117,16 @@ class DashboardTest {
     @Test
     void selectionFollowsNewEventsUntilMoved() {
         screen.type("5");
-        assertThat(row(2)).contains("15 of 15 events, follows the end");
+        assertThat(row(2)).contains("15 events, newest last, following");
         screen.on(cluster.event("n2", "stopping", 3).poll());
         assertThat(selected()).contains("stopping");
         screen.type("k");
-        assertThat(row(2)).contains("15 of 16 events ");
+        assertThat(row(2)).endsWith("16 events, newest last");
         String kept = selected();
         screen.on(cluster.event("n2", "started", 3).poll());
         assertThat(selected()).isEqualTo(kept);
         screen.type("G");
-        assertThat(row(2)).contains("17 of 17 events, follows the end");
+        assertThat(row(2)).contains("17 events, newest last, following");
     }
 
     @Test
@@ -138,16 +138,16 @@ class DashboardTest {
         }
         screen.on(cluster.poll());
         assertThat(selected()).isEqualTo(kept);
-        assertThat(row(2)).contains("of 2000 events");
+        assertThat(row(2)).contains("2000 events");
     }
 
     @Test
     void filterAppliesWhileTypingAndEnterKeepsIt() {
         screen.type("/N2");
-        assertThat(row(2)).contains("1 of 1 nodes, with \"N2\"");
+        assertThat(row(2)).contains("1 node; filter: N2");
         assertThat(row(23)).startsWith("/N2_");
         screen.press(KeyType.Backspace).type("3");
-        assertThat(row(2)).contains("1 of 1 nodes, with \"N3\"");
+        assertThat(row(2)).contains("1 node; filter: N3");
         screen.press(KeyType.Enter);
         assertThat(row(23)).startsWith("? help");
         assertThat(selected()).contains("n3");
@@ -158,27 +158,27 @@ class DashboardTest {
     @Test
     void escapeClearsFilter() {
         screen.type("/nothing has this");
-        assertThat(row(2)).contains("no nodes");
+        assertThat(row(2)).contains("0 nodes");
         screen.press(KeyType.Escape);
-        assertThat(row(2)).contains("1 of 3 nodes");
+        assertThat(screen.text()).contains("★ n1", "● n2", "● n3").doesNotContain("filter");
         screen.type("/n3").press(KeyType.Enter, KeyType.Escape);
-        assertThat(row(2)).contains("1 of 3 nodes");
+        assertThat(screen.text()).contains("★ n1", "● n2", "● n3").doesNotContain("filter");
     }
 
     @Test
     void eachViewHasItsOwnFilter() {
         screen.type("/n3").press(KeyType.Enter).type("5");
-        assertThat(row(2)).contains("15 of 15 events");
+        assertThat(row(2)).contains("15 events");
         screen.type("1");
-        assertThat(row(2)).contains("1 of 1 nodes, with \"n3\"");
+        assertThat(row(2)).contains("1 node; filter: n3");
     }
 
     @Test
     void enterOpensDetailsOfSelectedItem() {
         screen.type("j").press(KeyType.Enter);
-        assertThat(screen.text()).contains("Node n2", "disk id", "12345678-0000-4002");
+        assertThat(screen.text()).contains("Node n2", "Disk id", "12345678-0000-4002");
         screen.press(KeyType.Escape);
-        assertThat(screen.text()).doesNotContain("disk id");
+        assertThat(screen.text()).doesNotContain("Disk id");
         screen.type("4").press(KeyType.Enter);
         assertThat(screen.text()).contains("Log entry 122", "checksum");
         screen.press(KeyType.Enter).type("5").press(KeyType.Enter);
@@ -188,9 +188,9 @@ class DashboardTest {
     @Test
     void openDetailsUpdateWithEachPoll() {
         screen.press(KeyType.Enter);
-        assertThat(screen.text()).contains("commit index     120");
+        assertThat(screen.text()).contains("Committed    120");
         screen.on(cluster.change("n1", status -> status.setCommitIndex(121)).poll());
-        assertThat(screen.text()).contains("commit index     121");
+        assertThat(screen.text()).contains("Committed    121");
     }
 
     @Test
@@ -214,47 +214,41 @@ class DashboardTest {
     }
 
     @Test
-    void longDetailsScroll() {
-        screen.press(KeyType.Enter);
-        assertThat(screen.text()).contains("address").doesNotContain("version");
-        screen.type("G");
-        assertThat(screen.text()).contains("version").doesNotContain("address");
-        screen.type("g");
-        assertThat(screen.text()).contains("address");
-        screen.type("j");
-        assertThat(screen.text()).contains("address").doesNotContain("│ id ");
-        screen.press(KeyType.ArrowUp);
-        assertThat(screen.text()).contains("│ id ");
-        screen.press(KeyType.PageDown, KeyType.End);
-        assertThat(screen.text()).contains("version");
+    void nodePageScrollsInSmallWindow() {
+        TestScreen small = new TestScreen(TestScreen.plain(), actions, 60, 15).on(cluster.poll());
+        assertThat(small.press(KeyType.Enter).text()).contains("Address").doesNotContain("Version");
+        assertThat(small.type("G").text()).contains("Version").doesNotContain("Address");
+        assertThat(small.type("gj").text()).contains("Address").doesNotContain("up since");
+        assertThat(small.press(KeyType.ArrowUp).text()).contains("up since");
+        assertThat(small.press(KeyType.PageDown, KeyType.End).text()).contains("Version");
     }
 
     @Test
     void pauseFreezesScreenUntilResumed() {
         screen.type("p");
         String held = screen.text();
-        assertThat(row(1)).endsWith(" paused");
+        assertThat(row(0)).endsWith(" PAUSED 0s");
         cluster.lead("n2", 4).pass(5000);
         screen.on(cluster.event("n2", "leader_elected", 4).poll());
         screen.on(new UiEvent.Ticked(cluster.now() + 9000));
-        assertThat(screen.text()).isEqualTo(held);
+        assertThat(screen.text()).isEqualTo(held.replace(" PAUSED 0s", "PAUSED 14s"));
         screen.type("p");
-        assertThat(row(0)).contains("leader n2  term 4").endsWith("12:04:10Z");
+        assertThat(row(0)).contains("leader n2, term 4").endsWith("12:04:10Z");
     }
 
     @Test
     void tickUpdatesAges() {
         screen.on(cluster.silence("n3", "connection refused").pass(1000).poll());
-        assertThat(screen.text()).contains("seen 1s ago");
+        assertThat(screen.text()).contains("unreachable 1s");
         screen.on(new UiEvent.Ticked(cluster.now() + 4000));
-        assertThat(screen.text()).contains("seen 5s ago");
+        assertThat(screen.text()).contains("unreachable 5s");
     }
 
     @Test
     void recoveredNodesAreNoLongerStale() {
         screen.on(cluster.silenceAll().poll())
                 .on(new PollFixture(3).pass(90_000).poll());
-        assertThat(screen.text()).contains("● healthy").doesNotContain("seen ", "Nothing has");
+        assertThat(screen.text()).contains("● HEALTHY").doesNotContain("seen ", "No node");
     }
 
     @Test
@@ -290,11 +284,11 @@ class DashboardTest {
     }
 
     @Test
-    void tooSmallScreenAcceptsOnlyQuit() {
+    void changesNeedRoomForTheirPlan() {
         TestScreen small = new TestScreen(TestScreen.plain(), actions, 59, 24).on(cluster.poll());
-        small.type("jjT").press(KeyType.Tab, KeyType.Enter);
+        assertThat(small.type("jjT").text()).contains("▸ ● n3", "Changes need a 60x15 window");
+        small.press(KeyType.Tab, KeyType.Enter);
         assertThat(actions.planned).isEmpty();
-        assertThat(small.text()).contains("needs 60x15", "this is 59x24");
         assertThat(small.type("q").hasQuit()).isTrue();
     }
 
@@ -342,6 +336,6 @@ class DashboardTest {
                         "n1",
                         s -> s.setStateSize(1 << 20).setStateLimit(4 << 20).setStateTwice(4 << 20));
         TestScreen smallest = new TestScreen(TestScreen.plain(), new FakeActionRunner(), 60, 15);
-        assertThat(smallest.on(nodes.poll()).text()).contains("state 1.0 of 4.0 MiB (25%)");
+        assertThat(smallest.on(nodes.poll()).text()).contains("state 1 of 4 MiB (25%)");
     }
 }

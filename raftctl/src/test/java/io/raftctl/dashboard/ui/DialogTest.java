@@ -223,7 +223,10 @@ class DialogTest {
             TestScreen other = open(options);
             for (String key : List.of("T", "S", "A", "R")) {
                 other.type(key);
-                assertThat(other.lines().get(23)).endsWith("changes nothing.");
+                assertThat(other.lines().get(23))
+                        .isIn(
+                                "Changes are disabled by --readonly",
+                                "A replay cannot change the cluster");
                 other.press(KeyType.Tab, KeyType.Enter, KeyType.Escape);
             }
             assertThat(other.text()).doesNotContain("T transfer");

@@ -30,7 +30,7 @@ class GoldenTest {
             + " -Dsurefire.failIfNoSpecifiedTests=false -Dgolden.update=true";
 
     private static final List<String> VIEWS =
-            List.of("overview", "elections", "matrix", "log", "events", "performance");
+            List.of("overview", "elections", "network", "log", "events", "speed");
 
     private static final List<String> PLAN = List.of(
             "now:   3 voters, 2 needed, 3 reachable, 1 may fail",
@@ -107,7 +107,9 @@ class GoldenTest {
 
     private void edgeCases() {
         screens.put("waiting", small(TestScreen.plain()));
-        screens.put("too-small", plain(59, 14));
+        screens.put("stale-59x14", stale(plain(59, 14)));
+        screens.put("stale-40x5", stale(plain(40, 5)));
+        screens.put("seven-60x15", plain(60, 15).on(new PollFixture(7).poll()));
         screens.put("dead-60x15", dead(plain(60, 15)));
         screens.put("stale-60x15", stale(plain(60, 15)));
         screens.put("transfer-60x15", stale(plain(60, 15)).type("T"));
@@ -118,21 +120,22 @@ class GoldenTest {
                         .on(new PollFixture(3).silenceAll().poll())
                         .on(new UiEvent.Ticked(PollFixture.NOON + 4000)));
         screens.put("stale", stale(small(TestScreen.plain())));
-        screens.put("stale-cards", stale(plain(120, 40)));
-        screens.put("stale-matrix", stale(small(TestScreen.plain())).type("3"));
-        screens.put("stale-performance", stale(small(TestScreen.plain())).type("6"));
+        screens.put("stale-120x40", stale(plain(120, 40)));
+        screens.put("stale-network", stale(small(TestScreen.plain())).type("3"));
+        screens.put("stale-speed", stale(small(TestScreen.plain())).type("6"));
         screens.put("dead", dead(small(TestScreen.plain())));
-        screens.put("dead-cards", dead(plain(120, 40)));
+        screens.put("dead-120x40", dead(plain(120, 40)));
         screens.put("no-leader", small(TestScreen.plain()).on(leaderless().poll()));
-        screens.put("split-matrix", small(TestScreen.plain()).on(split().poll()).type("3"));
+        screens.put(
+                "split-network", small(TestScreen.plain()).on(split().poll()).type("3"));
         screens.put("conflict", small(TestScreen.plain()).on(forked(121).poll()).type("4"));
         screens.put("diverged", small(TestScreen.plain()).on(forked(115).poll()).type("4"));
         screens.put("conflict-200x50", plain(200, 50).on(forked(121).poll()).type("4"));
         screens.put("seven", small(TestScreen.plain()).on(new PollFixture(7).poll()));
         screens.put(
-                "seven-matrix",
+                "seven-network",
                 small(TestScreen.plain()).on(new PollFixture(7).poll()).type("3"));
-        screens.put("seven-cards", plain(120, 40).on(new PollFixture(7).poll()));
+        screens.put("seven-120x40", plain(120, 40).on(new PollFixture(7).poll()));
         screens.put(
                 "paused",
                 busy(small(new DashboardOptions(true, false, true, false, 500))).type("p"));

@@ -8,7 +8,6 @@ import io.raftctl.dashboard.canvas.GridColumn;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.NodeState;
 import io.raftctl.output.Text;
-import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Progress;
 import io.raftd.client.view.Quorum;
@@ -20,17 +19,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The dashboard's Matrix view. It shows which nodes are connected to each other, and which leader
+ * The dashboard's Network view. It shows which nodes are connected to each other, and which leader
  * each node reports.
  */
-final class ConnectivityMatrix implements View<NodeItem> {
+final class NetworkView implements View<NodeItem> {
     private static final int FIRST_RANK = 10;
+
+    /** The usual width of a cell. Headers have this width, so that the columns do not jump. */
+    private static final int CELL_WIDTH = 7;
 
     /** One node's report on its connection to another node, as a glyph and a word. */
     private record Cell(Glyph glyph, String word, CellStyle style) {
         static final Cell UNKNOWN = new Cell(Glyph.UNKNOWN, "", CellStyle.FAINT);
-        static final Cell SELF = new Cell(Glyph.NONE, "self", CellStyle.FAINT);
-        static final Cell LINKED = new Cell(Glyph.COMMITTED, "link", CellStyle.GOOD);
+        static final Cell SELF = new Cell(Glyph.NONE, "", CellStyle.FAINT);
+        static final Cell LINKED = new Cell(Glyph.COMMITTED, "ok", CellStyle.GOOD);
         static final Cell LOST = new Cell(Glyph.DOWN, "lost", CellStyle.BAD);
     }
 
@@ -47,57 +49,47 @@ final class ConnectivityMatrix implements View<NodeItem> {
                         canvas.part(0, 0, canvas.columns(), Math.max(4, canvas.rows() - 9)),
                         input.items(),
                         input.selected());
-        int row = used + 1;
-        canvas.put(0, row++, "A row is what a node tells of the others:", CellStyle.FAINT);
-        canvas.put(
-                2,
-                row++,
-                legend(canvas, Cell.LINKED) + "  connected    " + legend(canvas, Cell.LOST)
-                        + "  no connection    " + canvas.glyph(Glyph.COMMITTED)
-                        + " 12ms  heard so long ago",
-                CellStyle.FAINT);
-        row++;
-        canvas.put(0, row++, "Who leads", CellStyle.STRONG);
-        for (String claim : claims(state)) {
-            for (String line : canvas.wrap(claim, canvas.columns() - 2)) {
-                canvas.put(2, row++, line, CellStyle.PLAIN);
-            }
-        }
-        problems(canvas.below(row + 1), input.items());
-    }
-
-    private static String legend(Canvas canvas, Cell cell) {
-        return canvas.glyph(cell.glyph) + " " + cell.word;
+        Canvas rest = lostConnections(canvas, input.items()).draw(canvas.below(used + 1));
+        TextBlock leaders = new TextBlock("Reported leader");
+        claims(state).forEach(claim -> leaders.wrap(canvas, "", claim, CellStyle.PLAIN));
+        new TextBlock("Legend")
+                .wrap(
+                        canvas,
+                        "",
+                        "Each row shows the connections that its node reports.",
+                        CellStyle.FAINT)
+                .wrap(
+                        canvas,
+                        "",
+                        "The leader's row shows how long ago it heard from each node.",
+                        CellStyle.FAINT)
+                .drawIfFits(leaders.drawIfFits(rest));
     }
 
     private static List<GridColumn<NodeItem>> columns(Canvas canvas, DashboardState state) {
         List<GridColumn<NodeItem>> columns = new ArrayList<>();
         columns.add(NodeItem.nameColumn(canvas));
-        columns.add(GridColumn.<NodeItem>left("SAYS", 0, ConnectivityMatrix::claim)
+        columns.add(GridColumn.<NodeItem>left("ITS LEADER", 1, NetworkView::claim)
                 .styled(NodeItem::valueStyle));
         columns.add(
                 GridColumn.<NodeItem>right("TERM", FIRST_RANK, item -> item.field(Status::getTerm))
                         .styled(NodeItem::valueStyle));
         for (NodeState other : state.nodes()) {
-            columns.add(GridColumn.<NodeItem>left(other.name(), 0, item -> {
-                        Cell cell = cell(item, other);
-                        return canvas.glyph(cell.glyph) + " " + cell.word;
-                    })
+            int share = canvas.columns() / (state.nodes().size() + 1) - 2;
+            int width = Math.max(Math.min(CELL_WIDTH, share), canvas.width(other.name()));
+            columns.add(GridColumn.<NodeItem>left(
+                            TextBlock.pad(canvas, other.name(), width), 0, item -> {
+                                Cell cell = cell(item, other);
+                                return canvas.glyph(cell.glyph) + " " + cell.word;
+                            })
                     .styled(item -> cell(item, other).style));
         }
         return columns;
     }
 
-    /**
-     * Returns text that says which leader the node reports. If the node is unreachable, the text
-     * says how long ago it last answered.
-     */
+    /** Returns the leader that the node reports. */
     private static String claim(NodeItem item) {
-        Status status = item.nodeState().status();
-        if (status == null || !item.nodeState().isLive()) {
-            return item.state();
-        }
-        return status.getLeader().isEmpty() ? "no leader" : status.getLeader() + " leads";
+        return item.field(status -> status.getLeader().isEmpty() ? "none" : status.getLeader());
     }
 
     private static Cell cell(NodeItem from, NodeState to) {
@@ -106,21 +98,18 @@ final class ConnectivityMatrix implements View<NodeItem> {
         }
         Status status = from.nodeState().status();
         boolean member = to.view().membership() != NodeView.Membership.NONE;
-        if (status == null || !from.nodeState().isLive() || !member) {
+        if (status == null || !member || from.view().membership() == NodeView.Membership.NONE) {
             return Cell.UNKNOWN;
         }
-        if (from.problems().stream().anyMatch(line -> line.startsWith(to.name() + ":"))) {
+        if (from.problemWith(to.name()) != null) {
             return Cell.LOST;
         }
         Progress progress = to.view().progress();
-        return isLeader(from) && progress != null ? heard(progress) : Cell.LINKED;
-    }
-
-    private static boolean isLeader(NodeItem item) {
-        ClusterView cluster = item.dashboard().polled();
-        return cluster != null
-                && cluster.leaderNode() != null
-                && cluster.leaderNode().equals(item.nodeState().view());
+        if (from.isLeader() && progress != null) {
+            return heard(progress);
+        }
+        // A connection to a frozen or vanished host stays open, so its peers report no problem.
+        return to.isLive() ? Cell.LINKED : Cell.UNKNOWN;
     }
 
     private static Cell heard(Progress progress) {
@@ -141,17 +130,16 @@ final class ConnectivityMatrix implements View<NodeItem> {
             Status status = node.view().status();
             if (status != null) {
                 String claim = status.getLeader().isEmpty()
-                        ? "no leader is known"
-                        : status.getLeader() + " leads term " + status.getTerm();
+                        ? "none"
+                        : status.getLeader() + " in term " + status.getTerm();
                 claims.computeIfAbsent(claim, c -> new ArrayList<>()).add(node);
             }
         }
         List<String> lines = new ArrayList<>();
-        claims.forEach((claim, nodes) -> lines.add(claim + ", say"
-                + (nodes.size() == 1 ? "s " : " ")
+        claims.forEach((claim, nodes) -> lines.add(claim + ", according to "
                 + Phrases.and(nodes.stream().map(NodeState::name).toList())
                 + quorum(state, nodes)));
-        return lines.isEmpty() ? List.of("nothing answers") : lines;
+        return lines;
     }
 
     private static String quorum(DashboardState state, List<NodeState> nodes) {
@@ -160,27 +148,25 @@ final class ConnectivityMatrix implements View<NodeItem> {
             return "";
         }
         int voters = (int) nodes.stream().filter(node -> node.view().isVoter()).count();
-        return ": " + (voters >= all.needed() ? "a quorum" : "no quorum") + ", " + voters + " of "
-                + all.voters() + " voters";
+        return " (" + voters + " of " + Phrases.count(all.voters(), "voter") + ", "
+                + (voters >= all.needed() ? "a quorum)" : "no quorum)");
     }
 
-    private static void problems(Canvas canvas, List<NodeItem> nodes) {
-        canvas.put(0, 0, "Lost connections", CellStyle.STRONG);
-        int row = 1;
+    private static TextBlock lostConnections(Canvas canvas, List<NodeItem> nodes) {
+        TextBlock block = new TextBlock("Lost connections");
         for (NodeItem node : nodes) {
             for (String problem : node.problems()) {
-                canvas.put(2, row++, node.name() + " has none to " + problem, CellStyle.WARNING);
+                block.wrap(canvas, "", node.name() + " cannot reach " + problem, CellStyle.WARNING);
             }
             if (!node.nodeState().isLive()) {
-                canvas.put(
-                        2,
-                        row++,
-                        "we have none to " + node.name() + ": " + node.note(),
+                block.wrap(
+                        canvas,
+                        "",
+                        "This machine cannot reach " + node.name() + ": "
+                                + node.view().error(),
                         CellStyle.WARNING);
             }
         }
-        if (row == 1) {
-            canvas.put(2, row, "none that is known", CellStyle.PLAIN);
-        }
+        return block.rows() > 1 ? block : block.add("None reported", CellStyle.PLAIN);
     }
 }

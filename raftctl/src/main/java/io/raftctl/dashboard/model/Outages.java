@@ -1,0 +1,66 @@
+package io.raftctl.dashboard.model;
+
+import io.raftctl.events.timeline.NodeEvent;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the dashboard saw fail while it was running. A dead node cannot record its own failure.
+ * Times are in ms since the epoch.
+ *
+ * @param silences the latest occasions on which a node stopped answering
+ * @param ledMs the time of the last poll that found a leader, or null if none did
+ */
+public record Outages(List<Silence> silences, @Nullable Long ledMs) {
+    static final Outages NONE = new Outages(List.of(), null);
+
+    private static final int MAX_SILENCES = 200;
+
+    /** A node that stopped answering, and the time of its last answer. */
+    public record Silence(String node, long timeMs) {}
+
+    public Outages {
+        silences = List.copyOf(silences);
+    }
+
+    /** Adds the outages that show in the difference between the nodes before and after a poll. */
+    Outages with(Poll poll, List<NodeState> before, List<NodeState> after) {
+        Set<String> stopped = new HashSet<>();
+        before.stream().filter(NodeState::isLive).map(NodeState::key).forEach(stopped::add);
+        after.stream().filter(NodeState::isLive).map(NodeState::key).forEach(stopped::remove);
+        List<Silence> more = after.stream()
+                .filter(node -> stopped.contains(node.key()))
+                .map(node -> new Silence(
+                        node.name(), Objects.requireNonNullElse(node.heardMs(), poll.timeMs())))
+                .toList();
+        return new Outages(
+                DashboardState.last(silences, more, MAX_SILENCES),
+                poll.cluster().leaderNode() == null ? ledMs : (Long) poll.timeMs());
+    }
+
+    /**
+     * Returns when the last leader stepped down or fell silent, or null if that is unknown. If the
+     * events do not show it, returns when the dashboard last saw that leader.
+     */
+    @Nullable
+    Long leaderEndMs(List<NodeEvent> events) {
+        Long endMs = null;
+        for (NodeEvent event : events.stream()
+                .sorted(Comparator.comparingLong(NodeEvent::timeMs))
+                .toList()) {
+            boolean namesLeader = event.text("leader") != null;
+            if (event.is("leader_changed") && namesLeader) {
+                endMs = null;
+            } else if (event.is("stepped_down")) {
+                endMs = event.timeMs();
+            } else if (event.is("election_timeout") && namesLeader && endMs == null) {
+                endMs = event.timeMs() - Objects.requireNonNullElse(event.number("silentMs"), 0L);
+            }
+        }
+        return endMs == null || ledMs != null && ledMs > endMs ? ledMs : endMs;
+    }
+}

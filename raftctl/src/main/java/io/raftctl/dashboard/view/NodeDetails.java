@@ -1,0 +1,175 @@
+package io.raftctl.dashboard.view;
+
+import io.raftctl.cluster.NodeStateText;
+import io.raftctl.output.Text;
+import io.raftd.client.view.AlarmText;
+import io.raftd.client.view.DiskHeadroom;
+import io.raftd.client.view.NodeView;
+import io.raftd.client.view.StateSize;
+import io.raftd.protocol.wire.Status;
+import io.raftd.text.Phrases;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the fields of a {@link NodePage}. A field without a name separates two groups. */
+final class NodeDetails {
+    private final NodeItem node;
+    private final Details.Builder fields;
+
+    private NodeDetails(NodeItem node) {
+        this.node = node;
+        fields = new Details.Builder("Node " + node.name());
+    }
+
+    static Details of(NodeItem node) {
+        NodeDetails details = new NodeDetails(node);
+        details.addIdentity();
+        details.addLog();
+        details.addMachine();
+        details.addRest();
+        return details.fields.build();
+    }
+
+    private void put(String name, Function<Status, @Nullable Object> value) {
+        fields.put(name, node.field(value));
+    }
+
+    private void putIfKnown(String name, @Nullable String value) {
+        if (value != null) {
+            fields.put(name, value);
+        }
+    }
+
+    private void addIdentity() {
+        fields.put("State", state());
+        putIfKnown(node.nodeState().isLive() ? "Hint" : "Cause", node.view().error());
+        fields.put("Address", node.view().address()).put("Role", role());
+    }
+
+    private String state() {
+        Status status = node.nodeState().status();
+        long nowMs = node.dashboard().nowMs();
+        Long ageMs = node.nodeState().ageMs(nowMs);
+        if (status == null || ageMs == null) {
+            return node.state();
+        }
+        return (node.state().startsWith("up") ? "" : node.state() + "; ") + "up since "
+                + Text.clock(nowMs - ageMs - status.getUptimeMs(), nowMs) + " ("
+                + ShortText.age(status.getUptimeMs())
+                + "); last answer " + (ageMs == 0 ? "just now" : Phrases.duration(ageMs) + " ago");
+    }
+
+    private String role() {
+        Status status = node.nodeState().status();
+        List<String> parts = new ArrayList<>();
+        if (status != null && !node.role().equals("-")) {
+            boolean follows = !node.isLeader() && !status.getLeader().isEmpty();
+            parts.add(node.role() + (follows ? " of " + status.getLeader() : ""));
+        }
+        if (node.view().id() != null) {
+            parts.add(
+                    switch (node.view().membership()) {
+                        case VOTER -> "a voter";
+                        case LEARNER -> "not a voter";
+                        case NONE -> "not a member";
+                    });
+        }
+        if (status != null) {
+            String vote = status.getVotedFor();
+            parts.add((vote.isEmpty() ? "" : "voted for " + vote + " ") + "in term "
+                    + status.getTerm());
+        }
+        return String.join("; ", parts);
+    }
+
+    private void addLog() {
+        fields.put("", null);
+        put(
+                "Log",
+                s -> (s.getLastIndex() < s.getFirstIndex()
+                                ? "no entries"
+                                : "index " + s.getFirstIndex() + " to " + s.getLastIndex())
+                        + ", " + Text.size(s.getLogBytes()));
+        put("Committed", s -> s.getCommitIndex() + ", applied " + s.getAppliedIndex());
+        fields.put("Lag", lag());
+        put(
+                "Snapshot",
+                s -> s.getSnapshotIndex() == 0
+                        ? "None"
+                        : "up to index " + s.getSnapshotIndex() + ", term " + s.getSnapshotTerm());
+        putIfKnown("Receiving", node.transfer());
+    }
+
+    private @Nullable String lag() {
+        Long lag = NodeStateText.lag(node.view());
+        Long ms = node.heardAgoMs();
+        String heard = ms == null
+                ? ""
+                : "; " + node.cluster().leader() + " heard from it " + Phrases.duration(ms)
+                        + " ago";
+        return lag == null ? null : Phrases.count(lag, "entry", "entries") + heard;
+    }
+
+    private void addMachine() {
+        fields.put("", null);
+        put(
+                "Disk",
+                s -> node.disk() + " free, needs "
+                        + Text.size(DiskHeadroom.of(s).neededBytes()) + " (its log, plus "
+                        + Phrases.size(DiskHeadroom.SPARE_BYTES) + ")");
+        put(
+                "State size",
+                s -> s.getStateLimit() == 0
+                        ? null
+                        : new StateSize(s.getStateSize(), s.getStateLimit()));
+        fields.put("Fsync p99", node.fsync());
+        put("Load", s -> node.ops() + " reads and writes a second");
+        Long ms = node.view().clockOffsetMs();
+        fields.put("Clock", ms == null ? null : clock(ms));
+    }
+
+    private static String clock(long offsetMs) {
+        return offsetMs == 0
+                ? "the same as on this machine"
+                : Phrases.duration(Math.abs(offsetMs)) + (offsetMs > 0 ? " ahead of" : " behind")
+                        + " this machine";
+    }
+
+    private void addRest() {
+        fields.put("", null);
+        put("Connections", s -> connections());
+        put(
+                "Alarms",
+                s -> s.getAlarmsCount() == 0
+                        ? "None"
+                        : Phrases.and(
+                                AlarmText.of(s).stream().map(AlarmText::message).toList()));
+        put("Version", Status::getVersion);
+        fields.put("Disk id", node.view().diskId());
+        Status status = node.nodeState().status();
+        if (status != null && status.getFaults().getSerializedSize() > 0) {
+            fields.put(
+                    "Faults",
+                    "injected on " + Phrases.count(status.getFaults().getLinksCount(), "link")
+                            + "; fsync delayed by "
+                            + Phrases.duration(status.getFaults().getForceDelayMs()));
+        }
+    }
+
+    private String connections() {
+        if (node.view().membership() == NodeView.Membership.NONE) {
+            return String.join(", ", node.problems());
+        }
+        return node.cluster().members().stream()
+                .filter(peer -> !peer.name().equals(node.name()))
+                .map(peer -> Objects.requireNonNullElse(
+                        node.problemWith(peer.name()),
+                        peer.name() + (peer.isReachable() ? " ok" : " unknown")))
+                .sorted()
+                .collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,90 @@
+package io.raftctl.dashboard.view;
+
+import io.raftctl.cluster.ClusterProblem;
+import io.raftctl.cluster.ClusterProblems;
+import io.raftctl.dashboard.canvas.Canvas;
+import io.raftctl.dashboard.canvas.CellStyle;
+import io.raftctl.dashboard.canvas.Glyph;
+import io.raftctl.dashboard.model.DashboardState;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The Problems of the dashboard's Overview, worst first, each with its next step. */
+final class ProblemList {
+    private final DashboardState state;
+    private final List<ClusterProblem> problems;
+    private final List<String> notes;
+
+    ProblemList(DashboardState state, boolean mayChange) {
+        this.state = state;
+        ClusterView view = Objects.requireNonNull(state.polled());
+        problems = mayChange
+                ? ClusterProblems.forDashboard(view, this::silentMs)
+                : ClusterProblems.of(view, this::silentMs);
+        notes = ClusterProblems.notes(view);
+    }
+
+    private @Nullable Long silentMs(NodeView view) {
+        return state.nodes().stream()
+                .filter(node -> node.view().address().equals(view.address()))
+                .findFirst()
+                .map(state::silentMs)
+                .orElse(null);
+    }
+
+    /** Lists the problems that fit on the canvas, and counts the others. */
+    TextBlock block(Canvas canvas) {
+        TextBlock block = new TextBlock("Problems");
+        for (int i = 0; i < problems.size(); i++) {
+            int before = block.rows();
+            int rows = canvas.rows() - (i + 1 < problems.size() ? 1 : 0);
+            boolean complete = add(canvas, block, problems.get(i), rows);
+            // The worst problem is always shown, even if its advice does not fit.
+            if (!complete && i > 0) {
+                block.truncate(before);
+                return block.add("and " + (problems.size() - i) + " more", CellStyle.WARNING);
+            }
+        }
+        notes.forEach(note -> addIfFits(canvas, block, "", note, canvas.rows()));
+        return problems.isEmpty() ? block.add("None", CellStyle.PLAIN) : block;
+    }
+
+    /**
+     * Adds a problem within the block's first {@code rows}. Shortens it if necessary, so that its
+     * next step stays visible. Returns false if the message had to be cut.
+     */
+    private boolean add(Canvas canvas, TextBlock block, ClusterProblem problem, int rows) {
+        Glyph glyph =
+                state.isSilent() ? Glyph.UNKNOWN : problem.critical() ? Glyph.DOWN : Glyph.WARNING;
+        String prefix = canvas.glyph(glyph) + " ";
+        CellStyle style = problem.critical() ? CellStyle.BAD : CellStyle.WARNING;
+        List<String> next = problem.advice().stream()
+                .filter(line -> line.startsWith("next"))
+                .limit(1)
+                .toList();
+        int start = block.rows();
+        for (boolean full : List.of(true, false)) {
+            block.wrap(canvas, prefix, full ? problem.message() : problem.brief(), style);
+            (full ? problem.advice() : next)
+                    .forEach(line -> block.wrap(canvas, "  ", line, CellStyle.PLAIN));
+            if (block.rows() <= rows) {
+                return true;
+            }
+            block.truncate(start);
+        }
+        block.add(prefix + problem.brief(), style);
+        next.forEach(line -> addIfFits(canvas, block, "  ", line, rows));
+        return false;
+    }
+
+    private static void addIfFits(
+            Canvas canvas, TextBlock block, String prefix, String text, int rows) {
+        int before = block.rows();
+        if (block.wrap(canvas, prefix, text, CellStyle.PLAIN).rows() > rows) {
+            block.truncate(before);
+        }
+    }
+}

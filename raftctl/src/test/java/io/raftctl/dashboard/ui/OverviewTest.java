@@ -1,0 +1,99 @@
+package io.raftctl.dashboard.ui;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.googlecode.lanterna.input.KeyType;
+import io.raftctl.dashboard.model.DashboardOptions;
+import org.junit.jupiter.api.Test;
+
+/** Tests that the first screen of the dashboard does not mislead, whatever the window's size. */
+class OverviewTest {
+    private final PollFixture cluster = new PollFixture(3);
+    private final TestScreen screen = screen(80, 24).on(cluster.poll());
+
+    private static TestScreen screen(int columns, int rows) {
+        return new TestScreen(TestScreen.plain(), new FakeActionRunner(), columns, rows);
+    }
+
+    private void rename(String node, String id) {
+        cluster.change(node, status -> status.setNode(id).clearCluster().setState("waiting"));
+    }
+
+    @Test
+    void deadLeaderKeepsNeitherRoleNorValues() {
+        screen.on(cluster.lead("n2", 4)
+                .silence("n1", "connection refused")
+                .pass(3000)
+                .poll());
+        assertThat(screen.lines().get(4)).matches("▸ ✖ n1 +- +unreachable 3s +- +- +-");
+        assertThat(screen.text()).containsOnlyOnce("★").contains("n1  stopped answering");
+        assertThat(screen.press(KeyType.Enter).text())
+                .contains("connection refused")
+                .doesNotContain("GiB");
+    }
+
+    @Test
+    void leaderOfOlderTermHasNoRole() {
+        cluster.lead("n2", 4)
+                .change("n1", s -> s.setRole("leader").setLeader("n1").setTerm(3));
+        assertThat(screen.on(cluster.poll()).text())
+                .containsOnlyOnce("★")
+                .containsPattern("n1 +- +old leader");
+    }
+
+    @Test
+    void recentEventsAreSortedByTimeAndNotByTerm() {
+        cluster.pass(9000).event("n3", "started", 1).pass(-5000).event("n1", "stopping", 3);
+        assertThat(screen.on(cluster.poll()).text())
+                .containsSubsequence("n1  stopped", "n3  started");
+    }
+
+    @Test
+    void timeWithoutLeaderComesFromEventsBeforeTheFirstPoll() {
+        cluster.event("n2", "election_timeout", 3, "leader", "n1", "silentMs", 2000);
+        cluster.silence("n1", "refused").silence("n3", "refused").pass(154_000);
+        assertThat(screen(80, 24).on(cluster.poll()).text())
+                .contains("no leader for 2m36s", "d doctor")
+                .doesNotContain("T transfer");
+    }
+
+    @Test
+    void cursorStaysOnItsNodeWhenAnotherSortsBeforeIt() {
+        rename("n3", "a1");
+        assertThat(screen.on(cluster.poll()).text()).containsSubsequence("a1", "▸ ★ n1");
+    }
+
+    @Test
+    void longIdIsCutInTableAndWholeOnItsPage() {
+        rename("n3", "a-node-with-a-very-long-name");
+        assertThat(screen.on(cluster.poll()).lines().get(4)).contains("a-node-with-a…");
+        assertThat(screen.type("g").press(KeyType.Enter).text())
+                .contains("Node a-node-with-a-very-long-name");
+    }
+
+    @Test
+    void readonlyDashboardDoesNotAdviseDisabledKeys() {
+        cluster.change("n1", status -> status.setDiskFreeBytes(100 << 20));
+        DashboardOptions readonly = new DashboardOptions(true, false, false, false, 500);
+        assertThat(new TestScreen(readonly, new FakeActionRunner(), 80, 24)
+                        .on(cluster.poll())
+                        .text())
+                .contains("DEGRADED", "next: raftctl leader transfer");
+    }
+
+    @Test
+    void firstLineSurvivesInEveryWindow() {
+        cluster.silence("n3", "connection refused");
+        for (int columns : new int[] {40, 59, 60, 79, 80, 120}) {
+            for (int rows = 1; rows <= 15; rows++) {
+                assertThat(screen(columns, rows)
+                                .on(cluster.poll())
+                                .type("?")
+                                .lines()
+                                .get(0))
+                        .startsWith("▲ DEGRADED")
+                        .contains("can lose none");
+            }
+        }
+    }
+}
