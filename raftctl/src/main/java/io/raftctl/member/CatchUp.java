@@ -1,5 +1,7 @@
 package io.raftctl.member;
 
+import io.raftd.text.Phrases;
+import java.util.List;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
@@ -118,29 +120,28 @@ final class CatchUp {
 
     private void check(long now, long movedAt, String id, @Nullable NodeView node) {
         if (Thread.currentThread().isInterrupted()) {
-            throw new Failure(ErrorCode.INTERRUPTED, "interrupted while " + id + " caught up");
+            throw new Failure(ErrorCode.INTERRUPTED, "interrupted while waiting for " + id);
         }
         if (now - deadline >= 0) {
-            throw new Failure(ErrorCode.WAIT_TIMED_OUT, id + " did not catch up in time");
+            throw new Failure(ErrorCode.WAIT_TIMED_OUT, id + " did not catch up before the timeout");
         }
         if (now - movedAt >= stallTimeout.toNanos()) {
             throw new Failure(
                     ErrorCode.WAIT_TIMED_OUT,
-                    id + " got no further within " + stallTimeout.toMillis() + "ms: "
-                            + describeProgress(node));
+                    id + " made no progress for " + Phrases.duration(stallTimeout.toMillis())).withDetails(List.of(describeProgress(node)));
         }
     }
 
     private static String describeProgress(@Nullable NodeView node) {
         if (node == null) {
-            return "it is not a member any more";
+            return "it is no longer a member";
         }
         NodeView.Progress progress = node.progress();
         if (progress == null) {
-            return "no leader tells how far it is";
+            return "there is no leader to report its progress";
         }
-        String heard = progress.reachable() ? "" : ", and the leader does not hear from it";
-        return "it has entries up to " + progress.matchIndex() + heard;
+        String heard = progress.reachable() ? "" : ", and does not answer the leader";
+        return "it has entries up to index " + progress.matchIndex() + heard;
     }
 
     private void show(ProgressReporter bar, ClusterView view, @Nullable NodeView node, long now) {
@@ -152,30 +153,28 @@ final class CatchUp {
         Transfer transfer = node.transfer();
         if (transfer != null) {
             long left = transfer.totalBytes() - transfer.doneBytes();
-            String text = node.name() + " receives a snapshot, " + Text.size(left) + " left";
-            bar.show(
-                    transfer.doneBytes(),
-                    transfer.totalBytes(),
-                    text + pace(new Sample(now, true, left)));
-            return;
-        }
-        long left = progress.lagEntries();
-        bar.show(
-                progress.matchIndex(),
-                progress.matchIndex() + left,
-                node.name() + " catches up, " + left + " entries" + bytes(leader.name(), left)
-                        + " left" + pace(new Sample(now, false, left)));
-    }
+            Long measured = millisLeft(new Sample(now, true, left));
+Long millis = measured != null ? measured : transfer.etaMs();
+bar.show(transfer.doneBytes(), transfer.totalBytes(), node.name() + " receives a snapshot: " + Phrases.sizeOf(transfer.doneBytes(), transfer.totalBytes()) + (millis == null ? "" : ", " + roughly(millis) + " left"));
+return; }
+long left = progress.lagEntries();
+Long millis = millisLeft(new Sample(now, false, left));
+bar.show(progress.matchIndex(), progress.matchIndex() + left, node.name() + " catches up: " + Phrases.count(left, "entry", "entries") + " left" + (millis == null ? bytes(leader.name(), left) : ", " + roughly(millis)));
+}
 
-    /** Formats the estimated size of the entries, or returns "" if there is no estimate. */
-    private String bytes(String leader, long entries) {
+/** Formats an estimated duration, rounded up to whole seconds. */
+private static String roughly(long millis) {
+return "about " + Phrases.duration(Math.max(1, (millis + 999) / 1000) * 1000); }
+
+/** Formats the estimated size of the entries, or returns "" if there is no estimate. */
+private String bytes(String leader, long entries) {
         if (bytesPerEntry == null) {
             Outcome outcome = probe.client().ask(leader, LOG_STATS);
             bytesPerEntry = outcome.ok()
                     ? bytesPerEntry(outcome.response().getLogStats())
                     : Long.valueOf(0);
         }
-        return bytesPerEntry == 0 ? "" : ", about " + Text.size(bytesPerEntry * entries);
+        return bytesPerEntry == 0 ? "" : ", about " + Phrases.size(bytesPerEntry * entries);
     }
 
     /**
@@ -194,20 +193,13 @@ final class CatchUp {
         return entries == 0 ? 0 : bytes / entries;
     }
 
-    /** Formats the rate over the last ten seconds and the time remaining at that rate. */
-    private String pace(Sample latest) {
+    /** Returns the time left at the rate of the last ten seconds, or null without progress. */
+private @Nullable Long millisLeft(Sample latest) {
         samples.removeIf(s -> s.snapshot != latest.snapshot || latest.at - s.at > WINDOW);
         samples.add(latest);
         Sample first = samples.element();
         double seconds = (latest.at - first.at) / 1e9;
         double perSecond = seconds == 0 ? 0 : (first.left - latest.left) / seconds;
-        if (perSecond <= 0) {
-            return "";
-        }
-        String rate = latest.snapshot
-                ? Text.size((long) perSecond)
-                : String.valueOf(Math.max(1, Math.round(perSecond)));
-        return ", " + rate + "/s, " + Text.duration((long) (latest.left / perSecond * 1000))
-                + " to go";
+        return perSecond <= 0 ? null : Long.valueOf((long) (latest.left / perSecond * 1000));
     }
 }

@@ -7,28 +7,14 @@ import io.raftd.client.view.Quorum;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.MembersChanged;
 
-/**
- * Prints the result of a membership change or of a dry run. Shows the quorum before and after the
- * change.
- */
+/** Prints the result of a membership change, or the plan of a dry run. */
 record ChangeDocument(ChangeDescription description, boolean dryRun, MembersChanged changed)
         implements Document {
     @Override
     public void text(TextPage page) {
         if (changed.getUnchanged()) {
             page.line("unchanged");
-            return;
-        }
-        page.line(dryRun ? "would " + description.toDo() : description.done());
-        page.line("before: " + words(changed.getBefore()));
-        page.line("after:  " + words(changed.getAfter()));
-    }
-
-    /** Formats how many voters are reachable, how many are needed, and how many may fail. */
-    static String words(MembersChanged.Quorum wire) {
-        Quorum quorum = new Quorum(wire.getVoters(), wire.getReachable());
-        return quorum + ", can lose " + quorum.canLose();
-    }
+            } else if (dryRun) { description.plan(changed).forEach(page::line); } else { page.line(description.result(changed)); } }
 
     @Override
     public void json(Json json) {

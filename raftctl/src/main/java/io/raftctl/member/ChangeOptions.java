@@ -15,20 +15,21 @@ final class ChangeOptions {
     void describe(Syntax syntax) {
         syntax.option("--if-config")
                 .label("N")
-                .about("only while the configuration in force is that of index N")
+                .about("act only if the current configuration has index N (configIndex in"
++ " member list -o json)")
                 .takes(Long.class, value -> ifConfig = value);
         syntax.option("--dry-run")
-                .about("say what would be done, and do nothing")
+                .about("show the plan and change nothing")
                 .flag(on -> dryRun = on);
         syntax.option("--force")
-                .about("even if it leaves no quorum of voters that answer")
+                .about("act even if too few voters would be up for a quorum")
                 .flag(on -> force = on);
     }
 
     @Nullable
     Long ifConfig() {
         if (ifConfig != null && ifConfig < 0) {
-            throw Failure.usage("--if-config " + ifConfig + " < 0");
+            throw Failure.usage("--if-config " + ifConfig + " is negative").withNext("use the configIndex from: raftctl member list -o json");
         }
         return ifConfig;
     }

@@ -1,5 +1,6 @@
 package io.raftctl.member;
 
+import java.util.function.Predicate;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
@@ -48,7 +49,7 @@ final class ChangeRequester implements Closeable {
     /** Returns the view, or fails if no cluster has formed yet. */
     static ClusterView requireFormed(ClusterView seen) {
         if (seen.clusterId() == null) {
-            throw new Failure(ErrorCode.NO_QUORUM, seen.reasons().get(0).message());
+            throw new Failure(ErrorCode.NO_QUORUM, seen.reasons().get(0).message()).withNext("raftctl doctor");
         }
         return seen;
     }
@@ -83,7 +84,7 @@ final class ChangeRequester implements Closeable {
     }
 
     /** Shows the result of a dry run, asks the user to confirm, and then calls {@link #execute}. */
-    int confirmAndExecute(ChangeMembers.Builder change, ChangeDescription description) {
+    int confirmAndExecute(ChangeMembers.Builder change, ChangeDescription description, String question) {
         if (options.isDryRun() || globals.isConfirmed()) {
             return execute(change, description);
         }
@@ -92,13 +93,29 @@ final class ChangeRequester implements Closeable {
             print(description, plan);
             return 0;
         }
-        globals.confirm(
-                description.toDo(),
-                "before: " + ChangeDocument.words(plan.getBefore()),
-                "after:  " + ChangeDocument.words(plan.getAfter()));
-        ifConfig = plan.getConfigIndex();
-        return execute(change, description);
-    }
+        confirm(description, plan, question);
+ifConfig = plan.getConfigIndex();
+return execute(change, description); }
+
+/** Shows the plan and asks the question, unless {@code --yes} was given. */
+void confirm(ChangeDescription description, MembersChanged plan, String question) {
+globals.confirm(question, description.plan(plan).toArray(String[]::new)); }
+
+/**
+     * Returns the plan for a change with several steps. The caller estimates the final quorum,
+     * because the leader plans only one step at a time.
+     */
+MembersChanged estimate(Quorum after) {
+return currentMembers().setBefore(quorum(count(NodeView::isVoter))).setAfter(quorum(after)).build(); }
+
+/** Counts the selected members, and how many of them are up. */
+Quorum count(Predicate<NodeView> selected) {
+List<NodeView> nodes = view.members().stream().filter(selected).toList();
+return new Quorum(nodes.size(), (int) nodes.stream().filter(ChangeRequester::isUp).count()); }
+
+/** Returns whether a member answers the leader or, without a leader, this client. */
+static boolean isUp(NodeView node) {
+return node.progress() == null ? node.isReachable() : node.progress().reachable(); }
 
     /** Asks the leader for a dry run. Fails if the leader would refuse the change. */
     MembersChanged plan(ChangeMembers.Builder change) {
@@ -121,9 +138,7 @@ final class ChangeRequester implements Closeable {
             }
             throw new Failure(
                     ErrorCode.REFUSED,
-                    "this conflicts with the current members (see raftctl member list), and no"
-                            + " leader could check it: " + e.getMessage(),
-                    e.endpoints());
+                    "the id or address conflicts with the current members", e.endpoints()).withDetails(List.of("cannot ask the leader why: " + e.getMessage())).withNext("raftctl member list");
         }
     }
 
@@ -172,34 +187,16 @@ final class ChangeRequester implements Closeable {
         return call(probe.client(), change);
     }
 
-    private static MembersChanged call(ClusterClient client, ChangeMembers.Builder change) {
-        return Failure.check(client.changeMembers(change.build())).response().getMembersChanged();
+    private MembersChanged call(ClusterClient client, ChangeMembers.Builder change) {
+MembersChanged result = Failure.check(client.changeMembers(change.build())).response().getMembersChanged();
+if (!change.getDryRun() && !result.getUnchanged()) { globals.changed(); }
+return result;
     }
 
     void print(ChangeDescription description, MembersChanged changed) {
         globals.output().print(new ChangeDocument(description, options.isDryRun(), changed));
         if (!options.isDryRun()) {
-            adviseOnEndpoints(changed);
-        }
-    }
-
-    /**
-     * Suggests new endpoints if, after the change, none of the user's endpoints belongs to a
-     * member.
-     */
-    private void adviseOnEndpoints(MembersChanged changed) {
-        List<String> given =
-                globals.endpoints().stream().map(Endpoint::toString).toList();
-        List<String> before = view.members().stream().map(NodeView::address).toList();
-        List<String> after = new ArrayList<>();
-        changed.getVotersList().forEach(member -> after.add(member.getAddress()));
-        changed.getLearnersList().forEach(member -> after.add(member.getAddress()));
-        boolean hadMember = !Collections.disjoint(given, before);
-        if (hadMember && !after.isEmpty() && Collections.disjoint(given, after)) {
-            globals.say("none of your endpoints is a member any more: use RAFTCTL_ENDPOINTS="
-                    + String.join(",", after));
-        }
-    }
+            EndpointAdvice.give(globals, view, changed); } }
 
     /** Builds an "unchanged" result without asking the leader. */
     MembersChanged unchanged() {

@@ -1,5 +1,6 @@
 package io.raftctl.member;
 
+import io.raftd.text.Phrases;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Interrupts;
 import io.raftd.protocol.ErrorCode;
@@ -98,15 +99,16 @@ final class JoinProcedure implements Closeable {
             if (learners.isEmpty()) {
                 throw e;
             }
-            String names =
-                    String.join(", ", learners.stream().map(Name::getNode).toList());
-            throw new Failure(
-                    ErrorCode.PARTLY_DONE,
-                    names + (learners.size() == 1 ? " follows as a learner" : " follow as learners")
-                            + ", but: " + e.getMessage() + "; run it again to go on",
-                    e.endpoints());
-        }
-    }
+            throw partlyDone(e); } }
+
+private Failure partlyDone(Failure cause) {
+String names = Phrases.and(learners.stream().map(Name::getNode).toList());
+String state = learners.size() == 1 ? " is a learner, not a voter yet" : " are learners, not voters yet";
+if (cause.code() == ErrorCode.UNKNOWN_OUTCOME) { state = " joined, but the outcome of the last step is unknown"; }
+List<String> details = new ArrayList<>(cause.details());
+// Only the failed step changed nothing. The command as a whole has added a learner.
+details.add(0, String.valueOf(cause.getMessage()).replace("; nothing changed", ""));
+return new Failure(ErrorCode.PARTLY_DONE, names + state, cause.endpoints()).withDetails(details).withNext("run this command again"); }
 
     @Override
     public void close() {

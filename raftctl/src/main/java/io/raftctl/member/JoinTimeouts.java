@@ -14,7 +14,7 @@ final class JoinTimeouts {
     void describe(Syntax syntax) {
         syntax.option("--stall-timeout")
                 .label("DURATION")
-                .about("give up when a new member gets no further for so long (default 30s)")
+                .about("give up if a new member makes no progress for this long (default 30s)")
                 .takes(Duration.class, value -> stallTimeout = value);
     }
 

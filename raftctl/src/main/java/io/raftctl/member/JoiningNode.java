@@ -1,5 +1,7 @@
 package io.raftctl.member;
 
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftd.client.ClientOptions;
@@ -32,20 +34,14 @@ record JoiningNode(Endpoint address, Status status) {
      * Fetches the status of the node at the address. Retries until the request timeout, because the
      * node may still be starting.
      */
-    static JoiningNode at(Endpoint address, Globals globals) {
+    static JoiningNode at(String id, Endpoint address, Globals globals) {
         Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
         ClientOptions reach = new ClientOptions(List.of(address), timeout, globals.dialTimeout());
         try (ClusterClient client = new ClusterClient(reach)) {
             Outcome outcome = client.ask(address.toString(), QUERY);
             if (!outcome.ok()) {
-                String causes = outcome.causes().stream()
-                        .filter(cause -> cause.endpoint().equals(address))
-                        .map(cause -> ": " + cause.cause())
-                        .collect(Collectors.joining());
-                throw new Failure(
-                        outcome.code(),
-                        "no node answers at " + address + " (" + outcome.message() + causes
-                                + "); if it is still starting, --timeout 30s waits for it");
+                List<String> causes = outcome.causes().stream().filter(cause -> cause.endpoint().equals(address)).map(cause -> cause.cause()).toList();
+throw new Failure(outcome.code(), id + " does not answer at " + address).withDetails(causes.isEmpty() ? List.of(outcome.message()) : causes).withNext("start raftd there; if it is still starting, add --timeout 30s");
             }
             return new JoiningNode(address, outcome.response().getStatus());
         }
@@ -67,32 +63,29 @@ record JoiningNode(Endpoint address, Status status) {
     JoiningNode checkId(String id) {
         if (!id().equals(id)) {
             throw new Failure(
-                    ErrorCode.MISMATCH, "the node at " + address + " is " + id() + ", not " + id);
+                    ErrorCode.MISMATCH, "the node at " + address + " is " + id() + ", not " + id).withNext("check the id and the address");
         }
         return this;
     }
 
     /** Fails if the node belongs to another cluster, was removed, or is forming a new cluster. */
     JoiningNode checkCanJoin(ChangeRequester changes, boolean inPlace) {
-        String advice =
-                "; stop it, delete its directory, and start it with an empty one and --join";
+        String advice = "restart " + id() + " " + howToStart(changes.view());
         String clusterId = MemberArguments.diskId(status.getCluster());
         if (clusterId != null && !clusterId.equals(String.valueOf(changes.view().clusterId()))) {
             throw new Failure(
                     ErrorCode.MISMATCH,
-                    id() + " at " + address + " belongs to another cluster, " + clusterId + advice);
+                    id() + " at " + address + " belongs to another cluster: " + clusterId).withNext("check the address; to move the node to this cluster:", advice);
         }
         if (status.getState().equals("removed")) {
             throw new Failure(
                     ErrorCode.REFUSED,
-                    id() + " at " + address + " was removed from the cluster, and a removed "
-                            + "replica is never admitted again" + advice);
+                    id() + " at " + address + " was removed from the cluster").withDetails(List.of("its data directory can never join again")).withNext(advice);
         }
         if (status.getState().equals("forming")) {
             throw new Failure(
                     ErrorCode.REFUSED,
-                    id() + " at " + address + " is about to form a cluster of its own: "
-                            + status.getHint() + advice);
+                    id() + " at " + address + " is forming a cluster of its own").withDetails(List.of(status.getHint())).withNext(advice);
         }
         if (changes.view().removed().stream().anyMatch(r -> r.diskId().equals(diskId()))) {
             changes.checkConflict(asLearner(inPlace));
@@ -112,4 +105,9 @@ record JoiningNode(Endpoint address, Status status) {
                 .setFeatureLevel(Math.max(FIRST_LEVEL, status.getMaxFeatureLevel()));
         return change;
     }
+
+/** Returns the end of a sentence that explains how to start a node so that it can join. */
+static String howToStart(ClusterView view) {
+NodeView leader = view.leaderNode();
+return "with an empty data directory and --join " + (leader == null ? "HOST:PORT" : leader.address()); }
 }

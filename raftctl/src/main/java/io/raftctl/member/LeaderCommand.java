@@ -1,5 +1,7 @@
 package io.raftctl.member;
 
+import io.raftd.client.view.Reason;
+import io.raftctl.cluster.ClusterSummary;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class LeaderCommand extends VerbGroup {
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Shows the leader, or hands leadership over.");
+        syntax.about("Show the leader or hand leadership over");
         syntax.examples(
                 "raftctl leader show", "raftctl leader transfer n2", "raftctl leader step-down");
     }
@@ -31,9 +33,7 @@ public final class LeaderCommand extends VerbGroup {
         if (view.leader() == null) {
             throw new Failure(
                     ErrorCode.NO_LEADER,
-                    view.reasons().isEmpty()
-                            ? "no leader"
-                            : "no leader: " + view.reasons().get(0).message());
+                    "no leader").withDetails(view.reasons().stream().map(Reason::message).toList()).withNext("raftctl doctor");
         }
         return view.leader();
     }

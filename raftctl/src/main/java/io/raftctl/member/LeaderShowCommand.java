@@ -14,7 +14,8 @@ import java.util.concurrent.Callable;
 final class LeaderShowCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Prints the leader that a quorum confirms; exit code 4 when there is none.");
+        syntax.about("Print the leader", "Prints the id of the leader that a quorum confirms. The exit code is 4"
++ " if there is no leader.");
         syntax.examples("raftctl leader show", "raftctl leader show -o json");
     }
 

@@ -11,9 +11,10 @@ final class LeaderStepDownCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Lets the leader hand over to its best follower, and prints who leads then.");
+        syntax.about("Hand leadership to the best follower", "The best follower is the one with the most entries. Prints the id of"
++ " the new leader.");
         syntax.option("--dry-run")
-                .about("say what would be done, and do nothing")
+                .about("show the plan and change nothing")
                 .flag(on -> dryRun = on);
         syntax.examples("raftctl leader step-down", "raftctl leader step-down --dry-run");
     }

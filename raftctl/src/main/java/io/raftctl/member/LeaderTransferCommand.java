@@ -15,12 +15,14 @@ final class LeaderTransferCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Hands leadership to a voter, and prints who leads then.");
+        syntax.about("Hand leadership to another voter", "Prints the id of the new leader, or 'unchanged' if that voter leads"
++ " already.");
         syntax.optionalParameter("ID")
-                .about("id or address; without, the follower that is furthest")
-                .takes(String.class, value -> target = value);
+                .about("id or address of the voter (default: the follower with the most"
++ " entries)")
+                .takes(String.class, value -> target = MemberArguments.normalize(value));
         syntax.option("--dry-run")
-                .about("say what would be done, and do nothing")
+                .about("show the plan and change nothing")
                 .flag(on -> dryRun = on);
         syntax.examples("raftctl leader transfer n2", "raftctl leader transfer --dry-run");
     }

@@ -1,5 +1,6 @@
 package io.raftctl.member;
 
+import io.raftd.text.Phrases;
 import io.raftctl.cli.Globals;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
@@ -65,9 +66,7 @@ final class LeaderlessAddressUpdate implements Closeable {
 
     void announceAddresses() {
         List<Place> moved = places.stream().filter(Place::isMoved).toList();
-        globals.say("no node leads: telling "
-                + places.stream().map(p -> p.member.name()).collect(Collectors.joining(", "))
-                + " where the others are now");
+        globals.say("No leader: sending the new addresses to " + Phrases.and(places.stream().map(p -> p.member.name()).toList()));
         for (Place to : places) {
             for (Place other : moved) {
                 if (!other.equals(to)) {
@@ -93,7 +92,7 @@ final class LeaderlessAddressUpdate implements Closeable {
                         .setMemberMoved(MemberMoved.newBuilder().setMember(member))
                         .build());
         if (!outcome.ok()) {
-            globals.say(to.member.name() + ": " + outcome.message());
+            globals.say(to.member.name() + " did not accept the address of " + other.member.name() + ": " + outcome.message());
         }
     }
 
@@ -103,7 +102,8 @@ final class LeaderlessAddressUpdate implements Closeable {
     void printRemainingUpdates(NodeView done) {
         for (Place place : places) {
             if (place.isMoved() && !place.member.equals(done)) {
-                globals.say("also moved: raftctl member update " + place.member.name() + " "
+                globals.say(place.member.name() + " has moved too");
+globals.say("  next: raftctl member update " + place.member.name() + " "
                         + place.address);
             }
         }

@@ -1,7 +1,11 @@
 package io.raftctl.member;
 
+import java.util.List;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.output.Document;
+import io.raftctl.output.Json;
+import io.raftctl.output.TextPage;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
@@ -32,37 +36,33 @@ final class LeadershipTransfer {
             String from = LeaderCommand.required(view);
             String target = name == null ? "" : voter(view, name);
             if (target.equals(from)) {
-                print("unchanged", false, from, view.term());
+                print(List.of("unchanged"), false, from, view.term()); explain(from + " leads already");
             } else if (dryRun) {
                 String to = target.isEmpty() ? "the best follower" : target;
-                print("would go from " + from + " to " + to, false, from, view.term());
+                print(ChangeDescription.nowAndAfter(from + " leads", to + " leads"), false, from, view.term());
             } else {
                 Transferred done = Failure.check(probe.client().transfer(target))
                         .response()
                         .getTransferred();
-                print(done.getLeader(), true, done.getLeader(), done.getTerm());
+                globals.changed(); print(List.of(done.getLeader()), true, done.getLeader(), done.getTerm()); explain(done.getLeader() + " leads now, in term " + done.getTerm());
             }
             return 0;
         }
     }
 
     private static String voter(ClusterView view, String name) {
-        NodeView node = view.member(name);
-        if (node == null) {
-            throw new Failure(ErrorCode.NOT_FOUND, "no member " + name);
-        }
+        NodeView node = MemberArguments.required(view, name);
         if (!node.isVoter()) {
-            throw new Failure(ErrorCode.REFUSED, node.name() + " is a learner and can't lead");
+            throw new Failure(ErrorCode.REFUSED, node.name() + " is a learner and cannot lead").withNext("raftctl member promote " + node.name());
         }
         return node.name();
     }
 
-    private void print(String line, boolean changed, String leader, @Nullable Long term) {
-        globals.output()
-                .print(
-                        line,
-                        json -> json.put("leader", leader)
-                                .put("term", term)
-                                .put("changed", changed));
-    }
+    private void explain(String sentence) { if (!globals.format().isJson()) { globals.say(sentence); } }
+
+private void print(List<String> lines, boolean changed, String leader, @Nullable Long term) {
+globals.output().print(new Document() {
+@Override public void text(TextPage page) { lines.forEach(page::line); }
+
+@Override public void json(Json json) { json.put("leader", leader).put("term", term).put("changed", changed); } }); }
 }

@@ -34,28 +34,26 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about(
-                "Lets a node follow, waits until it has caught up, and lets it vote.",
-                "The node must be running, and wait for that: raftd --id ID --join HOST:PORT,... "
-                        + "It is dialled before anything is changed.",
-                "'unchanged' when it is a member already, at that address and in that role. "
-                        + "Exit code 11: it follows, but does not vote yet; the same command again "
-                        + "goes on.");
-        syntax.parameter("ID").about("the node's id").takes(String.class, value -> idText = value);
+        syntax.about("Add a node as a voter", "Start the node first, with raftd --id ID --join HOST:PORT,... This"
++ " command checks that the node answers, adds it as a learner, waits"
++ " until it has caught up, and then makes it a voter.", "Prints 'unchanged' if the node is already a member with that address"
++ " and role. Exit code 11 means that the node is a learner, but the"
++ " change is not complete. Run the same command again to continue.");
+        syntax.parameter("ID").about("id of the new node").takes(String.class, value -> idText = value);
         syntax.parameter("ADDR")
-                .about("where the others reach it, HOST:PORT")
+                .about("HOST:PORT at which the other nodes reach it")
                 .takes(String.class, value -> addressText = value);
         syntax.option("--learner")
-                .about("wait until it has caught up, and leave it at that")
+                .about("wait until it has caught up, but keep it a learner")
                 .flag(on -> learner = on);
         syntax.option("--no-wait")
-                .about("only let it follow, and do not wait")
+                .about("add it as a learner and return at once")
                 .flag(on -> noWait = on);
         timeouts.describe(syntax);
         options.describe(syntax);
         syntax.examples(
                 "raftctl member add n4 10.0.0.4:7001",
-                "raftctl member add n4 10.0.0.4:7001 --learner      it only follows",
+                "raftctl member add n4 10.0.0.4:7001 --learner      n4 will not vote",
                 "raftctl member add n4 10.0.0.4:7001 --no-wait && raftctl wait caught-up=n4 && \\",
                 "  raftctl member promote n4");
     }
@@ -63,7 +61,7 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
         String id = MemberArguments.id(idText);
-        Endpoint address = MemberArguments.address(addressText);
+        Endpoint address = Endpoint.parse(addressText);
         try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
             List<NodeView> sameId = changes.view().members().stream()
                     .filter(node -> id.equals(node.id()))
@@ -75,9 +73,8 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
             MembersChanged result = sameId.isEmpty()
                     ? addNew(changes, id, address)
                     : resume(changes, sameId.get(0), address);
-            String what =
-                    id + " at " + address + (staysLearner() ? " as a learner" : " as a voter");
-            changes.print(new ChangeDescription("add " + what, "added " + what), result);
+            ChangeDescription description = staysLearner() ? new ChangeDescription(id + " is a learner now", List.of(id + " joins as a learner and does not vote")) : new ChangeDescription(id + " is a voter now");
+changes.print(description, result);
             return 0;
         }
     }
@@ -95,7 +92,7 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
             changes.checkConflict(ChangeRequester.addLearner(placeholder, address));
         }
         JoiningNode node =
-                JoiningNode.at(address, globals()).checkId(id).checkCanJoin(changes, false);
+                JoiningNode.at(id, address, globals()).checkId(id).checkCanJoin(changes, false);
         if (options.isDryRun()) {
             return withPromotion(changes.plan(node.asLearner(false)), true);
         }
@@ -117,7 +114,7 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
         if (member.isVoter() || noWait) {
             return changes.unchanged();
         }
-        JoiningNode node = tryConnect(address);
+        JoiningNode node = tryConnect(member.name(), address);
         if (node != null && !node.checkId(name.getNode()).name().equals(name)) {
             changes.checkConflict(node.asLearner(false));
         }
@@ -134,9 +131,9 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
      * Fetches the status of the node at the address, or returns null if no node answers. A missing
      * answer is not an error, because the learner may come back while we wait for it to catch up.
      */
-    private @Nullable JoiningNode tryConnect(Endpoint address) {
+    private @Nullable JoiningNode tryConnect(String id, Endpoint address) {
         try {
-            return JoiningNode.at(address, globals());
+            return JoiningNode.at(id, address, globals());
         } catch (Failure e) {
             return null;
         }

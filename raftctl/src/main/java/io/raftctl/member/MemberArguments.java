@@ -1,5 +1,6 @@
 package io.raftctl.member;
 
+import io.raftd.text.Spelling;
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
 import io.raftd.client.view.ClusterView;
@@ -24,42 +25,40 @@ final class MemberArguments {
 
     /** Returns the text if it is a valid node id, or fails with a usage error. */
     static String id(String text) {
-        try {
-            return NodeId.parse(text);
-        } catch (IllegalArgumentException e) {
-            throw Failure.usage(String.valueOf(e.getMessage()));
-        }
-    }
+        if (!NodeId.isValid(text)) {
+throw Failure.usage("'" + text + "' is not a node id").withDetails(List.of("an id has 1 to 63 letters, digits, dots, dashes or underscores", "it starts with a letter or a digit")).withNext("use the value of raftd's --id, such as n4"); }
+return text; }
 
-    static Endpoint address(String text) {
-        try {
-            return Endpoint.parse(text);
-        } catch (IllegalArgumentException e) {
-            throw Failure.usage(String.valueOf(e.getMessage()));
-        }
-    }
+/** Returns an address in the spelling of the configuration. Other names stay as they are. */
+static String normalize(String name) {
+try { return name.contains(":") ? Endpoint.parse(name).toString() : name; } catch (IllegalArgumentException notAnAddress) { return name; } }
 
-    /**
+/** Returns the member with this id, address or {@code ID/DISK}, or fails. */
+static NodeView required(ClusterView view, String name) {
+NodeView node = view.member(name);
+if (node == null) { throw notFound(view, name); }
+return node; }
+
+/**
      * Converts a node id, an address or {@code ID/DISK} to the {@link Name} to send to the leader.
-     * A node id is accepted even if {@code view} does not list it, because the leader may know the
-     * node as a new or removed member.
+     * The id of a removed member is accepted. If the leader did not answer, {@code view} may be out
+     * of date, so every valid id is accepted.
      */
-    static Name of(ClusterView view, String text) {
-        List<NodeView> found = view.allCalled(text);
-        if (found.isEmpty() || text.equals(found.get(0).id())) {
-            if (!NodeId.isValid(text)) {
-                throw notFound(text);
-            }
-            return Name.newBuilder().setNode(text).build();
-        }
-        return found.size() == 1 ? exactly(found.get(0)) : byId(found.get(0));
+static Name of(ClusterView view, String text) {
+List<NodeView> found = view.allCalled(text);
+if (found.isEmpty()) { checkUnlisted(view, text); }
+if (found.isEmpty() || text.equals(found.get(0).id())) { return Name.newBuilder().setNode(text).build(); }
+return found.size() == 1 ? exactly(found.get(0)) : byId(found.get(0));
     }
 
-    private static Failure notFound(String text) {
-        return text.indexOf(':') < 0 && text.indexOf('/') < 0 && !NodeId.isValid(text)
-                ? Failure.usage("'" + text + "' is neither a node's id nor its address")
-                : new Failure(ErrorCode.NOT_FOUND, "no member " + text);
-    }
+    private static void checkUnlisted(ClusterView view, String text) {
+if (text.contains(":") || text.contains("/")) { throw notFound(view, text); }
+if (!NodeId.isValid(text)) { throw Failure.usage("'" + text + "' is not a node id or an address").withNext("raftctl member list"); }
+if (view.leaderNode() != null && view.removed().stream().noneMatch(r -> r.id().equals(text))) { throw notFound(view, text); } }
+
+private static Failure notFound(ClusterView view, String text) {
+String similar = Spelling.closest(text, view.members().stream().map(NodeView::name).toList());
+return new Failure(ErrorCode.NOT_FOUND, "no member '" + text + "'").withDetails(similar == null ? List.of() : List.of("did you mean " + similar + "?")).withNext("raftctl member list"); }
 
     private static Name byId(NodeView node) {
         return Name.newBuilder().setNode(String.valueOf(node.id())).build();

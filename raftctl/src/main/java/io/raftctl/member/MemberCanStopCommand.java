@@ -1,5 +1,8 @@
 package io.raftctl.member;
 
+import io.raftd.client.view.Reason;
+import io.raftd.text.Phrases;
+import java.util.List;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
@@ -22,12 +25,12 @@ final class MemberCanStopCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about(
-                "Tells whether the cluster goes on serving without this node.",
-                "Exit code 0: it does; 6: it does not, and here is the arithmetic.");
+        syntax.about("Check whether a node can be stopped", "The exit code is 0 if the cluster keeps its quorum without the node,"
++ " and 6 if it does not. A voter counts only if it is up, has caught up"
++ " and can write.");
         syntax.parameter("ID")
                 .about("id or address of the node")
-                .takes(String.class, value -> name = value);
+                .takes(String.class, value -> name = MemberArguments.normalize(value));
         syntax.examples(
                 "raftctl member can-stop n2",
                 "for n in n1 n2 n3; do",
@@ -40,20 +43,16 @@ final class MemberCanStopCommand extends Verb implements Callable<Integer> {
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
             ClusterView view = probe.view(ClusterProbe.MAX_LAG, timeout);
-            NodeView node = view.member(name);
-            if (node == null) {
-                throw new Failure(ErrorCode.NOT_FOUND, "no member " + name);
-            }
+            NodeView node = MemberArguments.required(view, name);
             Quorum left = view.without(node, ClusterProbe.MAX_LAG);
-            String arithmetic = "without " + node.name() + " the leader has " + left.reachable()
-                    + " of " + left.voters() + " voters, and needs " + left.needed();
+            
             if (view.leader() == null || !left.isThere()) {
-                throw new Failure(ErrorCode.REFUSED, arithmetic + advice(view, node));
+                throw refusal(view, node, left);
             }
             globals()
                     .output()
                     .print(
-                            "yes: " + arithmetic,
+                            "yes: " + count(left, left.reachable() == 1 ? "stays" : "stay"),
                             json -> json.put("id", node.id())
                                     .put("canStop", true)
                                     .put("voters", left.voters())
@@ -63,11 +62,22 @@ final class MemberCanStopCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    private static String advice(ClusterView view, NodeView node) {
-        StringBuilder text = new StringBuilder();
-        view.reasons().stream()
-                .filter(reason -> !String.valueOf(node.id()).equals(reason.node()))
-                .forEach(reason -> text.append("; ").append(reason.message()));
-        return text.isEmpty() ? "; add a voter first" : text + "; see to that first";
-    }
+    private static String count(Quorum left, String verb) {
+return left.reachable() + " of " + Phrases.count(left.voters(), "voter") + " " + verb + " up, " + Phrases.count(left.needed(), "is", "are") + " needed"; }
+
+private static Failure refusal(ClusterView view, NodeView node, Quorum left) {
+String cause = view.leader() == null ? "there is no leader" : count(left, "would stay");
+List<Reason> reasons = view.reasons().stream().filter(reason -> !node.name().equals(reason.node())).toList();
+return new Failure(ErrorCode.REFUSED, "do not stop " + node.name() + ": " + cause).withDetails(reasons.stream().map(Reason::message).toList()).withNext(advice(view, reasons)); }
+
+private static String advice(ClusterView view, List<Reason> reasons) {
+for (Reason reason : reasons) {
+String id = reason.node();
+if (id != null && reason.code() == Reason.Code.UNREACHABLE && isStoppedVoter(view, id)) {
+return "start raftd on " + id + ", then: raftctl wait caught-up=" + id; } }
+return reasons.isEmpty() ? "add a voter first: raftctl member add ID HOST:PORT" : "raftctl doctor"; }
+
+/** A voter that runs on an empty disk is unreachable too, but starting it would not help. */
+private static boolean isStoppedVoter(ClusterView view, String id) {
+return view.nodes().stream().filter(node -> id.equals(node.id())).allMatch(node -> node.isVoter() && !node.isReachable()); }
 }

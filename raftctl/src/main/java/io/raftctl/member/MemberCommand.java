@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class MemberCommand extends VerbGroup {
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Shows and changes who belongs to the cluster.");
+        syntax.about("Add, remove and replace nodes");
         syntax.examples(
                 "raftctl member list",
                 "raftctl member add n4 10.0.0.4:7001",

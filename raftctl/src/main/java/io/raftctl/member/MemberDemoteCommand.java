@@ -14,12 +14,12 @@ final class MemberDemoteCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about(
-                "Makes a learner of a voter: it follows, and no longer counts.",
-                "Asks before. 'unchanged' when it is a learner already.");
+        syntax.about("Turn a voter into a learner", "A learner receives all entries, but does not vote or count towards the"
++ " quorum.", "Asks for confirmation. Prints 'unchanged' if the node is already a"
++ " learner.");
         syntax.parameter("ID")
                 .about("id or address of the voter")
-                .takes(String.class, value -> name = value);
+                .takes(String.class, value -> name = MemberArguments.normalize(value));
         options.describe(syntax);
         syntax.examples(
                 "raftctl member demote n4", "raftctl member demote n4 --yes --if-config 120");
@@ -32,7 +32,7 @@ final class MemberDemoteCommand extends Verb implements Callable<Integer> {
             String id = voter.getNode();
             return changes.confirmAndExecute(
                     ChangeMembers.newBuilder().setDemote(voter),
-                    new ChangeDescription("demote " + id, "demoted " + id));
+                    new ChangeDescription(id + " is a learner now"), "Demote " + id + "? It will no longer vote.");
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.raftctl.member;
 
+import java.util.Comparator;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -22,8 +23,8 @@ final class MemberListCommand extends Verb implements Callable<Integer> {
             Column.of("ID", NodeView::id),
             Column.of("ADDRESS", NodeView::address),
             Column.of("ROLE", MemberListCommand::role),
-            Column.of("VOTER", NodeView::isVoter),
-            Column.of("REACHABLE", NodeView::isReachable),
+            Column.of("VOTER", node -> node.isVoter() ? "yes" : "no"),
+            Column.of("REACHABLE", node -> node.isReachable() ? "yes" : "no"),
             Column.of(
                     "MATCH",
                     node -> node.progress() == null ? null : node.progress().matchIndex()),
@@ -34,7 +35,9 @@ final class MemberListCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Lists the members of the current configuration.");
+        syntax.about("List the members", "MATCH is the last index that a member has confirmed to the leader. LAG"
++ " is the number of entries that it lacks. -o wide adds the id of its"
++ " disk.");
         syntax.examples("raftctl member list", "raftctl member list -o json");
     }
 
@@ -47,7 +50,7 @@ final class MemberListCommand extends Verb implements Callable<Integer> {
             globals().output().print(new Document() {
                 @Override
                 public void text(TextPage page) {
-                    page.table(COLUMNS, view.members());
+                    page.table(COLUMNS, view.members().stream().sorted(Comparator.comparing(NodeView::name)).toList());
                 }
 
                 @Override

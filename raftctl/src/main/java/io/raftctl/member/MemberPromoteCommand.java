@@ -14,13 +14,11 @@ final class MemberPromoteCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about(
-                "Lets a learner vote.",
-                "It must answer the leader and be nearly caught up. 'unchanged' when it"
-                        + " votes already.");
+        syntax.about("Turn a learner into a voter", "The learner must answer the leader and have nearly caught up. Prints"
++ " 'unchanged' if the node is already a voter.");
         syntax.parameter("ID")
                 .about("id or address of the learner")
-                .takes(String.class, value -> name = value);
+                .takes(String.class, value -> name = MemberArguments.normalize(value));
         options.describe(syntax);
         syntax.examples(
                 "raftctl member promote n4",
@@ -35,7 +33,7 @@ final class MemberPromoteCommand extends Verb implements Callable<Integer> {
             String id = learner.getNode();
             return changes.execute(
                     ChangeMembers.newBuilder().setPromote(learner),
-                    new ChangeDescription("promote " + id, "promoted " + id));
+                    new ChangeDescription(id + " is a voter now"));
         }
     }
 }

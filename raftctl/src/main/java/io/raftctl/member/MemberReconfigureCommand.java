@@ -1,5 +1,6 @@
 package io.raftctl.member;
 
+import io.raftd.text.Phrases;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -33,15 +34,13 @@ final class MemberReconfigureCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about(
-                "Makes these nodes the voters, and nobody else a member, in one step.",
-                "New ones follow first, until they have caught up. Who is not listed"
-                        + " leaves for good, "
-                        + "learners too: each is named before it asks.",
-                "'unchanged' when it is so already. Exit code 11: new ones follow, but do not vote "
-                        + "yet; the same command again goes on.");
+        syntax.about("Set all voters in one step", "New nodes first join as learners and catch up. Every member that you"
++ " do not list is removed for good, including learners. The command names"
++ " these members and asks for confirmation.", "Prints 'unchanged' if the members are already as listed. Exit code 11"
++ " means that the new nodes are learners, but the change is not complete."
++ " Run the same command again to continue.");
         syntax.parameter("ID=ADDR,...")
-                .about("all voters, and their addresses")
+                .about("all voters with their addresses")
                 .takes(String.class, value -> list = value);
         timeouts.describe(syntax);
         options.describe(syntax);
@@ -59,15 +58,18 @@ final class MemberReconfigureCommand extends Verb implements Callable<Integer> {
                     .filter(node -> node.isLearner() && wanted.containsKey(node.name()))
                     .map(MemberArguments::exactly)
                     .toList();
-            ChangeDescription description = description(changes.view(), wanted);
+            List<NodeView> leaving = changes.view().members().stream().filter(node -> !wanted.containsKey(node.name())).toList();
+ChangeDescription description = description(changes.view(), wanted, leaving);
+String question = question(wanted, leaving);
             if (joiningNodes.isEmpty() && (learners.isEmpty() || options.isDryRun())) {
-                return changes.confirmAndExecute(request(wanted), description);
+                return changes.confirmAndExecute(request(wanted), description, question);
             }
             if (options.isDryRun()) {
-                changes.print(description, plan(changes, wanted, joiningNodes));
+                joiningNodes.forEach(node -> changes.plan(node.asLearner(false)));
+changes.print(description, estimate(changes, wanted, joiningNodes));
                 return 0;
             }
-            globals().confirm(description.toDo());
+            changes.confirm(description, estimate(changes, wanted, joiningNodes), question);
             try (JoinProcedure join = timeouts.startJoin(globals(), changes)) {
                 learners.forEach(join::track);
                 joiningNodes.forEach(node -> join.admit(node, false));
@@ -79,18 +81,19 @@ final class MemberReconfigureCommand extends Verb implements Callable<Integer> {
 
     private static Map<String, Endpoint> parse(String list) {
         Map<String, Endpoint> wanted = new LinkedHashMap<>();
-        for (String part : list.split(",", -1)) {
+        // An empty item may be an unset shell variable. Skipping it would remove a member.
+for (String part : list.split(",", -1)) {
             int equals = part.indexOf('=');
             if (equals < 0) {
-                throw Failure.usage("'" + part + "' is not ID=HOST:PORT");
+                throw Failure.usage("'" + part + "' is not ID=HOST:PORT").withNext("list all voters, such as n1=10.0.0.1:7001,n2=10.0.0.2:7001");
             }
-            String id = MemberArguments.id(part.substring(0, equals));
-            Endpoint address = MemberArguments.address(part.substring(equals + 1));
+            String id = MemberArguments.id(part.substring(0, equals).strip());
+            Endpoint address = Endpoint.parse(part.substring(equals + 1).strip());
             if (wanted.containsValue(address)) {
-                throw Failure.usage(address + " is named twice");
+                throw Failure.usage(address + " is named twice").withNext("give each voter its own address");
             }
             if (wanted.put(id, address) != null) {
-                throw Failure.usage(id + " is named twice");
+                throw Failure.usage(id + " is named twice").withNext("list each voter once");
             }
         }
         return wanted;
@@ -101,7 +104,7 @@ final class MemberReconfigureCommand extends Verb implements Callable<Integer> {
         List<JoiningNode> joiningNodes = new ArrayList<>();
         wanted.forEach((id, address) -> {
             if (changes.view().members().stream().noneMatch(node -> id.equals(node.id()))) {
-                joiningNodes.add(JoiningNode.at(address, globals())
+                joiningNodes.add(JoiningNode.at(id, address, globals())
                         .checkId(id)
                         .checkCanJoin(changes, false));
             }
@@ -117,38 +120,21 @@ final class MemberReconfigureCommand extends Verb implements Callable<Integer> {
         return ChangeMembers.newBuilder().setReconfigure(request);
     }
 
-    private static ChangeDescription description(ClusterView view, Map<String, Endpoint> wanted) {
-        String voters = String.join(", ", wanted.keySet()) + " the voters";
-        String leaving = view.members().stream()
-                .filter(node -> !wanted.containsKey(node.name()))
-                .map(node -> MemberArguments.described(view, node))
-                .collect(Collectors.joining(", "));
-        return leaving.isEmpty()
-                ? new ChangeDescription("make " + voters, "made " + voters)
-                : new ChangeDescription(
-                        "make " + voters + ", and remove " + leaving,
-                        "made " + voters + ", and removed " + leaving);
-    }
+    private static ChangeDescription description(ClusterView view, Map<String, Endpoint> wanted, List<NodeView> leaving) {
+String done = wanted.size() == 1 ? " is the only member now" : " are the only members now";
+return new ChangeDescription(Phrases.and(wanted.keySet()) + done, leaving.stream().map(node -> MemberArguments.described(view, node) + " is removed for good").toList()); }
 
-    /**
-     * Builds the result of a dry run. The leader can check only the first step, which adds the
-     * learners. The final quorum is therefore estimated here, by counting the listed nodes that are
-     * reachable now.
-     */
-    private static MembersChanged plan(
-            ChangeRequester changes, Map<String, Endpoint> wanted, List<JoiningNode> joiningNodes) {
-        MembersChanged.Builder plan = changes.currentMembers();
-        for (JoiningNode joining : joiningNodes) {
-            plan.setBefore(changes.plan(joining.asLearner(false)).getBefore());
-        }
-        int reachable = joiningNodes.size();
+private static String question(Map<String, Endpoint> wanted, List<NodeView> leaving) {
+String names = Phrases.and(leaving.stream().map(NodeView::name).toList());
+return "Make " + Phrases.and(wanted.keySet()) + (wanted.size() == 1 ? " the only voter" : " the voters") + (leaving.isEmpty() ? "?" : ", and remove " + names + " for good?"); }
+
+/** Estimates the final quorum. A member that gets a new address does not count as up. */
+private static MembersChanged estimate(ChangeRequester changes, Map<String, Endpoint> wanted, List<JoiningNode> joiningNodes) {
+int reachable = joiningNodes.size();
         for (NodeView node : changes.view().members()) {
             Endpoint address = wanted.get(node.name());
             boolean stays = address != null && address.toString().equals(node.address());
-            NodeView.Progress progress = node.progress();
-            reachable += stays && progress != null && progress.reachable() ? 1 : 0;
-        }
-        return plan.setAfter(ChangeRequester.quorum(new Quorum(wanted.size(), reachable)))
-                .build();
+            reachable += stays && ChangeRequester.isUp(node) ? 1 : 0; }
+return changes.estimate(new Quorum(wanted.size(), reachable));
     }
 }

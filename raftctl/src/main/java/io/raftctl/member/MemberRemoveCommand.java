@@ -14,31 +14,28 @@ final class MemberRemoveCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about(
-                "Removes a member for good: its data directory is never admitted again.",
-                "Asks before. 'unchanged' when it was removed already; exit code 7 when"
-                        + " it never was "
-                        + "a member; 6 when too few voters that answer would be left.");
+        syntax.about("Remove a member for good", "The data directory of a removed member can never join again.", "Asks for confirmation. Prints 'unchanged' if the member was already"
++ " removed. The exit code is 7 if the node was never a member, and 6 if"
++ " too few voters would stay up.");
         syntax.parameter("ID")
                 .about("id or address of the member")
-                .takes(String.class, value -> name = value);
+                .takes(String.class, value -> name = MemberArguments.normalize(value));
         options.describe(syntax);
         syntax.examples(
                 "raftctl member remove n4",
                 "raftctl member remove n4 --dry-run",
                 "raftctl member remove n4 --yes --if-config 120",
-                "raftctl member remove n3/1f6e0c4d      one of two members of the id"
-                        + " n3, by its disk");
+                "raftctl member remove n3/1f6e0c4d      ID/DISK, if two members are called n3");
     }
 
     @Override
     public Integer call() {
         try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
             ChangeMembers.Name member = MemberArguments.of(changes.view(), name);
-            String id = member.getNode();
+            String id = changes.view().allCalled(member.getNode()).size() > 1 ? name : member.getNode();
             return changes.confirmAndExecute(
                     ChangeMembers.newBuilder().setRemove(member),
-                    new ChangeDescription("remove " + id, "removed " + id));
+                    new ChangeDescription(id + " is no longer a member"), "Remove " + id + "? Its data directory can never join again.");
         }
     }
 }

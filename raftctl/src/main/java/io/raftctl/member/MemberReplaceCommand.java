@@ -40,24 +40,20 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about(
-                "Puts a node in the place of a voter, which leaves for good.",
-                "The new node follows first, and when it has caught up the two change"
-                        + " places in one "
-                        + "step. With the same id twice, a node that lost its disk takes its own "
-                        + "place: start it with an empty directory.",
-                "Asks before. 'unchanged' when it is so already. Exit code 11: the new"
-                        + " one follows, "
-                        + "but is not in its place yet; the same command again goes on.");
+        syntax.about("Put a new node in a voter's place", "The new node joins as a learner and catches up. It then replaces the"
++ " old voter in one step. The old data directory can never join again.", "If a node has lost its disk, start it with an empty data directory and"
++ " --join. Then give its id as both OLD and NEW.", "Asks for confirmation. Prints 'unchanged' if the voter was already"
++ " replaced. Exit code 11 means that the new node is a learner, but the"
++ " change is not complete. Run the same command again to continue.");
         syntax.parameter("OLD")
                 .about("id or address of the voter that leaves")
-                .takes(String.class, value -> oldName = value);
+                .takes(String.class, value -> oldName = MemberArguments.normalize(value));
         syntax.parameter("NEW")
                 .about("id of the node that takes its place")
-                .takes(String.class, value -> newName = value);
+                .takes(String.class, value -> newName = MemberArguments.normalize(value));
         syntax.optionalParameter("ADDR")
-                .about("where the others reach it; needed unless it is a member already, or "
-                        + "has the same id")
+                .about("HOST:PORT of the new node; optional if it is already a member, or has"
++ " the id and address of OLD")
                 .takes(String.class, value -> addressText = value);
         timeouts.describe(syntax);
         options.describe(syntax);
@@ -69,7 +65,7 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Endpoint address = addressText == null ? null : MemberArguments.address(addressText);
+        Endpoint address = addressText == null ? null : Endpoint.parse(addressText);
         try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
             ClusterView view = changes.view();
             NodeView old = voter(view, oldName);
@@ -81,13 +77,13 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
                 // Fail early. The leader would reject the swap only after adding the successor.
                 throw new Failure(
                         ErrorCode.REFUSED,
-                        old.name() + " is a learner; instead: raftctl member remove " + old.name()
-                                + ", and raftctl member add for the other");
+                        old.name() + " is a learner; only a voter can be replaced").withNext("raftctl member remove " + old.name(), "raftctl member add " + id + " " + (address == null ? "HOST:PORT" : address));
             }
             Successor successor = successor(changes, old, id, address);
             if (successor.name().equals(MemberArguments.exactly(old))) {
                 changes.checkAddress(old, address);
-                changes.print(new ChangeDescription("", ""), changes.unchanged());
+                changes.print(description(id, id), changes.unchanged());
+if (!globals().format().isJson()) { globals().say(id + " already votes with its current disk"); }
                 return 0;
             }
             return replace(changes, old, successor);
@@ -115,13 +111,14 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
                 .setOld(MemberArguments.of(changes.view(), oldName))
                 .setNew(Name.newBuilder().setNode(id));
         return changes.confirmAndExecute(
-                ChangeMembers.newBuilder().setReplace(request), description(oldName, id));
+                ChangeMembers.newBuilder().setReplace(request), description(oldName, id), question(oldName, id));
     }
 
     private static ChangeDescription description(String old, String successor) {
-        String words = old + " by " + successor;
-        return new ChangeDescription("replace " + words, "replaced " + words);
-    }
+        return new ChangeDescription(old.equals(successor) ? old + " is a voter again, on its new disk" : successor + " has replaced " + old); }
+
+private static String question(String old, String successor) {
+return old.equals(successor) ? "Replace the disk of " + old + "? Its old data directory can never join again." : "Replace " + old + " with " + successor + "? The data directory of " + old + " can never join again."; }
 
     private Successor successor(
             ChangeRequester changes, NodeView old, String id, @Nullable Endpoint address) {
@@ -135,40 +132,37 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
         }
         boolean sameId = id.equals(old.id());
         if (address == null && !sameId) {
-            throw Failure.usage(id + " is not a member yet: give its address, too");
+            throw Failure.usage(id + " is not a member yet, so its address is needed").withNext("raftctl member replace " + old.name() + " " + id + " HOST:PORT");
         }
-        Endpoint at = address == null ? MemberArguments.address(old.address()) : address;
-        JoiningNode joining = JoiningNode.at(at, globals()).checkId(id);
+        Endpoint at = address == null ? Endpoint.parse(old.address()) : address;
+        JoiningNode joining = connect(changes.view(), id, at).checkId(id);
         if (!joining.diskId().equals(old.diskId())) {
             joining.checkCanJoin(changes, sameId);
         }
         return new Successor(joining.name(), false, joining);
     }
 
-    private int replace(ChangeRequester changes, NodeView old, Successor successor) {
+    private JoiningNode connect(ClusterView view, String id, Endpoint address) {
+try { return JoiningNode.at(id, address, globals()); } catch (Failure e) {
+if (addressText != null) { throw e; }
+throw e.withNext("start raftd there " + JoiningNode.howToStart(view), "if it runs elsewhere: raftctl member replace " + id + " " + id + " HOST:PORT"); } }
+
+private int replace(ChangeRequester changes, NodeView old, Successor successor) {
         Name next = successor.name();
         boolean sameId = next.getNode().equals(old.id());
-        ChangeDescription description = sameId
-                ? description(
-                        MemberArguments.withDisk(old.id(), old.diskId()),
-                        MemberArguments.withDisk(
-                                next.getNode(), MemberArguments.diskId(next.getDisk())))
-                : description(old.name(), next.getNode());
+        ChangeDescription description = description(old.name(), next.getNode());
         ChangeMembers.Builder exchange = ChangeMembers.newBuilder()
                 .setReplace(ChangeMembers.Replace.newBuilder()
                         .setOld(MemberArguments.exactly(old))
                         .setNew(next));
         JoiningNode joining = successor.joining();
         if (options.isDryRun()) {
-            changes.print(
-                    description,
-                    joining == null ? changes.plan(exchange) : plan(changes, old, joining, sameId));
+            // For a joining successor, the leader can check only the first step.
+MembersChanged plan = joining == null ? changes.plan(exchange) : changes.plan(joining.asLearner(sameId)).toBuilder().setAfter(estimate(changes, old, successor).getAfter()).build();
+changes.print(description, plan);
             return 0;
         }
-        globals()
-                .confirm(
-                        description.toDo(),
-                        MemberArguments.described(changes.view(), old) + " leaves for good");
+        changes.confirm(description, estimate(changes, old, successor), question(old.name(), next.getNode()));
         try (JoinProcedure join = timeouts.startJoin(globals(), changes)) {
             if (joining != null) {
                 join.admit(joining, sameId);
@@ -180,18 +174,10 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    /**
-     * Builds the result of a dry run. The leader can check only the first step, which adds the
-     * successor as a learner. The final quorum is therefore estimated here, assuming that the
-     * successor stays reachable.
-     */
-    private static MembersChanged plan(
-            ChangeRequester changes, NodeView old, JoiningNode joining, boolean sameId) {
-        MembersChanged first = changes.plan(joining.asLearner(sameId));
-        boolean answered = old.progress() != null && old.progress().reachable();
-        Quorum after = new Quorum(
-                first.getBefore().getVoters(),
-                first.getBefore().getReachable() - (answered ? 1 : 0) + 1);
-        return first.toBuilder().setAfter(ChangeRequester.quorum(after)).build();
-    }
+/** Estimates the final quorum, assuming that a joining successor stays up. */
+private static MembersChanged estimate(ChangeRequester changes, NodeView old, Successor successor) {
+Quorum staying = changes.count(node -> node.isVoter() ? !node.equals(old) : MemberArguments.exactly(node).equals(successor.name()));
+int joining = successor.joining() == null ? 0 : 1;
+return changes.estimate(new Quorum(staying.voters() + joining, staying.reachable() + joining)); }
+
 }

@@ -1,5 +1,6 @@
 package io.raftctl.member;
 
+import java.util.List;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -22,17 +23,15 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about(
-                "Changes the address at which the others reach a member.",
-                "The address is dialled first: another node there is refused; where"
-                        + " none answers yet, "
-                        + "the member counts as out of reach for the quorum that must be left.",
-                "When all members have moved, and so none leads: start them, name their new"
-                        + " addresses with -e, and update one after the other. The first update"
-                        + " tells each where the others are, and they elect a leader.");
+        syntax.about("Change the address of a member", "The command connects to the new address first, and fails if a"
++ " different node answers there. If no node answers, the member counts as"
++ " down, and the other voters must form a quorum.", "If all members have moved, there is no leader. Start them all, pass"
++ " their new addresses with -e, and update one member after the other."
++ " The first update sends the new addresses to all members, so that they"
++ " can elect a leader.");
         syntax.parameter("ID")
                 .about("id or address of the member")
-                .takes(String.class, value -> name = value);
+                .takes(String.class, value -> name = MemberArguments.normalize(value));
         syntax.parameter("ADDR")
                 .about("the new address, HOST:PORT")
                 .takes(String.class, value -> addressText = value);
@@ -44,11 +43,11 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Endpoint address = MemberArguments.address(addressText);
+        Endpoint address = Endpoint.parse(addressText);
         try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
             ChangeMembers.Name member = MemberArguments.of(changes.view(), name);
             NodeView node = changes.view().member(name);
-            String description = member.getNode() + " to " + address;
+            String id = member.getNode();
             boolean answers = node != null && answers(node, address);
             ChangeMembers.Builder change = ChangeMembers.newBuilder()
                     .setUpdate(ChangeMembers.Update.newBuilder()
@@ -56,7 +55,7 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
                             .setAddress(address.toString())
                             .setAnswers(answers));
             ChangeDescription moved =
-                    new ChangeDescription("move " + description, "moved " + description);
+                    new ChangeDescription(id + " is at " + address + " now", List.of(id + " moves to " + address));
             if (node != null && answers && !changes.isDryRun() && changes.view().leader() == null) {
                 return updateWithoutLeader(changes, node, address, change, moved);
             }
@@ -89,10 +88,10 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
         }
         JoiningNode joining;
         try {
-            joining = JoiningNode.at(address, globals());
+            joining = JoiningNode.at(node.name(), address, globals());
         } catch (Failure e) {
             if (!globals().format().isJson()) {
-                globals().say(String.valueOf(e.getMessage()));
+                globals().say(e.getMessage() + ", so it counts as down");
             }
             return false;
         }
@@ -100,8 +99,7 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
         if (!joining.diskId().equals(node.diskId())) {
             throw new Failure(
                     ErrorCode.MISMATCH,
-                    node.name() + " at " + address + " has another disk, " + joining.diskId()
-                            + ", than the member " + node.diskId());
+                    node.name() + " at " + address + " runs on a different disk").withDetails(List.of("found     " + joining.diskId(), "expected  " + node.diskId())).withNext("mount the old disk, or: raftctl member replace " + node.name() + " " + node.name() + " " + address);
         }
         return true;
     }

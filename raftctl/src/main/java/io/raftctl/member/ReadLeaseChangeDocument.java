@@ -10,23 +10,18 @@ import io.raftd.protocol.wire.MembersChanged;
 import org.jspecify.annotations.Nullable;
 
 /** Prints the result of {@code raftctl read-lease on} or {@code off}, including dry runs. */
-record ReadLeaseChangeDocument(boolean dryRun, MembersChanged changed) implements Document {
+record ReadLeaseChangeDocument(boolean dryRun, @Nullable Lease before, MembersChanged changed) implements Document {
     @Override
     public void text(TextPage page) {
-        Lease lease = lease();
+        
         if (changed.getUnchanged()) {
             page.line("unchanged");
-        } else if (lease == null) {
-            page.line((dryRun ? "would turn" : "turned") + " the lease off");
-            page.line("a leader asks a quorum before each linearizable read");
-        } else {
-            String duration = Text.exactly(lease.durationMs());
-            page.line((dryRun ? "would set" : "set") + " the lease to " + duration);
-            page.line("voters elect no other leader for " + duration + " after they heard one");
-            page.line("clocks may differ by " + ReadLeaseTerms.percentage(lease.maxDriftPpm())
-                    + ": the leader counts on " + Text.exactly(lease.trustedMs()) + " of it");
-        }
-    }
+        } else if (dryRun) {
+ChangeDescription.nowAndAfter(describe(before), describe(lease())).forEach(page::line);
+} else { page.line("The read lease is " + describe(lease())); } }
+
+private static String describe(@Nullable Lease lease) {
+return lease == null ? "off: each linearizable read needs a quorum" : "on: " + ReadLeaseTerms.duration(lease.durationMs()) + "; with " + ReadLeaseTerms.percentage(lease.maxDriftPpm()) + " clock drift, the leader uses " + ReadLeaseTerms.duration(lease.trustedMs()); }
 
     private @Nullable Lease lease() {
         return changed.hasLease() ? Lease.of(changed.getLease()) : null;

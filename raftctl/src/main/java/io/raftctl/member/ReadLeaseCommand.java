@@ -13,9 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReadLeaseCommand extends VerbGroup {
     @Override
     public void describe(Syntax syntax) {
-        syntax.about(
-                "Shows and sets the lease on which a leader answers reads by itself.",
-                "'raftctl lease' does the same.");
+        syntax.about("Let the leader answer reads without asking a quorum", "'raftctl lease' is an alias for this verb.");
         syntax.examples(
                 "raftctl read-lease show",
                 "raftctl read-lease on --duration 500ms --dry-run",

@@ -12,9 +12,8 @@ final class ReadLeaseOffCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about(
-                "Lets a leader ask a quorum before each linearizable read, as it does by default.",
-                "'unchanged' when there is no lease.");
+        syntax.about("Ask a quorum before each read", "The leader confirms each linearizable read with a quorum. This is the"
++ " default. Prints 'unchanged' if the read lease is already off.");
         options.describe(syntax);
         syntax.examples("raftctl read-lease off", "raftctl read-lease off --dry-run");
     }
@@ -27,7 +26,7 @@ final class ReadLeaseOffCommand extends Verb implements Callable<Integer> {
             globals()
                     .output()
                     .print(new ReadLeaseChangeDocument(
-                            changes.isDryRun(), changes.attempt(change)));
+                            changes.isDryRun(), changes.view().lease(), changes.attempt(change)));
         }
         return 0;
     }

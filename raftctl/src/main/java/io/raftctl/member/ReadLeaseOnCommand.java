@@ -1,5 +1,6 @@
 package io.raftctl.member;
 
+import io.raftd.text.Phrases;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.output.Text;
@@ -27,30 +28,23 @@ final class ReadLeaseOnCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about(
-                "Lets a leader answer linearizable reads by itself while it holds a lease.",
-                "Voters elect no other leader for a while after they have heard one. So a leader "
-                        + "that a quorum has answered asks none for that long, less what clocks "
-                        + "may differ; without a lease it asks one before each read. 'unchanged' "
-                        + "when the lease is so already.",
-                "",
-                "What it trusts: that monotonic clocks differ in rate by no more than "
-                        + "--max-drift. A machine that is suspended, paused as a virtual machine "
-                        + "or migrated live, and whose monotonic clock stands still meanwhile, "
-                        + "can serve a stale read. Nothing else trusts clocks: no read without a "
-                        + "lease, and no write.",
-                "",
-                "What it costs: when a leader dies, no other is elected before the lease has "
-                        + "ended, even by voters that find its process gone. And a raftd that "
-                        + "knows no leases can't read a log in which there was one.");
+        syntax.about("Answer reads without asking a quorum", "After a voter hears from the leader, it votes for no other node for"
++ " --duration. The leader can therefore answer linearizable reads alone"
++ " for that time, minus the clock drift. Prints 'unchanged' if these"
++ " settings already apply.", "", "Risk: the rates of the monotonic clocks must not differ by more than"
++ " --max-drift. A clock may stop while its machine is suspended, paused"
++ " as a virtual machine or migrated live. That machine can then serve a"
++ " stale read. Writes, and reads without a lease, never depend on clocks.", "", "Cost: if the leader dies, no new leader is elected until the lease"
++ " expires, even if the voters see that its process is gone. A version of"
++ " raftd without read leases cannot read a log in which one was set.");
         syntax.option("--duration")
                 .label("DURATION")
-                .about("voters elect no other leader for so long; 10ms to 10m (default 1s)")
+                .about("length of the lease, from 10ms to 10m (default 1s)")
                 .takes(Duration.class, value -> duration = value);
         syntax.option("--max-drift")
                 .label("PERCENT")
-                .about("by how much one clock may run faster than another; 0.0001%% to 100%%"
-                        + " (default 1%%)")
+                .about("how much faster one clock may run than another, from 0.0001%% to 100%%"
++ " (default 1%%)")
                 .takes(String.class, value -> maxDrift = value);
         options.describe(syntax);
         syntax.examples(
@@ -71,13 +65,12 @@ final class ReadLeaseOnCommand extends Verb implements Callable<Integer> {
             globals()
                     .output()
                     .print(new ReadLeaseChangeDocument(
-                            changes.isDryRun(), changes.attempt(change)));
+                            changes.isDryRun(), changes.view().lease(), changes.attempt(change)));
         }
         if (duration.compareTo(HEARTBEAT.multipliedBy(FEW_HEARTBEATS)) < 0
                 && !globals().format().isJson()) {
             globals()
-                    .say("that is short: heartbeats renew the lease, and come every "
-                            + Text.exactly(HEARTBEAT.toMillis()) + " by default");
+                    .say("This lease may expire between heartbeats, which are " + Phrases.duration(HEARTBEAT.toMillis()) + " apart by default");
         }
         return 0;
     }

@@ -62,7 +62,7 @@ class MembershipIT {
     private void add(BackgroundWriter writer, String id) {
         LaunchedDaemon joined = daemons.join(id);
         Ended added = daemons.succeed("member", "add", id, joined.address());
-        assertThat(added.out()).startsWith("added " + id + " at " + joined.address());
+        assertThat(added.out()).startsWith(id + " is a voter now; ");
         Ended again = daemons.succeed("member", "add", id, joined.address());
         assertThat(again.out()).isEqualTo("unchanged\n");
         writer.awaitMore(5);
@@ -75,7 +75,7 @@ class MembershipIT {
     private void removeTheLeader(BackgroundWriter writer, String id) {
         daemons.succeed("leader", "transfer", id);
         Ended removed = daemons.succeed("member", "remove", id, "--yes");
-        assertThat(removed.out()).startsWith("removed " + id + "\n");
+        assertThat(removed.out()).startsWith(id + " is no longer a member; ");
         writer.awaitMore(5);
         LaunchedDaemon leader = daemons.get(id);
         leader.awaitEnd(REMOVED);
@@ -121,7 +121,7 @@ class MembershipIT {
      */
     private void readWithLease(BackgroundWriter writer) {
         Ended on = daemons.succeed("lease", "on");
-        assertThat(on.out()).contains("the leader counts on 990ms of it");
+        assertThat(on.out()).contains("the leader uses 990 ms");
         assertThat(daemons.succeed("lease", "on").out()).isEqualTo("unchanged\n");
         assertThat(daemons.inside("events", "--type", "config_changed").out())
                 .contains("; read lease 1 s");

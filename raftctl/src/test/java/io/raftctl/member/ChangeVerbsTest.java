@@ -55,11 +55,7 @@ class ChangeVerbsTest {
         FakeNode n4 = learner();
         Result result = member("promote", "n4");
         assertThat(result.exit()).isZero();
-        assertThat(result.out()).isEqualTo("""
-                        promoted n4
-                        before: 3 of 3 voters reachable, 2 needed, can lose 1
-                        after:  4 of 4 voters reachable, 3 needed, can lose 1
-                        """);
+        assertThat(result.out()).isEqualTo("n4 is a voter now; 4 of 4 voters up, can lose 1\n");
         assertThat(member("promote", "n4").out()).isEqualTo("unchanged\n");
         assertThat(member("promote", n4.address()).out()).isEqualTo("unchanged\n");
     }
@@ -75,7 +71,7 @@ class ChangeVerbsTest {
     void demotesVoterAfterConfirmation() {
         Result result = member("demote", "n2", "-y");
         assertThat(result.exit()).isZero();
-        assertThat(result.out()).startsWith("demoted n2\n").contains("after:  2 of 2 voters");
+        assertThat(result.out()).startsWith("n2 is a learner now;").contains("2 of 2 voters");
         assertThat(cluster.members(false)).containsExactly("n2");
         assertThat(member("demote", "n2").out()).as("asks nothing").isEqualTo("unchanged\n");
     }
@@ -83,7 +79,7 @@ class ChangeVerbsTest {
     @Test
     void removesMemberIdempotently() {
         Result result = member("remove", "n3", "--yes");
-        assertThat(result.out()).startsWith("removed n3\n");
+        assertThat(result.out()).startsWith("n3 is no longer a member;");
         assertThat(cluster.members(true)).containsExactly("n1", "n2");
         assertThat(member("remove", "n3").out()).isEqualTo("unchanged\n");
         assertThat(member("remove", "n3", "--yes").out()).isEqualTo("unchanged\n");
@@ -92,7 +88,7 @@ class ChangeVerbsTest {
     @Test
     void acceptsAddressOrDiskIdAsMemberName() {
         assertThat(member("remove", cluster.node(3).address(), "--yes").out())
-                .startsWith("removed n3\n");
+                .startsWith("n3 is no longer a member;");
         assertThat(cluster.changes().get(0).getRemove().getDisk())
                 .isEqualTo(cluster.node(3).disk());
         String disk = cluster.cli()
@@ -104,16 +100,16 @@ class ChangeVerbsTest {
                 .get("diskId")
                 .getAsString();
         assertThat(member("demote", "n2/" + disk.substring(0, 8), "--yes").out())
-                .startsWith("demoted n2\n");
+                .startsWith("n2 is a learner now;");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"promote", "demote", "remove"})
     void rejectsUnknownOrInvalidMember(String verb) {
-        refused(member(verb, "n9", "-y"), 7, "n9 is not a member");
-        refused(member(verb, "127.0.0.1:1", "-y"), 7, "no member 127.0.0.1:1");
-        refused(member(verb, "n 9", "-y"), 2, "neither a node's id nor its address");
-        refused(member(verb), 2, "Missing required parameter");
+        refused(member(verb, "n9", "-y"), 7, "no member 'n9'");
+        refused(member(verb, "127.0.0.1:1", "-y"), 7, "no member '127.0.0.1:1'");
+        refused(member(verb, "n 9", "-y"), 2, "'n 9' is not a node id or an address");
+        refused(member(verb), 2, "ID is missing");
     }
 
     @Test
@@ -128,7 +124,7 @@ class ChangeVerbsTest {
     @ParameterizedTest
     @ValueSource(strings = {"remove", "demote"})
     void requiresYesWithoutTerminal(String verb) {
-        refused(member(verb, "n3"), 2, verb + " n3 needs --yes");
+        refused(member(verb, "n3"), 2, "no terminal to ask", verb.substring(1) + " n3?", "--yes");
         assertThat(member(verb, "n3", "-o", "json").error().get("exitCode").getAsInt())
                 .isEqualTo(2);
         assertThat(cluster.changes()).isEmpty();
@@ -139,7 +135,7 @@ class ChangeVerbsTest {
     void asksForConfirmationOnTerminal(String verb) {
         Result no =
                 cluster.cli().with("RAFTCTL_STDIN_TTY", "1").stdin("n\n").run("member", verb, "n3");
-        refused(no, 1, "after:  2 of 2 voters", verb + " n3? [y/N]", "nothing done");
+        refused(no, 1, "After  2 of 2 voters", verb.substring(1) + " n3? ", "[y/N]", "nothing changed");
         assertThat(cluster.changes()).isEmpty();
         Result yes =
                 cluster.cli().with("RAFTCTL_STDIN_TTY", "1").stdin("y\n").run("member", verb, "n3");
@@ -170,10 +166,10 @@ class ChangeVerbsTest {
             all[words.size()] = "--dry-run";
             Result result = member(all);
             assertThat(result.exit()).as(result.err()).isZero();
-            assertThat(result.out()).startsWith("would ").contains("n3", "before: ", "after:  ");
+            assertThat(result.out()).startsWith("Now    3 of 3 voters up, can lose 1\nAfter  ");
         }
         assertThat(cluster.changes()).isEmpty();
-        refused(member("remove", "n9", "--dry-run"), 7, "n9 is not a member");
+        refused(member("remove", "n9", "--dry-run"), 7, "no member 'n9'");
     }
 
     @Test
@@ -222,8 +218,8 @@ class ChangeVerbsTest {
         String there = "127.0.0.1:1";
         Result result = member("update", "n3", there, "--timeout", "1s");
         assertThat(result.exit()).as(result.err()).isZero();
-        assertThat(result.out()).startsWith("moved n3 to 127.0.0.1:1\n");
-        assertThat(result.err()).contains("no node answers at 127.0.0.1:1");
+        assertThat(result.out()).startsWith("n3 is at 127.0.0.1:1 now;");
+        assertThat(result.err()).contains("n3 does not answer at 127.0.0.1:1");
         assertThat(cluster.changes().get(0).getUpdate().getAnswers()).isFalse();
         assertThat(member("update", "n3", there, "--timeout", "1s").out()).isEqualTo("unchanged\n");
     }
@@ -242,8 +238,8 @@ class ChangeVerbsTest {
         Result result = member("update", "n3", address);
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(announcements).containsExactly("n1: n3 at " + address, "n2: n3 at " + address);
-        assertThat(result.out()).startsWith("moved n3 to " + address + "\n");
-        assertThat(result.err()).contains("no node leads: telling n1, n2, n3");
+        assertThat(result.out()).startsWith("n3 is at " + address + " now;");
+        assertThat(result.err()).contains("No leader: sending the new addresses to n1, n2 and n3");
         assertThat(cluster.changes()).hasSize(1);
     }
 
@@ -258,9 +254,9 @@ class ChangeVerbsTest {
                 "the node at " + cluster.node(1).address() + " is n1, not n3");
         FakeNode wiped = cluster.wipe(cluster.node(3));
         String there = "localhost:" + wiped.address().split(":", 2)[1];
-        refused(member("update", "n3", there), 6, "n3 at " + there + " has another disk");
-        refused(member("update", "n9", "127.0.0.1:1"), 7, "n9 is not a member");
-        refused(member("update", "n2", "nowhere"), 2, "expected HOST:PORT");
+        refused(member("update", "n3", there), 6, "n3 at " + there + " runs on a different disk");
+        refused(member("update", "n9", "127.0.0.1:1"), 7, "no member 'n9'");
+        refused(member("update", "n2", "nowhere"), 2, "'nowhere' has no port");
     }
 
     @ParameterizedTest
@@ -292,8 +288,18 @@ class ChangeVerbsTest {
         Result removed = cli.run("member", "remove", "n3", "--yes");
         assertThat(removed.exit()).isZero();
         assertThat(removed.err())
-                .isEqualTo("none of your endpoints is a member any more: use RAFTCTL_ENDPOINTS="
+                .isEqualTo("None of your endpoints is a member any more\n" + "  next: export RAFTCTL_ENDPOINTS="
                         + cluster.node(1).address() + "," + cluster.node(2).address() + "\n");
         assertThat(member("remove", "n2", "--yes").err()).isEmpty();
     }
+
+@Test void endpointAdviceResolvesHostNames() {
+String n1 = cluster.node(1).address().replace("127.0.0.1", "localhost");
+String n2 = cluster.node(2).address().replace("127.0.0.1", "localhost");
+assertThat(member("remove", "n3", "-y", "-e", cluster.node(3).address() + "," + n1).err()).isEmpty();
+assertThat(member("remove", "n2", "-y", "-e", n2).err()).startsWith("None of your endpoints"); }
+
+@Test void acceptsUrlAsMemberName() {
+assertThat(member("remove", "http://" + cluster.node(3).address(), "-y").exit()).isZero();
+assertThat(cluster.members(true)).containsExactly("n1", "n2"); }
 }

@@ -80,9 +80,9 @@ class LeaderCommandTest {
     @Test
     void dryRunChangesNothing() {
         assertThat(cluster.cli().run("leader", "transfer", "n2", "--dry-run").out())
-                .isEqualTo("would go from n1 to n2\n");
+                .isEqualTo("Now    n1 leads\nAfter  n2 leads\n");
         assertThat(cluster.cli().run("leader", "step-down", "--dry-run").out())
-                .isEqualTo("would go from n1 to the best follower\n");
+                .isEqualTo("Now    n1 leads\nAfter  the best follower leads\n");
         assertThat(targets).isEmpty();
     }
 

@@ -66,9 +66,7 @@ class MemberAddCommandTest {
         Result result = add();
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(result.out())
-                .isEqualTo("added n4 at " + n4.address() + " as a voter\n"
-                        + "before: 3 of 3 voters reachable, 2 needed, can lose 1\n"
-                        + "after:  4 of 4 voters reachable, 3 needed, can lose 1\n");
+                .isEqualTo("n4 is a voter now; 4 of 4 voters up, can lose 1\n");
         assertThat(cluster.changes())
                 .extracting(ChangeMembers::getChangeCase)
                 .containsExactly(ChangeCase.ADD_LEARNER, ChangeCase.PROMOTE);
@@ -114,7 +112,7 @@ class MemberAddCommandTest {
     @Test
     void learnerFlagSkipsPromotion() {
         Result result = add("--learner");
-        assertThat(result.out()).startsWith("added n4 at " + n4.address() + " as a learner\n");
+        assertThat(result.out()).startsWith("n4 is a learner now;");
         assertThat(cluster.members(false)).containsExactly("n4");
         assertThat(add("--learner").out()).isEqualTo("unchanged\n");
         assertThat(add("--no-wait").out()).isEqualTo("unchanged\n");
@@ -122,8 +120,8 @@ class MemberAddCommandTest {
         assertThat(cluster.cli().run("member", "list").out().lines())
                 .last()
                 .asString()
-                .matches("n4 +127.0.0.1:\\d+ +learner +false +true +120 +0");
-        assertThat(add().out()).contains("as a voter");
+                .matches("n4 +127.0.0.1:\\d+ +learner +no +yes +120 +0");
+        assertThat(add().out()).contains("n4 is a voter now");
     }
 
     @Test
@@ -145,7 +143,7 @@ class MemberAddCommandTest {
         Result result = cluster.cli().with("RAFTCTL_TIMEOUT", "20s").run(words(n4.address()));
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(lag).hasValueLessThanOrEqualTo(500);
-        assertThat(result.err()).startsWith("n4 catches up, ").contains(" entries left", "%)\n");
+        assertThat(result.err()).startsWith("n4 catches up: ").contains(" entries left\n");
     }
 
     @Test
@@ -162,7 +160,7 @@ class MemberAddCommandTest {
                 OpCase.LOG_STATS,
                 (node, request, body) -> Answer.of(Response.newBuilder().setLogStats(stats)));
         assertThat(add("--stall-timeout", "300ms").err())
-                .contains("n4 catches up, 100000 entries, about 98MiB left");
+                .contains("n4 catches up: 100000 entries left, about 98 MiB");
     }
 
     @Test
@@ -185,7 +183,7 @@ class MemberAddCommandTest {
         });
         Result result = add("--stall-timeout", "1s", "--timeout", "20s");
         assertThat(result.exit()).as(result.err()).isZero();
-        assertThat(result.err()).startsWith("n4 receives a snapshot, 3.5KiB left (12%)");
+        assertThat(result.err()).startsWith("n4 receives a snapshot: 0.5 of 4 KiB");
     }
 
     @Test
@@ -193,7 +191,7 @@ class MemberAddCommandTest {
         cluster.lag(n4, 100_000);
         Cli cli = cluster.cli().with("RAFTCTL_STDERR_TTY", "1");
         Result bar = cli.run(words(n4.address(), "--stall-timeout", "300ms"));
-        assertThat(bar.err()).startsWith("\r[....................]   0%  n4 catches up, ");
+        assertThat(bar.err()).startsWith("\r[....................]   0%  n4 catches up: ");
         Result quiet = cluster.cli().run(words(n4.address(), "--stall-timeout", "300ms", "-q"));
         assertThat(quiet.err()).startsWith("raftctl: ");
         Result json =
@@ -209,13 +207,13 @@ class MemberAddCommandTest {
         assertThat(stalled.out()).isEmpty();
         assertThat(stalled.err())
                 .contains(
-                        "raftctl: n4 follows as a learner, but: n4 got no further within 300ms",
-                        "run it again to go on");
+                        "raftctl: n4 is a learner, not a voter yet", "n4 made no progress for 300 ms",
+                        "next: run this command again");
         assertThat(cluster.members(false)).containsExactly("n4");
         cluster.lag(n4, 0);
         Result resumed = add();
         assertThat(resumed.exit()).isZero();
-        assertThat(resumed.out()).contains("as a voter", "after:  4 of 4");
+        assertThat(resumed.out()).contains("n4 is a voter now", "4 of 4");
         assertThat(cluster.changes())
                 .extracting(ChangeMembers::getChangeCase)
                 .containsExactly(ChangeCase.ADD_LEARNER, ChangeCase.PROMOTE);
@@ -230,7 +228,7 @@ class MemberAddCommandTest {
         });
         Result result = add("--timeout", "1s");
         assertThat(result.exit()).isEqualTo(11);
-        assertThat(result.err()).contains("n4 did not catch up in time");
+        assertThat(result.err()).contains("n4 did not catch up before the timeout");
     }
 
     @Test
@@ -243,7 +241,7 @@ class MemberAddCommandTest {
         Result result = add("-o", "json");
         assertThat(result.exit()).isEqualTo(11);
         assertThat(result.error().get("message").getAsString())
-                .contains("n4 follows as a learner", "it would leave 2 of 4", "run it again");
+                .contains("n4 is a learner, not a voter yet"); assertThat(result.error().get("details").toString()).contains("it would leave 2 of 4"); assertThat(result.error().get("next").getAsString()).isEqualTo("run this command again");
         cluster.on(OpCase.CHANGE_MEMBERS, cluster::change);
         assertThat(add().exit()).isZero();
         assertThat(cluster.members(true)).contains("n4");
@@ -286,7 +284,7 @@ class MemberAddCommandTest {
         assertThat(Thread.interrupted()).isTrue();
         assertThat(result.exit()).isEqualTo(11);
         assertThat(result.err())
-                .contains("n4 follows as a learner, but: interrupted", "run it again to go on");
+                .contains("n4 is a learner, not a voter yet\n  interrupted", "next: run this command again");
     }
 
     @Test
@@ -303,10 +301,8 @@ class MemberAddCommandTest {
         Result result = add("--dry-run");
         assertThat(result.exit()).isZero();
         assertThat(result.out())
-                .isEqualTo("would add n4 at " + n4.address() + " as a voter\n"
-                        + "before: 3 of 3 voters reachable, 2 needed, can lose 1\n"
-                        + "after:  4 of 4 voters reachable, 3 needed, can lose 1\n");
-        assertThat(add("--dry-run", "--learner").out()).contains("as a learner", "after:  3 of 3");
+                .isEqualTo("Now    3 of 3 voters up, can lose 1\n" + "After  4 of 4 voters up, can lose 1\n");
+        assertThat(add("--dry-run", "--learner").out()).contains("as a learner", "After  3 of 3");
         assertThat(cluster.changes()).isEmpty();
         JsonObject json = add("--dry-run", "-o", "json").json();
         assertThat(json.get("changed").getAsBoolean()).isFalse();
@@ -331,7 +327,7 @@ class MemberAddCommandTest {
     void failsIfJoiningNodeIsUnreachable() {
         n4.close();
         Result result = add("--timeout", "300ms");
-        refused(result, 3, "no node answers at " + n4.address(), "connection refused");
+        refused(result, 3, "n4 does not answer at " + n4.address(), "connection refused");
     }
 
     @Test
@@ -354,8 +350,7 @@ class MemberAddCommandTest {
             refused(
                     add(),
                     6,
-                    "n4 at " + n4.address() + " belongs to another cluster, 616e6f74-6865-7220",
-                    "delete its directory");
+                    "n4 at " + n4.address() + " belongs to another cluster: 616e6f74-6865-7220", "with an empty data directory");
         }
     }
 
@@ -379,7 +374,7 @@ class MemberAddCommandTest {
     @Test
     void refusesBootstrappingNode() {
         n4Answers(status -> status.setState("forming").setHint("waits to hear from n5"));
-        refused(add(), 6, "about to form a cluster of its own: waits to hear from n5", "--join");
+        refused(add(), 6, "forming a cluster of its own\n  waits to hear from n5", "--join");
     }
 
     @Test
@@ -453,10 +448,10 @@ class MemberAddCommandTest {
 
     @ParameterizedTest
     @CsvSource({
-        "-n,127.0.0.1:7004,does not match",
-        "n/4,127.0.0.1:7004,does not match",
-        "n4,here,expected HOST:PORT",
-        "n4,here:0,port is not within"
+        "-n,127.0.0.1:7004,is not a node id",
+        "n/4,127.0.0.1:7004,is not a node id",
+        "n4,here,has no port",
+        "n4,here:0,port outside 1 to 65535"
     })
     void invalidIdOrAddressIsUsageError(String id, String address, String message) {
         Result result = cluster.cli().run("member", "add", "--", id, address);

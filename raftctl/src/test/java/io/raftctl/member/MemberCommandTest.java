@@ -28,7 +28,7 @@ class MemberCommandTest {
         assertThat(result.exit()).isZero();
         assertThat(result.out().lines().map(line -> line.replaceAll(" +", " ")))
                 .startsWith("ID ADDRESS ROLE VOTER REACHABLE MATCH LAG")
-                .endsWith("n3 " + cluster.node(3).address() + " - true false 120 0");
+                .endsWith("n3 " + cluster.node(3).address() + " - yes no 120 0");
     }
 
     @Test
@@ -68,7 +68,7 @@ class MemberCommandTest {
         Result result = cluster.cli().run("member", "can-stop", "n2");
         assertThat(result.exit()).isZero();
         assertThat(result.out())
-                .isEqualTo("yes: without n2 the leader has 2 of 3 voters, and needs 2\n");
+                .isEqualTo("yes: 2 of 3 voters stay up, 2 are needed\n");
         assertThat(cluster.cli()
                         .run("member", "can-stop", cluster.node(2).address(), "-o", "json")
                         .out())
@@ -83,9 +83,9 @@ class MemberCommandTest {
         assertThat(result.exit()).isEqualTo(6);
         assertThat(result.err())
                 .contains(
-                        "without n2 the leader has 1 of 3 voters, and needs 2",
+                        "do not stop n2: 1 of 3 voters would stay up, 2 are needed",
                         "n3 is unreachable: ",
-                        "see to that first");
+                        "next: start raftd on n3");
         assertThat(cluster.cli().run("member", "can-stop", "n3").exit()).isZero();
     }
 
@@ -104,4 +104,8 @@ class MemberCommandTest {
         assertThat(cluster.cli().run("member", "can-stop").exit()).isEqualTo(2);
         assertThat(cluster.cli().run("member", "can-stop", "n1", "n2").exit()).isEqualTo(2);
     }
+
+@Test void canStopDoesNotAdviseStartingNodeThatRunsOnEmptyDisk() {
+cluster.wipe(cluster.node(3));
+assertThat(cluster.cli().run("member", "can-stop", "n2").err()).contains("next: raftctl doctor"); }
 }

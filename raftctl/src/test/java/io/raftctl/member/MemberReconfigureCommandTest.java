@@ -51,8 +51,7 @@ class MemberReconfigureCommandTest {
         refused(
                 reconfigure(list),
                 2,
-                "make n1 the voters, and remove n2 (voter, " + cluster.node(2).address()
-                        + "), n3 (voter, " + cluster.node(3).address() + ") needs --yes");
+                "Make n1 the only voter, and remove n2 and n3 for good?", "--yes");
         assertThat(cluster.changes()).isEmpty();
         Result asked = cluster.cli()
                 .with("RAFTCTL_STDIN_TTY", "1")
@@ -61,12 +60,10 @@ class MemberReconfigureCommandTest {
         refused(
                 asked,
                 1,
-                "before: 3 of 3 voters",
-                "after:  1 of 1 voter reachable",
-                "and remove n2 (voter, ");
+                "Now    3 of 3 voters", "After  1 of 1 voter up", "n2 (voter, " + cluster.node(2).address() + ") is removed for good");
         Result result = reconfigure(list, "--yes");
         assertThat(result.exit()).isZero();
-        assertThat(result.out()).startsWith("made n1 the voters, and removed n2");
+        assertThat(result.out()).startsWith("n1 is the only member now");
         assertThat(cluster.members(true)).containsExactly("n1");
     }
 
@@ -84,8 +81,7 @@ class MemberReconfigureCommandTest {
         Result result = reconfigure(list(cluster.node(1), n4, n5), "-y");
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(result.out())
-                .startsWith("made n1, n4, n5 the voters, and removed n2")
-                .contains("before: 3 of 3", "after:  3 of 3");
+                .startsWith("n1, n4 and n5 are the only members now").contains("3 of 3 voters up");
         assertThat(cluster.changes())
                 .extracting(ChangeMembers::getChangeCase)
                 .containsExactly(
@@ -102,11 +98,10 @@ class MemberReconfigureCommandTest {
         refused(
                 reconfigure(list, "-y", "--stall-timeout", "300ms"),
                 11,
-                "n4, n5 follow as learners, but: n5 got no further",
-                "run it again to go on");
+                "n4 and n5 are learners, not voters yet", "n5 made no progress", "run this command again");
         assertThat(cluster.members(false)).containsExactly("n4", "n5");
         cluster.lag(n5, 0);
-        assertThat(reconfigure(list, "-y").out()).startsWith("made n1, n4, n5 the voters");
+        assertThat(reconfigure(list, "-y").out()).startsWith("n1, n4 and n5 are the only members now");
         assertThat(cluster.changes())
                 .extracting(ChangeMembers::getChangeCase)
                 .containsExactly(
@@ -119,7 +114,7 @@ class MemberReconfigureCommandTest {
         cluster.cli().run("member", "add", "n4", n4.address(), "--learner");
         Result result =
                 reconfigure(list(cluster.node(1), cluster.node(2), cluster.node(3)), "--yes");
-        assertThat(result.out()).contains("removed n4 (learner, " + n4.address() + ")");
+        assertThat(result.out()).contains("n1, n2 and n3 are the only members now");
         assertThat(cluster.members(false)).isEmpty();
     }
 
@@ -129,10 +124,9 @@ class MemberReconfigureCommandTest {
         Result result = reconfigure(list(cluster.node(1), cluster.node(2), n4), "--dry-run");
         assertThat(result.exit()).isZero();
         assertThat(result.out())
-                .startsWith("would make n1, n2, n4 the voters, and remove n3 (voter, ")
-                .contains("before: 3 of 3", "after:  3 of 3");
+                .startsWith("Now    3 of 3").contains("After  3 of 3", "n3 (voter, ");
         assertThat(reconfigure(list(cluster.node(1)), "--dry-run").out())
-                .contains("after:  1 of 1");
+                .contains("After  1 of 1");
         assertThat(cluster.changes()).isEmpty();
     }
 
@@ -142,7 +136,7 @@ class MemberReconfigureCommandTest {
         refused(
                 reconfigure(list(cluster.node(1)) + ",n4=127.0.0.1:1", "-y", "--timeout", "300ms"),
                 3,
-                "no node answers at 127.0.0.1:1");
+                "n4 does not answer at 127.0.0.1:1");
         refused(
                 reconfigure(list(cluster.node(1)) + ",n5=" + n4.address(), "-y"),
                 6,
@@ -163,11 +157,15 @@ class MemberReconfigureCommandTest {
                 "n1=h:1,|is not ID=HOST:PORT",
                 "n1=h:1,n1=h:2|n1 is named twice",
                 "n1=h:1,n2=h:1|h:1 is named twice",
-                "-n=h:1|does not match",
-                "n1=h|expected HOST:PORT"
+                "-n=h:1|is not a node id",
+                "n1=h|has no port"
             })
     void invalidListIsUsageError(String list, String message) {
         Result result = cluster.cli().run("member", "reconfigure", "--yes", "--", list);
         refused(result, 2, message);
     }
+
+@Test void acceptsBlanksAndUrlsInList() {
+String list = list(cluster.node(1), cluster.node(2), cluster.node(3));
+assertThat(reconfigure(list.replace(",", ", ").replace("=", " = http://")).out()).isEqualTo("unchanged\n"); }
 }

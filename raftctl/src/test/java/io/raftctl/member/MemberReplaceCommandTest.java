@@ -43,11 +43,7 @@ class MemberReplaceCommandTest {
         FakeNode n4 = cluster.start("n4");
         Result result = replace("n3", "n4", n4.address());
         assertThat(result.exit()).as(result.err()).isZero();
-        assertThat(result.out()).isEqualTo("""
-                        replaced n3 by n4
-                        before: 3 of 3 voters reachable, 2 needed, can lose 1
-                        after:  3 of 3 voters reachable, 2 needed, can lose 1
-                        """);
+        assertThat(result.out()).isEqualTo("n4 has replaced n3; 3 of 3 voters up, can lose 1\n");
         assertThat(cluster.changes())
                 .extracting(ChangeMembers::getChangeCase)
                 .containsExactly(ChangeCase.ADD_LEARNER, ChangeCase.REPLACE);
@@ -64,7 +60,7 @@ class MemberReplaceCommandTest {
                 .run("member", "replace", "n3", "n4", n4.address(), "--yes");
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(result.err())
-                .endsWith("none of your endpoints is a member any more: use RAFTCTL_ENDPOINTS="
+                .endsWith("None of your endpoints is a member any more\n" + "  next: export RAFTCTL_ENDPOINTS="
                         + cluster.node(1).address() + "," + cluster.node(2).address() + ","
                         + n4.address() + "\n");
     }
@@ -73,7 +69,7 @@ class MemberReplaceCommandTest {
     void existingLearnerNeedsNoAddress() {
         FakeNode n4 = cluster.start("n4");
         cluster.cli().run("member", "add", "n4", n4.address(), "--learner");
-        assertThat(replace("n3", "n4").out()).startsWith("replaced n3 by n4\n");
+        assertThat(replace("n3", "n4").out()).startsWith("n4 has replaced n3;");
         assertThat(cluster.changes())
                 .extracting(ChangeMembers::getChangeCase)
                 .containsExactly(ChangeCase.ADD_LEARNER, ChangeCase.REPLACE);
@@ -84,7 +80,7 @@ class MemberReplaceCommandTest {
         FakeNode wiped = cluster.wipe(cluster.node(3));
         Result result = replace("n3", "n3");
         assertThat(result.exit()).as(result.err()).isZero();
-        assertThat(result.out()).startsWith("replaced n3/6469736b by n3/6e657720\n");
+        assertThat(result.out()).startsWith("n3 is a voter again, on its new disk;");
         ChangeMembers first = cluster.changes().get(0);
         assertThat(first.getAddLearner().getInPlace()).isTrue();
         assertThat(first.getAddLearner().getMember().getAddress()).isEqualTo(wiped.address());
@@ -118,12 +114,11 @@ class MemberReplaceCommandTest {
         refused(
                 replace("n3", "n3", "--stall-timeout", "300ms"),
                 11,
-                "n3 follows as a learner, but: n3 got no further",
-                "run it again to go on");
+                "n3 is a learner, not a voter yet", "n3 made no progress", "run this command again");
         assertThat(cluster.members(true)).containsExactly("n1", "n2", "n3");
         assertThat(cluster.members(false)).containsExactly("n3");
         cluster.lag(wiped, 0);
-        assertThat(replace("n3", "n3").out()).startsWith("replaced n3/6469736b by n3/6e657720\n");
+        assertThat(replace("n3", "n3").out()).startsWith("n3 is a voter again, on its new disk;");
         assertThat(cluster.changes())
                 .extracting(ChangeMembers::getChangeCase)
                 .containsExactly(ChangeCase.ADD_LEARNER, ChangeCase.REPLACE);
@@ -150,14 +145,12 @@ class MemberReplaceCommandTest {
     void confirmationNamesLeavingVoter() {
         FakeNode n4 = cluster.start("n4");
         String[] words = {"member", "replace", "n3", "n4", n4.address()};
-        refused(cluster.cli().run(words), 2, "replace n3 by n4 needs --yes");
+        refused(cluster.cli().run(words), 2, "Replace n3 with n4?", "--yes");
         Result no = cluster.cli().with("RAFTCTL_STDIN_TTY", "1").stdin("\n").run(words);
         refused(
                 no,
                 1,
-                "n3 (voter, " + cluster.node(3).address() + ") leaves for good",
-                "replace n3 by n4? [y/N]",
-                "nothing done");
+                "Replace n3 with n4? The data directory of n3 can never join again. [y/N]", "nothing changed");
         assertThat(cluster.changes()).isEmpty();
         Result yes = cluster.cli().with("RAFTCTL_STDIN_TTY", "1").stdin("yes\n").run(words);
         assertThat(yes.exit()).isZero();
@@ -169,28 +162,28 @@ class MemberReplaceCommandTest {
         Result newNode =
                 cluster.cli().run("member", "replace", "n3", "n4", n4.address(), "--dry-run");
         assertThat(newNode.out())
-                .startsWith("would replace n3 by n4\n")
-                .contains("after:  3 of 3 voters reachable");
+                .startsWith("Now    3 of 3 voters up, can lose 1\nAfter")
+                .contains("After  3 of 3 voters up");
         assertThat(cluster.changes()).isEmpty();
         cluster.cli().run("member", "add", "n4", n4.address(), "--learner");
         Result learner = cluster.cli().run("member", "replace", "n3", "n4", "--dry-run");
-        assertThat(learner.out()).startsWith("would replace n3 by n4\n");
+        assertThat(learner.out()).startsWith("Now    3 of 3 voters up, can lose 1\nAfter");
         assertThat(cluster.changes()).hasSize(1);
     }
 
     @Test
     void rejectsInvalidReplacements() {
         FakeNode n4 = cluster.start("n4");
-        refused(replace("n9", "n4", n4.address()), 7, "n9 is not a member");
-        refused(replace("n3", "n4"), 2, "n4 is not a member yet: give its address");
+        refused(replace("n9", "n4", n4.address()), 7, "no member 'n9'");
+        refused(replace("n3", "n4"), 2, "n4 is not a member yet", "raftctl member replace n3 n4 HOST:PORT");
         refused(replace("n3", "n5", n4.address()), 6, "is n4, not n5");
-        refused(replace("n3", "n4", "nowhere"), 2, "expected HOST:PORT");
-        refused(replace("n3", "n 4", n4.address()), 2, "does not match");
-        refused(replace("n3"), 2, "Missing required parameter");
+        refused(replace("n3", "n4", "nowhere"), 2, "has no port");
+        refused(replace("n3", "n 4", n4.address()), 2, "is not a node id");
+        refused(replace("n3"), 2, "NEW is missing");
         refused(
                 replace("n3", "n4", "127.0.0.1:1", "--timeout", "300ms"),
                 3,
-                "no node answers at 127.0.0.1:1");
+                "n4 does not answer at 127.0.0.1:1");
         assertThat(cluster.members(false)).isEmpty();
         cluster.cli().run("member", "add", "n4", n4.address(), "--learner");
         refused(replace("n4", "n5", n4.address()), 6, "n4 is a learner");

@@ -62,11 +62,7 @@ class ReadLeaseCommandTest {
         Result on = lease("on");
         assertThat(on.exit()).as(on.err()).isZero();
         assertThat(on.err()).isEmpty();
-        assertThat(on.out()).isEqualTo("""
-                        set the lease to 1s
-                        voters elect no other leader for 1s after they heard one
-                        clocks may differ by 1%: the leader counts on 990ms of it
-                        """);
+        assertThat(on.out()).isEqualTo("The read lease is on: 1 s; with 1% clock drift, the leader uses 990 ms\n");
         assertThat(cluster.changes())
                 .extracting(change -> change.getSetLease().getLease())
                 .containsExactly(wire(1000, 10_000));
@@ -74,16 +70,16 @@ class ReadLeaseCommandTest {
 
     @ParameterizedTest
     @CsvSource({
-        "10ms, 0.0001%, 10, 1, 9ms",
-        "500ms, 0.05%, 500, 500, 499ms",
-        "2s, 1.5%, 2000, 15000, 1970ms",
+        "10ms, 0.0001%, 10, 1, 9 ms",
+        "500ms, 0.05%, 500, 500, 499 ms",
+        "2s, 1.5%, 2000, 15000, 1970 ms",
         "10m, 100%, 600000, 1000000, 5m"
     })
     void setsDurationAndDrift(String duration, String drift, long ms, long ppm, String trusted) {
         Result on = lease("on", "--duration", duration, "--max-drift", drift);
         assertThat(on.exit()).as(on.err()).isZero();
         assertThat(on.out())
-                .contains("clocks may differ by " + drift + ": the leader counts on " + trusted);
+                .contains("with " + drift + " clock drift, the leader uses " + trusted);
         assertThat(on.out().lines())
                 .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
         assertThat(cluster.changes().get(0).getSetLease().getLease()).isEqualTo(wire(ms, ppm));
@@ -94,18 +90,18 @@ class ReadLeaseCommandTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "--duration|9ms|--duration 9ms is not within 10ms to 10m",
-                "--duration|11m|--duration 11m is not within 10ms to 10m",
-                "--duration|1|'1' is no duration such as 500ms, 2s or 1m",
+                "--duration|9ms|--duration 9ms is not between 10ms and 10m",
+                "--duration|11m|--duration 11m is not between 10ms and 10m",
+                "--duration|1|'1' has no unit",
                 "--duration|-1s|'-1s' is no duration",
-                "--max-drift|0%|--max-drift 0% is not within 0.0001% to 100%",
-                "--max-drift|100.0001%|--max-drift 100.0001% is not within 0.0001% to 100%",
-                "--max-drift|0.00001%|'0.00001%' is no percentage such as 1% or 0.05%",
-                "--max-drift|0.01|'0.01' is no percentage",
-                "--max-drift|-1%|'-1%' is no percentage",
-                "--max-drift|1e0%|'1e0%' is no percentage",
-                "--max-drift|.5%|'.5%' is no percentage",
-                "--if-config|-1|--if-config -1 < 0"
+                "--max-drift|0%|--max-drift 0% is not between 0.0001% and 100%",
+                "--max-drift|100.0001%|--max-drift 100.0001% is not between 0.0001% and 100%",
+                "--max-drift|0.00001%|'0.00001%' is not a percentage with at most 4 decimals",
+                "--max-drift|0.01|'0.01' is not a percentage",
+                "--max-drift|-1%|'-1%' is not a percentage",
+                "--max-drift|1e0%|'1e0%' is not a percentage",
+                "--max-drift|.5%|'.5%' is not a percentage",
+                "--if-config|-1|--if-config -1 is negative"
             })
     void rejectsInvalidValuesWithoutSendingChange(String option, String value, String message) {
         refused(lease("on", option + "=" + value), 2, message);
@@ -115,7 +111,7 @@ class ReadLeaseCommandTest {
     @Test
     void extraArgumentsAreUsageErrors() {
         refused(lease("on", "1s"), 2, "Unmatched argument", "'1s'");
-        refused(lease("off", "--duration", "1s"), 2, "Unknown option", "--duration");
+        refused(lease("off", "--duration", "1s"), 2, "no option", "--duration");
     }
 
     @Test
@@ -125,7 +121,7 @@ class ReadLeaseCommandTest {
         assertThat(lease("on").out()).isEqualTo("unchanged\n");
         assertThat(lease("on", "--duration", "1000ms", "--max-drift", "1.00%").out())
                 .isEqualTo("unchanged\n");
-        assertThat(lease("on", "--max-drift", "2%").out()).startsWith("set the lease to 1s\n");
+        assertThat(lease("on", "--max-drift", "2%").out()).startsWith("The read lease is on: 1 s; with 2%");
         assertThat(lease("on", "--max-drift", "2%", "--dry-run", "-o", "json").out())
                 .isEqualTo("{\"schema\":1,\"changed\":false,\"dryRun\":true,\"configIndex\":21,"
                         + "\"lease\":{\"durationMs\":1000,\"maxDriftPpm\":20000,"
@@ -137,10 +133,7 @@ class ReadLeaseCommandTest {
         lease("on");
         Result off = lease("off");
         assertThat(off.exit()).as(off.err()).isZero();
-        assertThat(off.out()).isEqualTo("""
-                        turned the lease off
-                        a leader asks a quorum before each linearizable read
-                        """);
+        assertThat(off.out()).isEqualTo("The read lease is off: each linearizable read needs a quorum\n");
         assertThat(cluster.changes().get(1).hasSetLease()).isTrue();
         assertThat(cluster.changes().get(1).getSetLease().hasLease()).isFalse();
     }
@@ -148,9 +141,9 @@ class ReadLeaseCommandTest {
     @Test
     void dryRunChangesNothing() {
         assertThat(lease("on", "--dry-run").out())
-                .startsWith("would set the lease to 1s\nvoters elect no other leader for 1s");
+                .startsWith("Now    off: each linearizable read needs a quorum\nAfter  on: 1 s");
         lease("on");
-        assertThat(lease("off", "--dry-run").out()).startsWith("would turn the lease off\n");
+        assertThat(lease("off", "--dry-run").out()).startsWith("Now    on: 1 s").contains("\nAfter  off");
         assertThat(cluster.changes()).hasSize(1);
         assertThat(lease("show").out()).contains("on     1s");
     }
@@ -203,7 +196,7 @@ class ReadLeaseCommandTest {
     @Test
     void warnsAboutShortLease() {
         String remark =
-                "that is short: heartbeats renew the lease, and come every 100ms by" + " default\n";
+                "This lease may expire between heartbeats, which are 100 ms apart by default\n";
         assertThat(lease("on", "--duration", "299ms").err()).isEqualTo(remark);
         assertThat(lease("on", "--duration", "300ms").err()).isEmpty();
         assertThat(lease("on", "--duration", "20ms", "-q").err()).isEmpty();
@@ -268,7 +261,7 @@ class ReadLeaseCommandTest {
                         "monotonic clocks",
                         "suspended, paused as a virtual machine or migrated live",
                         "stale read",
-                        "no other is elected before the lease has ended",
+                        "no new leader is elected until the lease expires",
                         "0.0001% to 100% (default 1%)");
     }
 
