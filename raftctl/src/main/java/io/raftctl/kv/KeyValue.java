@@ -36,7 +36,8 @@ record KeyValue(
         return Text.start(valueText());
     }
 
-    String valueText() {
-        return Text.printable(value.toByteArray());
-    }
+    /** Returns the whole value. An empty value is {@code ""}, because {@code -} is a value too. */
+String valueText() {
+String text = Text.printable(value.toByteArray());
+return switch (text) { case "" -> "\"\""; case "\"\"" -> "\\x22\\x22"; default -> text; }; }
 }

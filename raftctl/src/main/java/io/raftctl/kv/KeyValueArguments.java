@@ -1,5 +1,8 @@
 package io.raftctl.kv;
 
+import io.raftd.files.FileProblem;
+import io.raftd.text.Phrases;
+import java.nio.file.Files;
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
@@ -31,7 +34,7 @@ final class KeyValueArguments {
                 .takes(String.class, value -> text = value);
         syntax.option("--file")
                 .label("FILE")
-                .about("read the value from a file")
+                .about("read the value from a file; - is standard input")
                 .takes(Path.class, value -> file = value);
     }
 
@@ -41,23 +44,23 @@ final class KeyValueArguments {
 
     ByteString value(Globals globals) {
         if ((text == null) == (file == null)) {
-            throw Failure.usage("give either a value or --file");
+            throw Failure.usage(text == null ? "VALUE is missing" : "VALUE cannot be used with --file").withNext("give either a value or --file FILE");
         }
         if (text != null && !text.equals("-")) {
             return ByteString.copyFromUtf8(text);
         }
-        try (InputStream in =
-                file == null ? globals.console().in() : new FileInputStream(file.toFile())) {
+        Path source = file == null || file.toString().equals("-") ? null : file;
+try (InputStream in = source == null ? globals.console().in() : Files.newInputStream(source)) {
             byte[] bytes = in.readNBytes(MAX_VALUE_BYTES + 1);
             if (bytes.length > MAX_VALUE_BYTES) {
                 throw new Failure(
-                        ErrorCode.TOO_LARGE, "value of more than " + MAX_VALUE_BYTES + " bytes");
+                        ErrorCode.TOO_LARGE, "the value is larger than " + Phrases.size(MAX_VALUE_BYTES)).withNext("split the value; by default, nodes accept 1 MiB");
             }
             return ByteString.copyFrom(bytes);
         } catch (InterruptedIOException e) {
-            throw new Failure(ErrorCode.INTERRUPTED, "interrupted: nothing done");
+            throw new Failure(ErrorCode.INTERRUPTED, "interrupted; nothing changed");
         } catch (IOException e) {
-            throw Failure.usage("can't read the value: " + e.getMessage());
+            throw Failure.usage("cannot read " + (source == null ? "standard input" : source) + ": " + FileProblem.reason(e)).withNext("give --file a readable file, or pass the value as an argument");
         }
     }
 }

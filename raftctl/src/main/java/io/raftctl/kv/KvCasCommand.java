@@ -1,5 +1,7 @@
 package io.raftctl.kv;
 
+import io.raftd.client.Outcome;
+import io.raftd.protocol.ErrorCode;
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
@@ -46,10 +48,9 @@ final class KvCasCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about(
-                "Sets a key's value if the key is as expected.",
-                "Prints the revision of the store; exit code 7 when the key is not as expected.");
-        syntax.oneOf("The key is only written if it%n", expected::describe);
+        syntax.about("Set a key if it is as expected", "Prints the new revision of the store. If the key is not as expected,"
++ " nothing is written and the exit code is 7.");
+        syntax.oneOf("Write the key only if it%n", expected::describe);
         arguments.describe(syntax);
         syntax.examples(
                 "raftctl kv cas owner --absent alice",
@@ -60,14 +61,13 @@ final class KvCasCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
         if (expected.revision != null && expected.revision < 1) {
-            throw Failure.usage("--expect-revision " + expected.revision + " < 1");
+            throw Failure.usage("--expect-revision " + expected.revision + " is less than 1").withNext("use --absent for a key that must not exist");
         }
         try (ClusterClient client = globals().client()) {
             CompareAndSet cas = expected.of(arguments.key()).build();
-            long revision = Failure.check(client.compareAndSet(cas, arguments.value(globals())))
-                    .response()
-                    .getWritten()
-                    .getRevision();
+            Outcome outcome = client.compareAndSet(cas, arguments.value(globals()));
+if (outcome.code() == ErrorCode.COMPARE_FAILED) { throw KvFailures.ofComparison(outcome, cas.getKey().toStringUtf8(), expected.absent); }
+long revision = KvCommand.written(globals(), outcome).getRevision();
             globals()
                     .output()
                     .print(String.valueOf(revision), json -> json.put("revision", revision));

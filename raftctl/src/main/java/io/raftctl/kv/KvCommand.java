@@ -1,5 +1,8 @@
 package io.raftctl.kv;
 
+import io.raftd.protocol.wire.Written;
+import io.raftd.client.Outcome;
+import io.raftctl.cli.Globals;
 import com.google.protobuf.ByteString;
 
 import io.raftctl.cli.Failure;
@@ -15,7 +18,7 @@ public final class KvCommand extends VerbGroup {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Reads and writes keys.");
+        syntax.about("Read and write keys");
         syntax.examples(
                 "raftctl kv put greeting hello",
                 "raftctl kv get greeting",
@@ -38,8 +41,14 @@ public final class KvCommand extends VerbGroup {
     static ByteString key(String text) {
         ByteString key = ByteString.copyFromUtf8(text);
         if (key.isEmpty() || key.size() > MAX_KEY) {
-            throw Failure.usage("key of " + key.size() + " bytes is not within 1 to " + MAX_KEY);
+            throw Failure.usage(key.isEmpty() ? "the key is empty" : "the key is too long: " + key.size() + " bytes").withNext("use a key of 1 to " + MAX_KEY + " bytes");
         }
         return key;
     }
+
+/** Returns the result of a write and records that it took effect. Fails if the write failed. */
+static Written written(Globals globals, Outcome outcome) {
+if (!outcome.ok()) { throw KvFailures.ofWrite(outcome); }
+globals.changed();
+return outcome.response().getWritten(); }
 }

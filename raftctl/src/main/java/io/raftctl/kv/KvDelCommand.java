@@ -14,9 +14,8 @@ final class KvDelCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about(
-                "Deletes a key.",
-                "Prints the revision of the store, or 'unchanged' when there was no such key.");
+        syntax.about("Delete a key", "Prints the new revision of the store, or 'unchanged' if the key does"
++ " not exist.");
         syntax.parameter("KEY").about("the key").takes(String.class, value -> key = value);
         syntax.examples("raftctl kv del greeting");
     }
@@ -25,7 +24,7 @@ final class KvDelCommand extends Verb implements Callable<Integer> {
     public Integer call() {
         try (ClusterClient client = globals().client()) {
             Written written =
-                    Failure.check(client.delete(KvCommand.key(key))).response().getWritten();
+                    KvCommand.written(globals(), client.delete(KvCommand.key(key)));
             globals()
                     .output()
                     .print(

@@ -22,16 +22,16 @@ final class KvGetCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about(
-                "Prints a key's value and a newline.",
-                "Exit code 7 when there is no such key. The read is "
-                        + "linearizable: it sees every write that ended before it began.");
+        syntax.about("Print the value of a key", "The read is linearizable: it sees every write that completed before it"
++ " started. The exit code is 7 if the key does not exist.", "A newline follows the value. On a terminal, control characters other"
++ " than line ends and tabs are shown as \\xNN. A pipe or a file gets the"
++ " exact bytes.");
         syntax.parameter("KEY").about("the key").takes(String.class, value -> key = value);
         syntax.option("--stale")
-                .about("take any node's word, which may be behind")
+                .about("read from any node; the result may be stale")
                 .flag(on -> stale = on);
         syntax.option("--raw")
-                .about("the value's bytes only, without a newline")
+                .about("print the exact bytes without a newline, even on a terminal")
                 .flag(on -> raw = on);
         syntax.examples(
                 "raftctl kv get greeting",
@@ -43,14 +43,14 @@ final class KvGetCommand extends Verb implements Callable<Integer> {
     public Integer call() {
         Output output = globals().output();
         if (raw && output.format().isJson()) {
-            throw Failure.usage("--raw and JSON exclude each other");
+            throw Failure.usage("--raw cannot be used with JSON output").withNext("omit --raw; valueBase64 has the exact bytes");
         }
         try (ClusterClient client = globals().client()) {
             Outcome outcome = client.get(KvCommand.key(key), stale);
             if (outcome.code() == ErrorCode.NOT_FOUND) {
-                throw new Failure(ErrorCode.NOT_FOUND, "no key '" + key + "'");
-            }
-            Got got = Failure.check(outcome).response().getGot();
+                throw KvFailures.missing(key); }
+if (!outcome.ok()) { throw KvFailures.ofRead(outcome, stale); }
+Got got = outcome.response().getGot();
             if (output.format().isJson()) {
                 KeyValue kv = new KeyValue(
                         KvCommand.key(key),
@@ -61,7 +61,8 @@ final class KvGetCommand extends Verb implements Callable<Integer> {
                         got.getRevision());
                 output.print("", json -> KeyValue.json(json, kv));
             } else {
-                output.write(outcome.body().toByteArray());
+                byte[] value = outcome.body().toByteArray();
+if (raw || !globals().console().isTerminal("STDOUT")) { output.write(value); } else { output.write(TerminalValue.of(value)); }
                 output.write(raw ? "" : "\n");
                 output.flush();
             }

@@ -1,5 +1,8 @@
 package io.raftctl.kv;
 
+import io.raftd.client.Outcome;
+import io.raftd.protocol.ErrorCode;
+import org.jspecify.annotations.Nullable;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.ParserSettings;
 import io.raftctl.cli.Syntax;
@@ -19,46 +22,46 @@ final class KvIncrCommand extends Verb implements Callable<Integer>, ParserSetti
     private CommandSpec spec = CommandSpec.create();
 
     private String key = "";
-    private long by = 1;
+    private @Nullable Long amount;
+private @Nullable Long byOption;
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about(
-                "Adds to the whole number that a key's value is, and prints the sum.",
-                "A key that does not exist counts as 0.");
+        syntax.about("Increment an integer value", "Prints the result. A key that does not exist counts as 0. The value"
++ " must be a decimal 64-bit integer, without blanks, a newline, a plus"
++ " sign or leading zeros.");
         syntax.parameter("KEY").about("the key").takes(String.class, value -> key = value);
         syntax.optionalParameter("N")
-                .about("what to add (default 1)")
-                .takes(Long.class, value -> by = value);
+                .about("the amount to add; may be negative (default 1)")
+                .takes(Long.class, value -> amount = value);
+syntax.option("--by").label("N").about("another way to give N").takes(Long.class, value -> byOption = value);
         syntax.examples(
                 "raftctl kv incr visits", "raftctl kv incr visits 10", "raftctl kv incr stock -3");
     }
 
-    /** Makes the parser treat {@code -3} as a number instead of an unknown option. */
+    
     @Override
     public void adapt(CommandSpec incr) {
-        incr.parser().unmatchedOptionsArePositionalParams(true);
+        
         spec = incr;
     }
 
-    /**
-     * Rejects a mistyped option. Because of {@link #adapt}, the parser takes such an option for the
-     * key. A key that really starts with a dash must come after {@code --}.
-     */
-    private void checkOptions() {
-        CommandLine line = spec.commandLine();
-        if (key.startsWith("-") && !line.getParseResult().originalArgs().contains("--")) {
-            throw new ParameterException(line, "Unknown option: '" + key + "'");
-        }
-    }
+    /** Rejects {@code kv incr -3}. A key that starts with a dash must come after {@code --}. */
+private void checkKey() {
+if (key.startsWith("-") && !spec.commandLine().getParseResult().originalArgs().contains("--")) {
+throw Failure.usage("KEY is missing before '" + key + "'").withNext("raftctl kv incr KEY " + key); } }
 
-    @Override
-    public Integer call() {
-        checkOptions();
+private long amount() {
+if (amount != null && byOption != null) { throw Failure.usage("the amount is given twice: " + amount + " and --by " + byOption).withNext("omit one of them"); }
+return amount != null ? amount : byOption != null ? byOption : 1; }
+
+@Override public Integer call() { checkKey(); long by = amount();
         try (ClusterClient client = globals().client()) {
-            Written written = Failure.check(client.increment(KvCommand.key(key), by))
-                    .response()
-                    .getWritten();
+            Outcome outcome = client.increment(KvCommand.key(key), by);
+if (outcome.code() == ErrorCode.FAILED) {
+Outcome read = client.get(KvCommand.key(key), false);
+if (read.ok()) { throw KvFailures.ofIncrement(outcome, key, by, read.body()); } }
+Written written = KvCommand.written(globals(), outcome);
             globals()
                     .output()
                     .print(

@@ -1,5 +1,6 @@
 package io.raftctl.kv;
 
+import io.raftd.client.Outcome;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -13,7 +14,9 @@ final class KvPutCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Sets a key's value, and prints the revision of the store.");
+        syntax.about("Set a key and print the revision", "The revision is a counter of the whole store that grows with each"
++ " change. A value from a file or from standard input is stored exactly,"
++ " including a final newline.");
         arguments.describe(syntax);
         syntax.examples(
                 "raftctl kv put greeting hello",
@@ -25,10 +28,8 @@ final class KvPutCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
         try (ClusterClient client = globals().client()) {
-            long revision = Failure.check(client.put(arguments.key(), arguments.value(globals())))
-                    .response()
-                    .getWritten()
-                    .getRevision();
+            Outcome outcome = client.put(arguments.key(), arguments.value(globals()));
+long revision = KvCommand.written(globals(), outcome).getRevision();
             globals()
                     .output()
                     .print(String.valueOf(revision), json -> json.put("revision", revision));

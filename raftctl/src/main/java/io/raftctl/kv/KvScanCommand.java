@@ -1,5 +1,6 @@
 package io.raftctl.kv;
 
+import io.raftd.client.Outcome;
 import com.google.protobuf.ByteString;
 
 import io.raftctl.cli.Failure;
@@ -35,19 +36,19 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about(
-                "Lists the keys with a prefix, in order.",
-                "It is read in pages, each linearizable by itself; JSON names "
-                        + "the revision of an item's page.");
+        syntax.about("List keys by prefix", "Keys are listed in byte order. The table shortens long values unless"
++ " you use -o wide. It shows an empty value as \"\".", "Keys are read in pages. Each page is linearizable, but a write can"
++ " happen between two pages. In JSON, each item has the revision of its"
++ " page.");
         syntax.optionalParameter("PREFIX")
-                .about("with which keys begin (default: all keys)")
+                .about("list only keys that start with this text (default: all keys)")
                 .takes(String.class, value -> prefix = value);
         syntax.option("--limit")
                 .label("N")
-                .about("at most so many")
+                .about("list at most N keys")
                 .takes(Long.class, value -> limit = value);
         syntax.option("--stale")
-                .about("take any node's word, which may be behind")
+                .about("read from any node; the result may be stale")
                 .flag(on -> stale = on);
         syntax.examples(
                 "raftctl kv scan",
@@ -58,7 +59,7 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
         if (limit < 1) {
-            throw Failure.usage("--limit " + limit + " < 1");
+            throw Failure.usage("--limit " + limit + " is less than 1").withNext("omit --limit to list all keys");
         }
         try (ClusterClient client = globals().client()) {
             Listing<KeyValue> listing = globals().output().listing(SHAPE);
@@ -79,13 +80,14 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
     }
 
     private Page page(ClusterClient client, ByteString after, int maxItems) {
-        return Failure.check(client.scan(io.raftd.protocol.wire.Scan.newBuilder()
+        Outcome outcome = client.scan(io.raftd.protocol.wire.Scan.newBuilder()
                         .setPrefix(ByteString.copyFromUtf8(prefix))
                         .setAfter(after)
                         .setLimit(maxItems)
                         .setStale(stale)
-                        .build()))
-                .response()
+                        .build());
+if (!outcome.ok()) { throw KvFailures.ofRead(outcome, stale); }
+return outcome.response()
                 .getPage();
     }
 
