@@ -18,7 +18,9 @@ import picocli.CommandLine.Model.PositionalParamSpec;
  * come from picocli's model of the commands. Argument values come from {@link ValueSuggestions}.
  */
 final class CommandCompleter {
-    private final Globals globals;
+    private static final List<Suggestion> HELP_TOPICS = List.of(new Suggestion("exit-codes", "Exit codes for scripts", true), new Suggestion("recovery", "Which command repairs which problem", true));
+
+private final Globals globals;
     private final ValueSuggestions values;
     private @Nullable CommandSpec root;
 
@@ -156,9 +158,7 @@ final class CommandCompleter {
             spec = verb.getCommandSpec();
         }
         List<Suggestion> suggestions = new ArrayList<>(verbs(spec, word));
-        if (before.isEmpty() && "exit-codes".startsWith(word)) {
-            suggestions.add(new Suggestion("exit-codes", "what scripts can tell by", true));
-        }
+        if (before.isEmpty()) { HELP_TOPICS.stream().filter(topic -> topic.text().startsWith(word)).forEach(suggestions::add); }
         return suggestions;
     }
 }

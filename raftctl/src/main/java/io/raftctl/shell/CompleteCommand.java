@@ -40,13 +40,13 @@ public final class CompleteCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.hidden();
-        syntax.about("Prints values that a shell may complete: asked by completion scripts.");
+        syntax.about("Print node ids for the completion scripts");
         syntax.optionalParameter("KIND")
                 .about("members, voters, learners, or nodes of the playground")
                 .takes(String.class, value -> kind = value);
         syntax.option("--within")
                 .label("DURATION")
-                .about("how long it may take (default 200ms, no matter what --timeout says)")
+                .about("time limit (default 200ms); --timeout has no effect")
                 .takes(Duration.class, value -> budget = value);
         directory.describe(syntax);
         syntax.examples("raftctl __complete members");

@@ -1,5 +1,6 @@
 package io.raftctl.shell;
 
+import java.util.Locale;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -18,16 +19,15 @@ public final class CompletionCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about(
-                "Prints the script that completes raftctl's verbs, options and values in a shell.",
-                "Ids of members are asked of the cluster while you type.");
+        syntax.about("Print the completion script for your shell", "The script completes verbs, options and values. It asks the cluster"
++ " for the ids of members while you type.");
         syntax.parameter("SHELL")
                 .about("bash, zsh or fish")
                 .takes(String.class, value -> shell = value);
         syntax.examples(
                 "raftctl completion bash",
                 "eval \"$(raftctl completion bash)\"      in ~/.bashrc",
-                "eval \"$(raftctl completion zsh)\"       in ~/.zshrc, below compinit",
+                "eval \"$(raftctl completion zsh)\"       in ~/.zshrc, after compinit",
                 "raftctl completion fish | source       in ~/.config/fish/config.fish");
     }
 
@@ -36,12 +36,12 @@ public final class CompletionCommand extends Verb implements Callable<Integer> {
         globals()
                 .output()
                 .write(script(
-                        switch (shell) {
+                        switch (shell.toLowerCase(Locale.ROOT)) {
                             case "bash" -> "raftctl.bash";
                             case "zsh" -> "_raftctl";
                             case "fish" -> "raftctl.fish";
                             default ->
-                                throw Failure.usage("'" + shell + "' is none of bash, zsh, fish");
+                                throw Failure.usage("no completion script for '" + shell + "'").withNext("use bash, zsh or fish");
                         }));
         globals().output().flush();
         return 0;

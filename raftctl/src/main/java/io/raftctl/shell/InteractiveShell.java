@@ -1,8 +1,15 @@
 package io.raftctl.shell;
 
+import io.raftd.text.InvalidInputException;
+import io.raftd.files.TextFile;
+import io.raftd.files.FileProblem;
+import io.raftd.protocol.ErrorCode;
+import io.raftctl.cli.Failure;
+import java.util.Objects;
 import io.raftctl.cli.Console;
 import io.raftctl.cli.SystemTerminal;
 import io.raftctl.cli.VerbThread;
+import java.io.ByteArrayInputStream;
 import java.io.IOError;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -77,14 +84,17 @@ final class InteractiveShell {
         try (Terminal terminal = SystemTerminal.open()) {
             return new InteractiveShell(session, terminal, keepHistory).run();
         } catch (IOException e) {
-            return session.failed("can't use the terminal: " + e.getMessage());
+            return session.fail("", terminalFailure(e));
         }
     }
 
-    private void loadHistory() {
+    private static Failure terminalFailure(Throwable cause) {
+return new Failure(ErrorCode.FAILED, "cannot use the terminal: " + cause.getMessage()).withNext("run the commands from a file: raftctl shell FILE"); }
+
+private void loadHistory() {
         Path state = session.console().stateDirectory();
         if (state == null) {
-            session.say("raftctl: no history is kept: neither XDG_STATE_HOME nor HOME is set");
+            session.say("raftctl: cannot save the history: neither XDG_STATE_HOME nor HOME is set");
             return;
         }
         try {
@@ -101,7 +111,8 @@ final class InteractiveShell {
 
     private void noHistory(IOException why) {
         history = null;
-        session.say("raftctl: no history is kept: " + why);
+        session.say("raftctl: cannot save the history in " + session.console().stateDirectory() + ": " + FileProblem.reason(why));
+session.say("  next: set XDG_STATE_HOME to a writable directory, or use --no-history");
     }
 
     /** Runs commands until the user exits, and returns the exit code of the shell. */
@@ -113,12 +124,12 @@ final class InteractiveShell {
         Thread preparation = new Thread(session::prepare, "completion");
         preparation.setDaemon(true);
         preparation.start();
-        session.say("help lists the verbs; Tab completes; Ctrl-C ends a verb, Ctrl-D the shell");
+        session.say("Type help for the verbs. Tab completes, Ctrl-C stops a command, Ctrl-D exits.");
         while (true) {
             session.refresh(PROMPT_WAIT);
             String text;
             try {
-                text = reader.readLine(prompt(), null, (Character) null, partialLine);
+                text = reader.readLine(session.prompt(), null, (Character) null, partialLine);
                 partialLine = "";
             } catch (UserInterruptException cleared) {
                 partialLine = jobs.stopIfAsked() ? cleared.getPartialLine() : "";
@@ -126,7 +137,7 @@ final class InteractiveShell {
             } catch (EndOfFileException ended) {
                 return 0;
             } catch (IOError e) {
-                return session.failed("the terminal is gone: " + e.getMessage());
+                return session.fail("", terminalFailure(Objects.requireNonNullElse(e.getCause(), e)));
             } finally {
                 // Clear the interrupt flag. A late Ctrl-C that was meant for the line editor must
                 // not cancel the next verb.
@@ -157,8 +168,7 @@ final class InteractiveShell {
      * exits the shell.
      */
     private boolean run(String text) {
-        Iterator<String> physical = text.lines().iterator();
-        LineJoiner lines = new LineJoiner(() -> physical.hasNext() ? physical.next() : null);
+        LineJoiner lines = new LineJoiner(new TextFile(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "input"));
         try {
             for (LineJoiner.Line line = lines.next(); line != null; line = lines.next()) {
                 ShellLine command = ShellLine.of(line);
@@ -166,13 +176,14 @@ final class InteractiveShell {
                     return false;
                 }
                 if (command.error() != null) {
-                    session.usageError("", command.error());
+                    session.fail("", command.error());
                 } else if (!command.isEmpty()) {
                     run(command.words());
                 }
             }
             return true;
-        } catch (IOException e) {
+        } catch (InvalidInputException e) { session.fail("", Failure.usage(String.valueOf(e.getMessage()))); return true;
+} catch (IOException e) {
             throw new UncheckedIOException("reading from memory", e);
         }
     }
@@ -191,7 +202,7 @@ final class InteractiveShell {
         await(verb);
         running = null;
         if (words.equals(List.of("help"))) {
-            session.say("exit, quit or Ctrl-D ends the shell");
+            session.say("To leave the shell, type exit or quit, or press Ctrl-D");
         }
     }
 
@@ -218,19 +229,16 @@ final class InteractiveShell {
             session.console().err().println();
             verb.interrupt();
             if (verb.isHeld()) {
-                session.say("this step can't be cut short; the verb ends behind it");
+                session.say("This step cannot be interrupted; the command stops after it");
             }
         }
     }
 
-    private String prompt() {
-        String clusterSummary = session.clusterSummary();
-        return (clusterSummary.isEmpty() ? "raftctl" : clusterSummary) + "> ";
-    }
+    
 
     /** Updates the prompt. The line editor calls this before it reads a line. */
     private boolean showPrompt() {
-        reader.setPrompt(prompt());
+        reader.setPrompt(session.prompt());
         return true;
     }
 

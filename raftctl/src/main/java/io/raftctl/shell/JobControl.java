@@ -80,7 +80,7 @@ final class JobControl {
                     .start()
                     .waitFor();
         } catch (IOException e) {
-            throw new IllegalStateException("can't stop process " + self, e);
+            throw new IllegalStateException("cannot suspend process " + self, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

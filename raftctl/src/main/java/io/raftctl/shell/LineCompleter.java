@@ -23,7 +23,7 @@ record LineCompleter(ShellSession session) implements Completer {
         }
         if (done.isEmpty()) {
             ShellLine.EXITS.forEach(
-                    exit -> candidates.add(candidate(exit, "Ends the shell.", true)));
+                    exit -> candidates.add(candidate(exit, "Exit the shell", true)));
         }
     }
 

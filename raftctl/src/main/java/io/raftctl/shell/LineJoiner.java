@@ -1,5 +1,8 @@
 package io.raftctl.shell;
 
+import io.raftd.files.TextFile;
+import java.util.ArrayList;
+import io.raftctl.cli.Failure;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -9,11 +12,7 @@ import org.jspecify.annotations.Nullable;
  * quote is open or the line ends with a backslash.
  */
 final class LineJoiner {
-    /** Supplies physical lines without their terminators, and null at the end of the input. */
-    interface LineSource {
-        @Nullable
-        String next() throws IOException;
-    }
+    
 
     /**
      * One command, split into words.
@@ -22,43 +21,57 @@ final class LineJoiner {
      *     syntax error, this is the line of the error instead.
      * @param error the syntax error, or null if there is none
      */
-    record Line(int number, List<String> words, @Nullable String error) {}
+    record Line(int number, List<String> words, @Nullable Failure error) {}
 
-    private final LineSource source;
-    private int number;
+    /**
+     * A further line of a command.
+     *
+     * @param lineEnd the characters that ended the line before it
+     * @param quoted whether those characters are inside quotes
+     */
+private record Continuation(String lineEnd, boolean quoted, String text) {}
 
-    LineJoiner(LineSource source) {
-        this.source = source;
-    }
+private final TextFile source;
 
-    /** Returns the next command, or null at the end of the input. */
-    @Nullable
-    Line next() throws IOException {
-        String first = source.next();
-        if (first == null) {
-            return null;
-        }
-        int start = ++number;
-        StringBuilder text = new StringBuilder(first);
-        WordSplitter.Split split = WordSplitter.split(first);
-        while (split.error() != null && split.error().isIncomplete()) {
-            String more = source.next();
-            if (more == null) {
-                break;
-            }
-            number++;
-            split = WordSplitter.split(text.append('\n').append(more).toString());
-        }
-        WordSplitter.SyntaxProblem error = split.error();
-        return error == null
-                ? new Line(start, split.words(), null)
-                : invalidLine(start, text.substring(0, error.at()), error.message());
-    }
+/** The line end after the latest command, which shows how the file was saved. */
+private String fileLineEnd = "\n";
 
-    private static Line invalidLine(int start, String before, String message) {
+LineJoiner(TextFile source) { this.source = source; }
+
+/** Returns the next command, or null at the end of the input. */
+@Nullable Line next() throws IOException {
+String first = source.readLine();
+if (first == null) { return null; }
+int start = source.lineNumber();
+StringBuilder text = new StringBuilder(first);
+List<Continuation> continuations = new ArrayList<>();
+WordSplitter.Split split = WordSplitter.split(first);
+while (split.error() != null && split.error().isIncomplete()) {
+String lineEnd = source.lineEnd();
+String more = source.readLine();
+if (more == null) { break; }
+continuations.add(new Continuation(lineEnd, split.open() != 0, more));
+split = WordSplitter.split(text.append('\n').append(more).toString()); }
+if (!source.lineEnd().isEmpty()) { fileLineEnd = source.lineEnd(); }
+WordSplitter.SyntaxProblem error = split.error();
+if (error != null) { return invalidLine(start, text.substring(0, error.at()), error); }
+return new Line(start, continuations.isEmpty() ? split.words() : words(first, continuations), null); }
+
+/**
+     * Splits a command of several lines. The file's own line end becomes a newline, so that a
+     * script means the same on every system. Any other line end inside quotes is part of the value.
+     */
+private List<String> words(String first, List<Continuation> continuations) {
+StringBuilder text = new StringBuilder(first);
+for (Continuation line : continuations) {
+boolean isData = line.quoted && !line.lineEnd.equals(fileLineEnd);
+text.append(isData ? line.lineEnd : "\n").append(line.text); }
+return WordSplitter.split(text.toString()).words(); }
+
+private static Line invalidLine(int start, String before, WordSplitter.SyntaxProblem error) {
         int newline = before.lastIndexOf('\n');
         int column = before.codePointCount(newline + 1, before.length()) + 1;
         int line = start + (int) before.chars().filter(c -> c == '\n').count();
-        return new Line(line, List.of(), "column " + column + ": " + message);
+        return new Line(line, List.of(), Failure.usage("column " + column + ": " + error.message()).withNext(error.next()));
     }
 }

@@ -1,5 +1,7 @@
 package io.raftctl.shell;
 
+import io.raftd.protocol.ErrorCode;
+import io.raftd.files.TextFile;
 import io.raftctl.cli.Console;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
@@ -20,49 +22,48 @@ import org.jspecify.annotations.Nullable;
  * verbs come from a terminal, a script file or standard input.
  */
 public final class ShellCommand extends Verb implements Callable<Integer> {
-    private @Nullable Path file;
+    private @Nullable Path fileParameter;
+private @Nullable Path fileOption;
     private boolean noHistory;
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about(
-                "Runs verbs line by line, without the start-up of a process for each.",
-                "On a terminal, with completion by Tab, a history, and a prompt that shows the "
-                        + "cluster, its leader and its health. Ctrl-C ends a verb; exit, quit or "
-                        + "Ctrl-D the shell.",
-                "From a file, or where standard input is no terminal, it is a script:"
-                        + " it stops at the "
-                        + "first line that fails, with that line's exit code.",
-                "Options given here are those of every line, unless the line has its"
-                        + " own. Words are "
-                        + "split and quoted as in sh, and # begins a comment; nothing"
-                        + " is expanded.");
-        syntax.option("-f", "--file")
+        syntax.about("Run many commands in one session", "All commands run in one process, so each starts at once. On a"
++ " terminal, the shell has Tab completion and a history. Its prompt shows"
++ " the cluster, the leader and the health. Ctrl-C stops a command. To"
++ " leave, type exit or quit, or press Ctrl-D.", "With a file, or if standard input is not a terminal, the shell runs a"
++ " script. It stops at the first command that fails, and returns the exit"
++ " code of that command. A script may be UTF-8 or UTF-16, with Unix or"
++ " Windows line ends.", "Options of the shell are the defaults for each command. Words are"
++ " split and quoted as in sh, and # starts a comment. Variables and"
++ " wildcards are not expanded.");
+        syntax.optionalParameter("FILE").about("the script to run; - is standard input").takes(Path.class, value -> fileParameter = value);
+syntax.option("-f", "--file")
                 .label("FILE")
-                .about("run the lines of a file; - those of standard input")
-                .takes(Path.class, value -> file = value);
+                .about("another way to give FILE")
+                .takes(Path.class, value -> fileOption = value);
         syntax.option("--no-history")
-                .about("neither read nor keep a history of lines")
+                .about("do not read or save the command history")
                 .flag(on -> noHistory = on);
         syntax.examples(
                 "raftctl shell",
                 "raftctl -e 10.0.0.1:7001 shell",
-                "raftctl shell -f seed.txt && echo seeded",
+                "raftctl shell seed.txt && echo seeded",
                 "printf 'kv put a 1\\nkv get a\\n' | raftctl shell");
     }
 
     @Override
     public Integer call() {
         if (globals().isNested()) {
-            throw Failure.usage("this is a shell already: verbs need no other");
-        }
+            throw Failure.usage("cannot start a shell inside raftctl shell").withNext("type a verb such as status, or exit this shell first"); }
+if (fileParameter != null && fileOption != null) { throw Failure.usage("two scripts are given: " + fileOption + " and " + fileParameter).withNext("run raftctl shell once for each script"); }
+Path file = fileParameter != null ? fileParameter : fileOption;
         try (ShellSession session = new ShellSession(globals())) {
             if (file != null && !file.toString().equals("-")) {
                 return runFile(session, file);
             }
             if (file != null || !globals().console().isTerminal("STDIN")) {
-                Console console = withSharedInput(globals().console());
-                return new ScriptRunner(session, "stdin", console.in(), console).run();
+                return runStandardInput(session);
             }
             return InteractiveShell.runOnSystemTerminal(session, !noHistory);
         }
@@ -72,23 +73,25 @@ public final class ShellCommand extends Verb implements Callable<Integer> {
      * Returns a console whose input cannot be closed, so that successive verbs can share that
      * input.
      */
-    private static Console withSharedInput(Console console) {
-        InputStream in = new FilterInputStream(new BufferedInputStream(console.in())) {
+    private static Console withSharedInput(Console console, InputStream source) {
+        InputStream in = new FilterInputStream(source) {
             @Override
             public void close() {}
         };
         return new Console(in, console.out(), console.err(), console.environment());
     }
 
-    private static int runFile(ShellSession session, Path file) {
-        try (InputStream text = new BufferedInputStream(Files.newInputStream(file))) {
-            return new ScriptRunner(
-                            session, file.toString(), text, withSharedInput(session.console()))
-                    .run();
-        } catch (NoSuchFileException e) {
-            return session.notFound("no file " + file);
-        } catch (IOException e) {
-            return session.failed("can't read " + file + ": " + FileProblem.reason(e));
-        }
-    }
+    /** Runs the script on standard input. A command can read the rest of it as its own input. */
+private static int runStandardInput(ShellSession session) {
+TextFile text = new TextFile(session.console().in(), "stdin");
+Console console = withSharedInput(session.console(), text.remainder());
+try { return new ScriptRunner(session, "stdin", text, console).run(); } catch (IOException e) { throw unreadable("standard input", e); } }
+
+private static int runFile(ShellSession session, Path file) {
+Console console = withSharedInput(session.console(), new BufferedInputStream(session.console().in()));
+try (TextFile text = TextFile.open(file)) { return new ScriptRunner(session, file.toString(), text, console).run(); } catch (IOException e) { throw unreadable(file.toString(), e); } }
+
+private static Failure unreadable(String name, IOException e) {
+ErrorCode code = e instanceof NoSuchFileException ? ErrorCode.NOT_FOUND : ErrorCode.FAILED;
+return new Failure(code, "cannot read " + name + ": " + FileProblem.reason(e)).withNext("name a text file that has one raftctl command per line"); }
 }

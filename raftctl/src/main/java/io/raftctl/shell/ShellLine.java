@@ -1,5 +1,7 @@
 package io.raftctl.shell;
 
+import java.util.Locale;
+import io.raftctl.cli.Failure;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -11,18 +13,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param error the reason why the line is invalid, or null if it is valid
  */
-record ShellLine(List<String> words, @Nullable String error) {
+record ShellLine(List<String> words, @Nullable Failure error) {
     /** The commands that exit the shell. */
     static final Set<String> EXITS = Set.of("exit", "quit");
 
     static ShellLine of(LineJoiner.Line line) {
         List<String> words = line.words();
-        if (!words.isEmpty() && words.get(0).equals("raftctl")) {
+        if (!words.isEmpty() && words.get(0).equalsIgnoreCase("raftctl")) {
             words = words.subList(1, words.size());
         }
-        String error = line.error();
-        if (error == null && words.size() > 1 && EXITS.contains(words.get(0))) {
-            error = words.get(0) + " takes no arguments: it ends the shell with 0";
+        Failure error = line.error();
+        if (error == null && words.size() > 1 && EXITS.contains(words.get(0).toLowerCase(Locale.ROOT))) {
+            error = Failure.usage(words.get(0) + " takes no arguments; its exit code is always 0").withNext(words.get(0));
         }
         return new ShellLine(words, error);
     }
@@ -32,6 +34,6 @@ record ShellLine(List<String> words, @Nullable String error) {
     }
 
     boolean isExit() {
-        return error == null && words.size() == 1 && EXITS.contains(words.get(0));
+        return error == null && words.size() == 1 && EXITS.contains(words.get(0).toLowerCase(Locale.ROOT));
     }
 }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.raftctl.cli.Console;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftd.protocol.NodeId;
 import io.raftctl.cluster.StatusDocument;
 import io.raftctl.output.Text;
 import io.raftd.client.ClusterClient;
@@ -70,23 +71,8 @@ final class ShellSession implements Closeable, LiveSuggestions {
                 .runNested(globals, verbConsole, origin, words.toArray(String[]::new));
     }
 
-    /** Reports an invalid line and returns the exit code. */
-    int usageError(String origin, String message) {
-        return fail(origin, ErrorCode.USAGE, message);
-    }
-
-    /** Reports a missing file and returns the exit code. */
-    int notFound(String message) {
-        return fail("", ErrorCode.NOT_FOUND, message);
-    }
-
     /** Reports an error of the shell itself and returns the exit code. */
-    int failed(String message) {
-        return fail("", ErrorCode.FAILED, message);
-    }
-
-    private int fail(String origin, ErrorCode code, String message) {
-        return globals.runner().report(globals, origin, new Failure(code, message));
+int fail(String origin, Failure failure) { return globals.runner().report(globals, origin, failure);
     }
 
     /**
@@ -103,7 +89,7 @@ final class ShellSession implements Closeable, LiveSuggestions {
     }
 
     /**
-     * Sets the action to run when {@link #clusterSummary} may have changed. The action may be
+     * Sets the action to run when {@link #prompt} may have changed. The action may be
      * called on any thread.
      */
     void onChange(Runnable action) {
@@ -116,13 +102,8 @@ final class ShellSession implements Closeable, LiveSuggestions {
         viewCache().await(timeout);
     }
 
-    /**
-     * Returns the last known state of the cluster for the prompt, or an empty string before the
-     * first probe.
-     */
-    String clusterSummary() {
-        ClusterView view = viewCache().view();
-        return view == null ? "" : StatusDocument.glance(view, globals.colors("STDOUT"));
+    /** Returns the prompt, which shows the last known state of the cluster. */
+String prompt() { return ShellPrompt.of(viewCache().view(), globals.colors("STDOUT"));
     }
 
     private synchronized ClusterViewCache viewCache() {
@@ -137,7 +118,7 @@ final class ShellSession implements Closeable, LiveSuggestions {
         ClusterView view = viewCache().view(MAX_VIEW_AGE, COMPLETION_TIMEOUT);
         return view == null
                 ? List.of()
-                : view.members().stream().map(NodeView::name).distinct().toList();
+                : view.members().stream().map(NodeView::name).filter(NodeId::isValid).distinct().toList();
     }
 
     /** Returns printable keys only. The keys may be stale, which is acceptable for suggestions. */

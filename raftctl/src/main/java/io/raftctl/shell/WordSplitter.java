@@ -32,10 +32,11 @@ final class WordSplitter {
      * A syntax error in a line.
      *
      * @param at the index of the error in the text
+     * @param next how to correct the line
      * @param missing what the line lacks, such as "quote". Empty if further input cannot fix the
      *     error.
      */
-    record SyntaxProblem(int at, String message, String missing) {
+    record SyntaxProblem(int at, String message, String next, String missing) {
         boolean isIncomplete() {
             return !missing.isEmpty();
         }
@@ -100,7 +101,7 @@ final class WordSplitter {
                     return comment ? text.length() : end;
                 }
                 if (OPERATORS.indexOf(c) >= 0) {
-                    error(i, "'" + c + "' is no operator here: quote it to mean itself", "");
+                    error(i, "'" + c + "' is not supported in raftctl shell", "put it in quotes if it is part of a key or a value", "");
                 }
                 append(i, c);
                 return i + 1;
@@ -110,7 +111,7 @@ final class WordSplitter {
 
     private int backslash(int i) {
         if (i + 1 == text.length()) {
-            error(i, "nothing follows the \\", "more");
+            error(i, "nothing follows the \\", "remove it, or continue the command on the next line", "more");
             return i + 1;
         }
         if (text.charAt(i + 1) != '\n') {
@@ -154,7 +155,7 @@ final class WordSplitter {
     private int unclosed(int i, String rest) {
         word.append(rest);
         open = text.charAt(i);
-        error(i, "the " + open + " is not closed", "quote");
+        error(i, "the " + open + " is not closed", "add the closing " + open, "quote");
         return text.length();
     }
 
@@ -179,9 +180,9 @@ final class WordSplitter {
     }
 
     /** Records a syntax error. Only the first error is kept. */
-    private void error(int at, String message, String missing) {
+    private void error(int at, String message, String next, String missing) {
         if (error == null) {
-            error = new SyntaxProblem(at, message, missing);
+            error = new SyntaxProblem(at, message, next, missing);
         }
     }
 

@@ -127,7 +127,7 @@ class InteractiveShellTest {
         type("kv frobnicate\r");
         awaitText(err, "frobnicate");
         type("version | cat\r");
-        awaitText(err, "column 9: '|' is no operator here");
+        awaitText(err, "column 9: '|' is not supported");
         type("member list -o jsonl\r");
         awaitText(out, "\"n3\"");
         type(CTRL_D);
@@ -147,7 +147,7 @@ class InteractiveShellTest {
         type("kv put a 1\r");
         assertThat(requestArrived.await(60, TimeUnit.SECONDS)).isTrue();
         terminal.raise(Signal.INT);
-        awaitText(err, "raftctl: interrupted after the request was sent; it may still");
+        awaitText(err, "may have happened\n  interrupted after the request was sent; it may still");
         mayRespond.countDown();
         type("wait member-count=9\r");
         until(() -> {
@@ -178,18 +178,18 @@ class InteractiveShellTest {
     @Test
     void readsConfirmationsFromTerminal() throws Exception {
         type("member remove n3\r");
-        awaitText(screen, "remove n3? [y/N]");
+        awaitText(screen, "Remove n3? Its data directory can never join again. [y/N]");
         type("n\r");
         awaitText(err, "not confirmed");
         type("member remove n3\r");
         until(() -> screen.toString(UTF_8).split("\\[y/N]", -1).length > 2);
         terminal.raise(Signal.INT);
-        awaitText(err, "interrupted: nothing done");
+        awaitText(err, "interrupted; nothing changed");
         assertThat(cluster.members(true)).containsExactly("n1", "n2", "n3");
         type("member remove n3\r");
         until(() -> screen.toString(UTF_8).split("\\[y/N]", -1).length > 3);
         type("y\r");
-        awaitText(out, "removed n3");
+        awaitText(out, "n3 is no longer a member");
         type("exit\r");
         assertThat(exit()).isZero();
     }

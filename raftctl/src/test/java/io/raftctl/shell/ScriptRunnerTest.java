@@ -1,5 +1,9 @@
 package io.raftctl.shell;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.nio.charset.Charset;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -91,7 +95,7 @@ class ScriptRunnerTest {
         assertThat(result.exit()).isEqualTo(7);
         assertThat(result.out()).isEqualTo("1\n");
         assertThat(result.err())
-                .isEqualTo("raftctl: " + dir.resolve("seed") + ":3: no key 'nope'\n");
+                .isEqualTo("raftctl: " + dir.resolve("seed") + ":3: key 'nope' does not exist\n");
         assertThat(stdin("kv put a 1\nkv frobnicate\n").err())
                 .startsWith("raftctl: stdin:2: ")
                 .contains("frobnicate");
@@ -117,12 +121,11 @@ class ScriptRunnerTest {
     void reportsSyntaxErrorWithLineAndColumn() {
         Result open = stdin("version\nkv put a 'x\ny\n");
         assertThat(open.exit()).isEqualTo(2);
-        assertThat(open.err()).isEqualTo("raftctl: stdin:2: column 10: the ' is not closed\n");
+        assertThat(open.err()).isEqualTo("raftctl: stdin:2: column 10: the ' is not closed\n" + "  next: add the closing '\n");
         Result pipe = stdin("kv put a 'x\ny' | cat\n");
         assertThat(pipe.exit()).isEqualTo(2);
         assertThat(pipe.err())
-                .isEqualTo("raftctl: stdin:2: column 4: '|' is no operator here: "
-                        + "quote it to mean itself\n");
+                .isEqualTo("raftctl: stdin:2: column 4: '|' is not supported in raftctl shell\n" + "  next: put it in quotes if it is part of a key or a value\n");
         assertThat(store).isEmpty();
     }
 
@@ -132,17 +135,17 @@ class ScriptRunnerTest {
         Files.write(script, "version\nkv put a \u00e9\n".getBytes(StandardCharsets.ISO_8859_1));
         Result result = new Cli().run("shell", "-f", script.toString());
         assertThat(result.exit()).isEqualTo(2);
-        assertThat(result.err()).isEqualTo("raftctl: " + script + ":2: is not UTF-8\n");
+        assertThat(result.err()).isEqualTo("raftctl: " + script + ":2: the line is not UTF-8 text\n" + "  next: save the file as UTF-8\n");
     }
 
     @Test
     void reportsMissingOrUnreadableScript() {
         Result result = new Cli().run("shell", "-f", "/no/such");
         assertThat(result.exit()).isEqualTo(7);
-        assertThat(result.err()).isEqualTo("raftctl: no file /no/such\n");
+        assertThat(result.err()).startsWith("raftctl: cannot read /no/such: No such file or directory\n  next:");
         Result directory = new Cli().run("shell", "-f", dir.toString());
         assertThat(directory.exit()).isEqualTo(1);
-        assertThat(directory.err()).contains("can't read " + dir);
+        assertThat(directory.err()).contains("cannot read " + dir);
     }
 
     @Test
@@ -198,7 +201,7 @@ class ScriptRunnerTest {
     void rejectsNestedShell() {
         Result result = stdin("shell\n");
         assertThat(result.exit()).isEqualTo(2);
-        assertThat(result.err()).contains("this is a shell already");
+        assertThat(result.err()).contains("cannot start a shell inside raftctl shell");
         assertThat(stdin("shell --help\n").out()).contains("Examples:");
     }
 
@@ -219,4 +222,23 @@ class ScriptRunnerTest {
         assertThat(Cli.RUNNER.run(script, "shell")).isZero();
         assertThat(store).hasSize(1);
     }
+
+@ParameterizedTest @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+void resultDoesNotDependOnHowScriptWasSaved(String charset) throws IOException {
+String script = "# it's a seed\nkv put a 'ä\nb'\n \nkv \\\n get a\t\nEXIT\nnonsense\n";
+for (String mark : List.of("", "\ufeff")) {
+for (String lineEnd : List.of("\n", "\r\n", "\r")) {
+Path file = Files.writeString(dir.resolve("seed"), mark + script.replace("\n", lineEnd), Charset.forName(charset));
+Result result = cluster.cli().run("shell", file.toString());
+assertThat(result.err()).isEmpty();
+assertThat(result.out()).isEqualTo("1\nä\nb\n"); } } }
+
+@Test void windowsLineEndOnStdinIsNotPartOfValue() {
+assertThat(cluster.cli().stdin("\ufeffkv put a 1\r\nkv get a\r\n").run("shell", "-").out()).isEqualTo("1\n1\n"); }
+
+@Test void quotedCarriageReturnsInUnixScriptAreKept() {
+assertThat(stdin("kv put a 'x\r\ny\r'\"z\r\n\"\nkv get a\n").out()).isEqualTo("1\nx\r\ny\rz\r\n\n"); }
+
+@Test void rejectsTwoScripts() {
+assertThat(new Cli().run("shell", "-f", "a", "b").err()).contains("two scripts are given: a and b"); }
 }
