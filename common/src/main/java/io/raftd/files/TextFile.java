@@ -89,9 +89,11 @@ public final class TextFile implements Closeable {
     }
 
     /** Returns the bytes after the last line that was read. Reading them consumes them. */
-public InputStream remainder() { return in; }
+    public InputStream remainder() {
+        return in;
+    }
 
-/** Recognizes UTF-16 by its byte-order mark, or by the zero byte in an ASCII character. */
+    /** Recognizes UTF-16 by its byte-order mark, or by the zero byte in an ASCII character. */
     private void detectCharset() throws IOException {
         in.mark(2);
         int first = in.read();

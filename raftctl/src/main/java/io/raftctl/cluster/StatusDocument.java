@@ -6,7 +6,6 @@ import io.raftctl.output.Json;
 import io.raftctl.output.ProgressBar;
 import io.raftctl.output.Text;
 import io.raftctl.output.TextPage;
-import io.raftctl.output.TextStyle;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Health;
 import io.raftd.client.view.Lease;
@@ -17,7 +16,6 @@ import io.raftd.client.view.Quorum;
 import io.raftd.client.view.StateSize;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
-import io.raftd.text.TerminalText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -31,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 /** The output of {@code raftctl status}: a cluster summary and a row per node, as text or JSON. */
 public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands commands)
         implements Document {
-    private static final int SHORT_ID_LENGTH = 8;
     private static final List<Column<NodeView>> WIDE_COLUMNS = List.of(
             Column.wide("TERM", of(Status::getTerm)),
             Column.wide("COMMIT", of(Status::getCommitIndex)),
@@ -48,23 +45,6 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
             Column.wide("VERSION", of(Status::getVersion)),
             Column.wide("STATE-SIZE", of(StatusDocument::stateSize)),
             Column.wide("STATE-MAX", of(StatusDocument::stateLimit)));
-
-    /** Returns a one-line summary: the shortened cluster id, the leader and the health. */
-    public static String glance(ClusterView view, boolean color) {
-        ClusterSummary summary = ClusterSummary.of(view);
-        String health = new TextPage(new TextStyle(false, false, color))
-                .line(summary.tone(), view.isAnswered() ? summary.word() : "unreachable", "")
-                .toString()
-                .stripTrailing();
-        if (!view.isAnswered()) {
-            return health;
-        }
-        String cluster = view.clusterId() == null
-                ? "not-formed"
-                : view.clusterId().toString().substring(0, SHORT_ID_LENGTH);
-        String leader = view.leader() == null ? "no-leader" : TerminalText.escape(view.leader());
-        return cluster + " " + leader + " " + health;
-    }
 
     @Override
     public void text(TextPage page) {

@@ -1,7 +1,6 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.output.Json;
 import io.raftctl.output.Text;
 
@@ -37,7 +36,12 @@ record KeyValue(
     }
 
     /** Returns the whole value. An empty value is {@code ""}, because {@code -} is a value too. */
-String valueText() {
-String text = Text.printable(value.toByteArray());
-return switch (text) { case "" -> "\"\""; case "\"\"" -> "\\x22\\x22"; default -> text; }; }
+    String valueText() {
+        String text = Text.printable(value.toByteArray());
+        return switch (text) {
+            case "" -> "\"\"";
+            case "\"\"" -> "\\x22\\x22";
+            default -> text;
+        };
+    }
 }

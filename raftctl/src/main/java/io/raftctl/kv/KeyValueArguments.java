@@ -1,17 +1,16 @@
 package io.raftctl.kv;
 
-import io.raftd.files.FileProblem;
-import io.raftd.text.Phrases;
-import java.nio.file.Files;
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
+import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
-import java.io.FileInputStream;
+import io.raftd.text.Phrases;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -44,23 +43,30 @@ final class KeyValueArguments {
 
     ByteString value(Globals globals) {
         if ((text == null) == (file == null)) {
-            throw Failure.usage(text == null ? "VALUE is missing" : "VALUE cannot be used with --file").withNext("give either a value or --file FILE");
+            throw Failure.usage(
+                            text == null ? "VALUE is missing" : "VALUE cannot be used with --file")
+                    .withNext("give either a value or --file FILE");
         }
         if (text != null && !text.equals("-")) {
             return ByteString.copyFromUtf8(text);
         }
         Path source = file == null || file.toString().equals("-") ? null : file;
-try (InputStream in = source == null ? globals.console().in() : Files.newInputStream(source)) {
+        try (InputStream in =
+                source == null ? globals.console().in() : Files.newInputStream(source)) {
             byte[] bytes = in.readNBytes(MAX_VALUE_BYTES + 1);
             if (bytes.length > MAX_VALUE_BYTES) {
                 throw new Failure(
-                        ErrorCode.TOO_LARGE, "the value is larger than " + Phrases.size(MAX_VALUE_BYTES)).withNext("split the value; by default, nodes accept 1 MiB");
+                                ErrorCode.TOO_LARGE,
+                                "the value is larger than " + Phrases.size(MAX_VALUE_BYTES))
+                        .withNext("split the value; by default, nodes accept 1 MiB");
             }
             return ByteString.copyFrom(bytes);
         } catch (InterruptedIOException e) {
             throw new Failure(ErrorCode.INTERRUPTED, "interrupted; nothing changed");
         } catch (IOException e) {
-            throw Failure.usage("cannot read " + (source == null ? "standard input" : source) + ": " + FileProblem.reason(e)).withNext("give --file a readable file, or pass the value as an argument");
+            throw Failure.usage("cannot read " + (source == null ? "standard input" : source) + ": "
+                            + FileProblem.reason(e))
+                    .withNext("give --file a readable file, or pass the value as an argument");
         }
     }
 }

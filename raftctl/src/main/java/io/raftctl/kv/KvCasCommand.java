@@ -1,12 +1,12 @@
 package io.raftctl.kv;
 
-import io.raftd.client.Outcome;
-import io.raftd.protocol.ErrorCode;
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.client.ClusterClient;
+import io.raftd.client.Outcome;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.CompareAndSet;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -48,8 +48,10 @@ final class KvCasCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Set a key if it is as expected", "Prints the new revision of the store. If the key is not as expected,"
-+ " nothing is written and the exit code is 7.");
+        syntax.about(
+                "Set a key if it is as expected",
+                "Prints the new revision of the store. If the key is not as expected,"
+                        + " nothing is written and the exit code is 7.");
         syntax.oneOf("Write the key only if it%n", expected::describe);
         arguments.describe(syntax);
         syntax.examples(
@@ -61,13 +63,17 @@ final class KvCasCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
         if (expected.revision != null && expected.revision < 1) {
-            throw Failure.usage("--expect-revision " + expected.revision + " is less than 1").withNext("use --absent for a key that must not exist");
+            throw Failure.usage("--expect-revision " + expected.revision + " is less than 1")
+                    .withNext("use --absent for a key that must not exist");
         }
         try (ClusterClient client = globals().client()) {
             CompareAndSet cas = expected.of(arguments.key()).build();
             Outcome outcome = client.compareAndSet(cas, arguments.value(globals()));
-if (outcome.code() == ErrorCode.COMPARE_FAILED) { throw KvFailures.ofComparison(outcome, cas.getKey().toStringUtf8(), expected.absent); }
-long revision = KvCommand.written(globals(), outcome).getRevision();
+            if (outcome.code() == ErrorCode.COMPARE_FAILED) {
+                throw KvFailures.ofComparison(
+                        outcome, cas.getKey().toStringUtf8(), expected.absent);
+            }
+            long revision = KvCommand.written(globals(), outcome).getRevision();
             globals()
                     .output()
                     .print(String.valueOf(revision), json -> json.put("revision", revision));

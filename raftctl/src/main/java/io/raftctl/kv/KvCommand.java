@@ -1,15 +1,13 @@
 package io.raftctl.kv;
 
-import io.raftd.protocol.wire.Written;
-import io.raftd.client.Outcome;
-import io.raftctl.cli.Globals;
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-
+import io.raftd.client.Outcome;
+import io.raftd.protocol.wire.Written;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@code raftctl kv}, which groups the subcommands that read and write keys. */
@@ -41,14 +39,21 @@ public final class KvCommand extends VerbGroup {
     static ByteString key(String text) {
         ByteString key = ByteString.copyFromUtf8(text);
         if (key.isEmpty() || key.size() > MAX_KEY) {
-            throw Failure.usage(key.isEmpty() ? "the key is empty" : "the key is too long: " + key.size() + " bytes").withNext("use a key of 1 to " + MAX_KEY + " bytes");
+            throw Failure.usage(
+                            key.isEmpty()
+                                    ? "the key is empty"
+                                    : "the key is too long: " + key.size() + " bytes")
+                    .withNext("use a key of 1 to " + MAX_KEY + " bytes");
         }
         return key;
     }
 
-/** Returns the result of a write and records that it took effect. Fails if the write failed. */
-static Written written(Globals globals, Outcome outcome) {
-if (!outcome.ok()) { throw KvFailures.ofWrite(outcome); }
-globals.changed();
-return outcome.response().getWritten(); }
+    /** Returns the result of a write and records that it took effect. Fails if the write failed. */
+    static Written written(Globals globals, Outcome outcome) {
+        if (!outcome.ok()) {
+            throw KvFailures.ofWrite(outcome);
+        }
+        globals.changed();
+        return outcome.response().getWritten();
+    }
 }

@@ -1,11 +1,9 @@
 package io.raftctl.kv;
 
-import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.client.ClusterClient;
 import io.raftd.protocol.wire.Written;
-
 import java.util.concurrent.Callable;
 
 /** Implements {@code raftctl kv del}, which deletes one key. A missing key is not an error. */
@@ -14,8 +12,10 @@ final class KvDelCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Delete a key", "Prints the new revision of the store, or 'unchanged' if the key does"
-+ " not exist.");
+        syntax.about(
+                "Delete a key",
+                "Prints the new revision of the store, or 'unchanged' if the key does"
+                        + " not exist.");
         syntax.parameter("KEY").about("the key").takes(String.class, value -> key = value);
         syntax.examples("raftctl kv del greeting");
     }
@@ -23,8 +23,7 @@ final class KvDelCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
         try (ClusterClient client = globals().client()) {
-            Written written =
-                    KvCommand.written(globals(), client.delete(KvCommand.key(key)));
+            Written written = KvCommand.written(globals(), client.delete(KvCommand.key(key)));
             globals()
                     .output()
                     .print(

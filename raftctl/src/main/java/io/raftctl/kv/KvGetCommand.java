@@ -8,7 +8,6 @@ import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Got;
-
 import java.util.concurrent.Callable;
 
 /**
@@ -22,10 +21,13 @@ final class KvGetCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Print the value of a key", "The read is linearizable: it sees every write that completed before it"
-+ " started. The exit code is 7 if the key does not exist.", "A newline follows the value. On a terminal, control characters other"
-+ " than line ends and tabs are shown as \\xNN. A pipe or a file gets the"
-+ " exact bytes.");
+        syntax.about(
+                "Print the value of a key",
+                "The read is linearizable: it sees every write that completed before it"
+                        + " started. The exit code is 7 if the key does not exist.",
+                "A newline follows the value. On a terminal, control characters other"
+                        + " than line ends and tabs are shown as \\xNN. A pipe or a file gets the"
+                        + " exact bytes.");
         syntax.parameter("KEY").about("the key").takes(String.class, value -> key = value);
         syntax.option("--stale")
                 .about("read from any node; the result may be stale")
@@ -43,14 +45,18 @@ final class KvGetCommand extends Verb implements Callable<Integer> {
     public Integer call() {
         Output output = globals().output();
         if (raw && output.format().isJson()) {
-            throw Failure.usage("--raw cannot be used with JSON output").withNext("omit --raw; valueBase64 has the exact bytes");
+            throw Failure.usage("--raw cannot be used with JSON output")
+                    .withNext("omit --raw; valueBase64 has the exact bytes");
         }
         try (ClusterClient client = globals().client()) {
             Outcome outcome = client.get(KvCommand.key(key), stale);
             if (outcome.code() == ErrorCode.NOT_FOUND) {
-                throw KvFailures.missing(key); }
-if (!outcome.ok()) { throw KvFailures.ofRead(outcome, stale); }
-Got got = outcome.response().getGot();
+                throw KvFailures.missing(key);
+            }
+            if (!outcome.ok()) {
+                throw KvFailures.ofRead(outcome, stale);
+            }
+            Got got = outcome.response().getGot();
             if (output.format().isJson()) {
                 KeyValue kv = new KeyValue(
                         KvCommand.key(key),
@@ -62,7 +68,11 @@ Got got = outcome.response().getGot();
                 output.print("", json -> KeyValue.json(json, kv));
             } else {
                 byte[] value = outcome.body().toByteArray();
-if (raw || !globals().console().isTerminal("STDOUT")) { output.write(value); } else { output.write(TerminalValue.of(value)); }
+                if (raw || !globals().console().isTerminal("STDOUT")) {
+                    output.write(value);
+                } else {
+                    output.write(TerminalValue.of(value));
+                }
                 output.write(raw ? "" : "\n");
                 output.flush();
             }

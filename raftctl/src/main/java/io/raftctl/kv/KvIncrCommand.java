@@ -1,18 +1,16 @@
 package io.raftctl.kv;
 
-import io.raftd.client.Outcome;
-import io.raftd.protocol.ErrorCode;
-import org.jspecify.annotations.Nullable;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.ParserSettings;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.client.ClusterClient;
+import io.raftd.client.Outcome;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Written;
 import java.util.concurrent.Callable;
-import picocli.CommandLine;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 
 /**
  * Implements {@code raftctl kv incr}, which atomically increments an integer value and prints the
@@ -23,45 +21,63 @@ final class KvIncrCommand extends Verb implements Callable<Integer>, ParserSetti
 
     private String key = "";
     private @Nullable Long amount;
-private @Nullable Long byOption;
+    private @Nullable Long byOption;
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Increment an integer value", "Prints the result. A key that does not exist counts as 0. The value"
-+ " must be a decimal 64-bit integer, without blanks, a newline, a plus"
-+ " sign or leading zeros.");
+        syntax.about(
+                "Increment an integer value",
+                "Prints the result. A key that does not exist counts as 0. The value"
+                        + " must be a decimal 64-bit integer, without blanks, a newline, a plus"
+                        + " sign or leading zeros.");
         syntax.parameter("KEY").about("the key").takes(String.class, value -> key = value);
         syntax.optionalParameter("N")
                 .about("the amount to add; may be negative (default 1)")
                 .takes(Long.class, value -> amount = value);
-syntax.option("--by").label("N").about("another way to give N").takes(Long.class, value -> byOption = value);
+        syntax.option("--by")
+                .label("N")
+                .about("another way to give N")
+                .takes(Long.class, value -> byOption = value);
         syntax.examples(
                 "raftctl kv incr visits", "raftctl kv incr visits 10", "raftctl kv incr stock -3");
     }
 
-    
     @Override
     public void adapt(CommandSpec incr) {
-        
+
         spec = incr;
     }
 
     /** Rejects {@code kv incr -3}. A key that starts with a dash must come after {@code --}. */
-private void checkKey() {
-if (key.startsWith("-") && !spec.commandLine().getParseResult().originalArgs().contains("--")) {
-throw Failure.usage("KEY is missing before '" + key + "'").withNext("raftctl kv incr KEY " + key); } }
+    private void checkKey() {
+        if (key.startsWith("-")
+                && !spec.commandLine().getParseResult().originalArgs().contains("--")) {
+            throw Failure.usage("KEY is missing before '" + key + "'")
+                    .withNext("raftctl kv incr KEY " + key);
+        }
+    }
 
-private long amount() {
-if (amount != null && byOption != null) { throw Failure.usage("the amount is given twice: " + amount + " and --by " + byOption).withNext("omit one of them"); }
-return amount != null ? amount : byOption != null ? byOption : 1; }
+    private long amount() {
+        if (amount != null && byOption != null) {
+            throw Failure.usage("the amount is given twice: " + amount + " and --by " + byOption)
+                    .withNext("omit one of them");
+        }
+        return amount != null ? amount : byOption != null ? byOption : 1;
+    }
 
-@Override public Integer call() { checkKey(); long by = amount();
+    @Override
+    public Integer call() {
+        checkKey();
+        long by = amount();
         try (ClusterClient client = globals().client()) {
             Outcome outcome = client.increment(KvCommand.key(key), by);
-if (outcome.code() == ErrorCode.FAILED) {
-Outcome read = client.get(KvCommand.key(key), false);
-if (read.ok()) { throw KvFailures.ofIncrement(outcome, key, by, read.body()); } }
-Written written = KvCommand.written(globals(), outcome);
+            if (outcome.code() == ErrorCode.FAILED) {
+                Outcome read = client.get(KvCommand.key(key), false);
+                if (read.ok()) {
+                    throw KvFailures.ofIncrement(outcome, key, by, read.body());
+                }
+            }
+            Written written = KvCommand.written(globals(), outcome);
             globals()
                     .output()
                     .print(

@@ -1,11 +1,9 @@
 package io.raftctl.kv;
 
-import io.raftd.client.Outcome;
-import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.client.ClusterClient;
-
+import io.raftd.client.Outcome;
 import java.util.concurrent.Callable;
 
 /** Implements {@code raftctl kv put}, which writes one key and prints the store's new revision. */
@@ -14,9 +12,11 @@ final class KvPutCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Set a key and print the revision", "The revision is a counter of the whole store that grows with each"
-+ " change. A value from a file or from standard input is stored exactly,"
-+ " including a final newline.");
+        syntax.about(
+                "Set a key and print the revision",
+                "The revision is a counter of the whole store that grows with each"
+                        + " change. A value from a file or from standard input is stored exactly,"
+                        + " including a final newline.");
         arguments.describe(syntax);
         syntax.examples(
                 "raftctl kv put greeting hello",
@@ -29,7 +29,7 @@ final class KvPutCommand extends Verb implements Callable<Integer> {
     public Integer call() {
         try (ClusterClient client = globals().client()) {
             Outcome outcome = client.put(arguments.key(), arguments.value(globals()));
-long revision = KvCommand.written(globals(), outcome).getRevision();
+            long revision = KvCommand.written(globals(), outcome).getRevision();
             globals()
                     .output()
                     .print(String.valueOf(revision), json -> json.put("revision", revision));

@@ -1,16 +1,14 @@
 package io.raftctl.kv;
 
-import io.raftd.client.Outcome;
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.output.Column;
 import io.raftctl.output.Listing;
 import io.raftd.client.ClusterClient;
+import io.raftd.client.Outcome;
 import io.raftd.protocol.wire.Page;
-
 import java.util.List;
 import java.util.concurrent.Callable;
 
@@ -36,10 +34,13 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("List keys by prefix", "Keys are listed in byte order. The table shortens long values unless"
-+ " you use -o wide. It shows an empty value as \"\".", "Keys are read in pages. Each page is linearizable, but a write can"
-+ " happen between two pages. In JSON, each item has the revision of its"
-+ " page.");
+        syntax.about(
+                "List keys by prefix",
+                "Keys are listed in byte order. The table shortens long values unless"
+                        + " you use -o wide. It shows an empty value as \"\".",
+                "Keys are read in pages. Each page is linearizable, but a write can"
+                        + " happen between two pages. In JSON, each item has the revision of its"
+                        + " page.");
         syntax.optionalParameter("PREFIX")
                 .about("list only keys that start with this text (default: all keys)")
                 .takes(String.class, value -> prefix = value);
@@ -59,7 +60,8 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
         if (limit < 1) {
-            throw Failure.usage("--limit " + limit + " is less than 1").withNext("omit --limit to list all keys");
+            throw Failure.usage("--limit " + limit + " is less than 1")
+                    .withNext("omit --limit to list all keys");
         }
         try (ClusterClient client = globals().client()) {
             Listing<KeyValue> listing = globals().output().listing(SHAPE);
@@ -81,14 +83,15 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
 
     private Page page(ClusterClient client, ByteString after, int maxItems) {
         Outcome outcome = client.scan(io.raftd.protocol.wire.Scan.newBuilder()
-                        .setPrefix(ByteString.copyFromUtf8(prefix))
-                        .setAfter(after)
-                        .setLimit(maxItems)
-                        .setStale(stale)
-                        .build());
-if (!outcome.ok()) { throw KvFailures.ofRead(outcome, stale); }
-return outcome.response()
-                .getPage();
+                .setPrefix(ByteString.copyFromUtf8(prefix))
+                .setAfter(after)
+                .setLimit(maxItems)
+                .setStale(stale)
+                .build());
+        if (!outcome.ok()) {
+            throw KvFailures.ofRead(outcome, stale);
+        }
+        return outcome.response().getPage();
     }
 
     private static List<KeyValue> items(Page page) {

@@ -2,26 +2,33 @@ package io.raftctl.kv;
 
 import io.raftctl.output.Text;
 import io.raftd.text.TerminalText;
+
 /** Formats a value for a terminal. Line ends and tabs stay, and other controls are escaped. */
 final class TerminalValue {
-private TerminalValue() {}
+    private TerminalValue() {}
 
-static String of(byte[] value) {
-String utf8 = Text.utf8(value);
-String text = utf8 == null ? ascii(value) : utf8;
-StringBuilder shown = new StringBuilder();
-int start = 0;
-for (int at = 0; at < text.length(); at++) {
-char c = text.charAt(at);
-// A carriage return without a newline would overwrite the line, so it is escaped.
-if (c == '\n' || c == '\t' || text.startsWith("\r\n", at)) {
-shown.append(TerminalText.escape(text.substring(start, at))).append(c);
-start = at + 1; } }
-return shown.append(TerminalText.escape(text.substring(start))).toString(); }
+    static String of(byte[] value) {
+        String utf8 = Text.utf8(value);
+        String text = utf8 == null ? ascii(value) : utf8;
+        StringBuilder shown = new StringBuilder();
+        int start = 0;
+        for (int at = 0; at < text.length(); at++) {
+            char c = text.charAt(at);
+            // A carriage return without a newline would overwrite the line, so it is escaped.
+            if (c == '\n' || c == '\t' || text.startsWith("\r\n", at)) {
+                shown.append(TerminalText.escape(text.substring(start, at))).append(c);
+                start = at + 1;
+            }
+        }
+        return shown.append(TerminalText.escape(text.substring(start))).toString();
+    }
 
-/** Escapes every byte that is not ASCII. */
-private static String ascii(byte[] value) {
-StringBuilder text = new StringBuilder();
-for (byte b : value) { text.append(b < 0 ? TerminalText.escape(b) : String.valueOf((char) b)); }
-return text.toString(); }
+    /** Escapes every byte that is not ASCII. */
+    private static String ascii(byte[] value) {
+        StringBuilder text = new StringBuilder();
+        for (byte b : value) {
+            text.append(b < 0 ? TerminalText.escape(b) : String.valueOf((char) b));
+        }
+        return text.toString();
+    }
 }

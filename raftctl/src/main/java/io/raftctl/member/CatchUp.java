@@ -1,12 +1,9 @@
 package io.raftctl.member;
 
-import io.raftd.text.Phrases;
-import java.util.List;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
-import io.raftctl.output.Text;
 import io.raftd.client.Outcome;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
@@ -16,8 +13,10 @@ import io.raftd.protocol.wire.ChangeMembers.Name;
 import io.raftd.protocol.wire.LogStats;
 import io.raftd.protocol.wire.LogStatsResult;
 import io.raftd.protocol.wire.Request;
+import io.raftd.text.Phrases;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -123,12 +122,15 @@ final class CatchUp {
             throw new Failure(ErrorCode.INTERRUPTED, "interrupted while waiting for " + id);
         }
         if (now - deadline >= 0) {
-            throw new Failure(ErrorCode.WAIT_TIMED_OUT, id + " did not catch up before the timeout");
+            throw new Failure(
+                    ErrorCode.WAIT_TIMED_OUT, id + " did not catch up before the timeout");
         }
         if (now - movedAt >= stallTimeout.toNanos()) {
             throw new Failure(
-                    ErrorCode.WAIT_TIMED_OUT,
-                    id + " made no progress for " + Phrases.duration(stallTimeout.toMillis())).withDetails(List.of(describeProgress(node)));
+                            ErrorCode.WAIT_TIMED_OUT,
+                            id + " made no progress for "
+                                    + Phrases.duration(stallTimeout.toMillis()))
+                    .withDetails(List.of(describeProgress(node)));
         }
     }
 
@@ -154,20 +156,31 @@ final class CatchUp {
         if (transfer != null) {
             long left = transfer.totalBytes() - transfer.doneBytes();
             Long measured = millisLeft(new Sample(now, true, left));
-Long millis = measured != null ? measured : transfer.etaMs();
-bar.show(transfer.doneBytes(), transfer.totalBytes(), node.name() + " receives a snapshot: " + Phrases.sizeOf(transfer.doneBytes(), transfer.totalBytes()) + (millis == null ? "" : ", " + roughly(millis) + " left"));
-return; }
-long left = progress.lagEntries();
-Long millis = millisLeft(new Sample(now, false, left));
-bar.show(progress.matchIndex(), progress.matchIndex() + left, node.name() + " catches up: " + Phrases.count(left, "entry", "entries") + " left" + (millis == null ? bytes(leader.name(), left) : ", " + roughly(millis)));
-}
+            Long millis = measured != null ? measured : transfer.etaMs();
+            bar.show(
+                    transfer.doneBytes(),
+                    transfer.totalBytes(),
+                    node.name() + " receives a snapshot: "
+                            + Phrases.sizeOf(transfer.doneBytes(), transfer.totalBytes())
+                            + (millis == null ? "" : ", " + roughly(millis) + " left"));
+            return;
+        }
+        long left = progress.lagEntries();
+        Long millis = millisLeft(new Sample(now, false, left));
+        bar.show(
+                progress.matchIndex(),
+                progress.matchIndex() + left,
+                node.name() + " catches up: " + Phrases.count(left, "entry", "entries") + " left"
+                        + (millis == null ? bytes(leader.name(), left) : ", " + roughly(millis)));
+    }
 
-/** Formats an estimated duration, rounded up to whole seconds. */
-private static String roughly(long millis) {
-return "about " + Phrases.duration(Math.max(1, (millis + 999) / 1000) * 1000); }
+    /** Formats an estimated duration, rounded up to whole seconds. */
+    private static String roughly(long millis) {
+        return "about " + Phrases.duration(Math.max(1, (millis + 999) / 1000) * 1000);
+    }
 
-/** Formats the estimated size of the entries, or returns "" if there is no estimate. */
-private String bytes(String leader, long entries) {
+    /** Formats the estimated size of the entries, or returns "" if there is no estimate. */
+    private String bytes(String leader, long entries) {
         if (bytesPerEntry == null) {
             Outcome outcome = probe.client().ask(leader, LOG_STATS);
             bytesPerEntry = outcome.ok()
@@ -194,7 +207,7 @@ private String bytes(String leader, long entries) {
     }
 
     /** Returns the time left at the rate of the last ten seconds, or null without progress. */
-private @Nullable Long millisLeft(Sample latest) {
+    private @Nullable Long millisLeft(Sample latest) {
         samples.removeIf(s -> s.snapshot != latest.snapshot || latest.at - s.at > WINDOW);
         samples.add(latest);
         Sample first = samples.element();

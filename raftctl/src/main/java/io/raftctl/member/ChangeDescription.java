@@ -1,10 +1,11 @@
 package io.raftctl.member;
 
-import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.client.view.Quorum;
+import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
+
 /**
  * The wording of a membership change.
  *
@@ -12,22 +13,34 @@ import java.util.List;
  * @param notes the effects that the number of voters does not show, one per line
  */
 record ChangeDescription(String done, List<String> notes) {
-ChangeDescription(String done) { this(done, List.of()); }
+    ChangeDescription(String done) {
+        this(done, List.of());
+    }
 
-/** Returns the lines that a dry run prints, and that precede a question. */
-List<String> plan(MembersChanged planned) {
-List<String> lines = new ArrayList<>(nowAndAfter(voters(planned.getBefore()), voters(planned.getAfter())));
-lines.addAll(notes);
-return lines; }
+    /** Returns the lines that a dry run prints, and that precede a question. */
+    List<String> plan(MembersChanged planned) {
+        List<String> lines = new ArrayList<>(
+                nowAndAfter(voters(planned.getBefore()), voters(planned.getAfter())));
+        lines.addAll(notes);
+        return lines;
+    }
 
-/** Returns the line that reports the completed change. */
-String result(MembersChanged changed) { return done + "; " + voters(changed.getAfter()); }
+    /** Returns the line that reports the completed change. */
+    String result(MembersChanged changed) {
+        return done + "; " + voters(changed.getAfter());
+    }
 
-/** Returns two aligned lines that compare the current state with the planned state. */
-static List<String> nowAndAfter(String now, String after) { return List.of("Now    " + now, "After  " + after); }
+    /** Returns two aligned lines that compare the current state with the planned state. */
+    static List<String> nowAndAfter(String now, String after) {
+        return List.of("Now    " + now, "After  " + after);
+    }
 
-private static String voters(MembersChanged.Quorum wire) {
-Quorum quorum = new Quorum(wire.getVoters(), wire.getReachable());
-if (!quorum.isThere()) { return quorum.toString(); }
-return quorum.reachable() + " of " + Phrases.count(quorum.voters(), "voter") + " up, can lose " + (quorum.canLose() == 0 ? "none" : quorum.canLose()); }
+    private static String voters(MembersChanged.Quorum wire) {
+        Quorum quorum = new Quorum(wire.getVoters(), wire.getReachable());
+        if (!quorum.isThere()) {
+            return quorum.toString();
+        }
+        return quorum.reachable() + " of " + Phrases.count(quorum.voters(), "voter")
+                + " up, can lose " + (quorum.canLose() == 0 ? "none" : quorum.canLose());
+    }
 }

@@ -3,7 +3,6 @@ package io.raftctl.member;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
-import io.raftd.client.view.Quorum;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.MembersChanged;
 
@@ -14,7 +13,12 @@ record ChangeDocument(ChangeDescription description, boolean dryRun, MembersChan
     public void text(TextPage page) {
         if (changed.getUnchanged()) {
             page.line("unchanged");
-            } else if (dryRun) { description.plan(changed).forEach(page::line); } else { page.line(description.result(changed)); } }
+        } else if (dryRun) {
+            description.plan(changed).forEach(page::line);
+        } else {
+            page.line(description.result(changed));
+        }
+    }
 
     @Override
     public void json(Json json) {

@@ -2,7 +2,6 @@ package io.raftctl.member;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
-
 import org.jspecify.annotations.Nullable;
 
 /** The options shared by all commands that change the cluster's configuration. */
@@ -16,7 +15,7 @@ final class ChangeOptions {
         syntax.option("--if-config")
                 .label("N")
                 .about("act only if the current configuration has index N (configIndex in"
-+ " member list -o json)")
+                        + " member list -o json)")
                 .takes(Long.class, value -> ifConfig = value);
         syntax.option("--dry-run")
                 .about("show the plan and change nothing")
@@ -29,7 +28,8 @@ final class ChangeOptions {
     @Nullable
     Long ifConfig() {
         if (ifConfig != null && ifConfig < 0) {
-            throw Failure.usage("--if-config " + ifConfig + " is negative").withNext("use the configIndex from: raftctl member list -o json");
+            throw Failure.usage("--if-config " + ifConfig + " is negative")
+                    .withNext("use the configIndex from: raftctl member list -o json");
         }
         return ifConfig;
     }

@@ -1,6 +1,5 @@
 package io.raftctl.member;
 
-import java.util.function.Predicate;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
@@ -15,9 +14,8 @@ import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.MembersChanged;
 import java.io.Closeable;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +47,8 @@ final class ChangeRequester implements Closeable {
     /** Returns the view, or fails if no cluster has formed yet. */
     static ClusterView requireFormed(ClusterView seen) {
         if (seen.clusterId() == null) {
-            throw new Failure(ErrorCode.NO_QUORUM, seen.reasons().get(0).message()).withNext("raftctl doctor");
+            throw new Failure(ErrorCode.NO_QUORUM, seen.reasons().get(0).message())
+                    .withNext("raftctl doctor");
         }
         return seen;
     }
@@ -84,7 +83,8 @@ final class ChangeRequester implements Closeable {
     }
 
     /** Shows the result of a dry run, asks the user to confirm, and then calls {@link #execute}. */
-    int confirmAndExecute(ChangeMembers.Builder change, ChangeDescription description, String question) {
+    int confirmAndExecute(
+            ChangeMembers.Builder change, ChangeDescription description, String question) {
         if (options.isDryRun() || globals.isConfirmed()) {
             return execute(change, description);
         }
@@ -94,28 +94,37 @@ final class ChangeRequester implements Closeable {
             return 0;
         }
         confirm(description, plan, question);
-ifConfig = plan.getConfigIndex();
-return execute(change, description); }
+        ifConfig = plan.getConfigIndex();
+        return execute(change, description);
+    }
 
-/** Shows the plan and asks the question, unless {@code --yes} was given. */
-void confirm(ChangeDescription description, MembersChanged plan, String question) {
-globals.confirm(question, description.plan(plan).toArray(String[]::new)); }
+    /** Shows the plan and asks the question, unless {@code --yes} was given. */
+    void confirm(ChangeDescription description, MembersChanged plan, String question) {
+        globals.confirm(question, description.plan(plan).toArray(String[]::new));
+    }
 
-/**
+    /**
      * Returns the plan for a change with several steps. The caller estimates the final quorum,
      * because the leader plans only one step at a time.
      */
-MembersChanged estimate(Quorum after) {
-return currentMembers().setBefore(quorum(count(NodeView::isVoter))).setAfter(quorum(after)).build(); }
+    MembersChanged estimate(Quorum after) {
+        return currentMembers()
+                .setBefore(quorum(count(NodeView::isVoter)))
+                .setAfter(quorum(after))
+                .build();
+    }
 
-/** Counts the selected members, and how many of them are up. */
-Quorum count(Predicate<NodeView> selected) {
-List<NodeView> nodes = view.members().stream().filter(selected).toList();
-return new Quorum(nodes.size(), (int) nodes.stream().filter(ChangeRequester::isUp).count()); }
+    /** Counts the selected members, and how many of them are up. */
+    Quorum count(Predicate<NodeView> selected) {
+        List<NodeView> nodes = view.members().stream().filter(selected).toList();
+        return new Quorum(
+                nodes.size(), (int) nodes.stream().filter(ChangeRequester::isUp).count());
+    }
 
-/** Returns whether a member answers the leader or, without a leader, this client. */
-static boolean isUp(NodeView node) {
-return node.progress() == null ? node.isReachable() : node.progress().reachable(); }
+    /** Returns whether a member answers the leader or, without a leader, this client. */
+    static boolean isUp(NodeView node) {
+        return node.progress() == null ? node.isReachable() : node.progress().reachable();
+    }
 
     /** Asks the leader for a dry run. Fails if the leader would refuse the change. */
     MembersChanged plan(ChangeMembers.Builder change) {
@@ -137,8 +146,11 @@ return node.progress() == null ? node.isReachable() : node.progress().reachable(
                 throw e;
             }
             throw new Failure(
-                    ErrorCode.REFUSED,
-                    "the id or address conflicts with the current members", e.endpoints()).withDetails(List.of("cannot ask the leader why: " + e.getMessage())).withNext("raftctl member list");
+                            ErrorCode.REFUSED,
+                            "the id or address conflicts with the current members",
+                            e.endpoints())
+                    .withDetails(List.of("cannot ask the leader why: " + e.getMessage()))
+                    .withNext("raftctl member list");
         }
     }
 
@@ -188,15 +200,20 @@ return node.progress() == null ? node.isReachable() : node.progress().reachable(
     }
 
     private MembersChanged call(ClusterClient client, ChangeMembers.Builder change) {
-MembersChanged result = Failure.check(client.changeMembers(change.build())).response().getMembersChanged();
-if (!change.getDryRun() && !result.getUnchanged()) { globals.changed(); }
-return result;
+        MembersChanged result =
+                Failure.check(client.changeMembers(change.build())).response().getMembersChanged();
+        if (!change.getDryRun() && !result.getUnchanged()) {
+            globals.changed();
+        }
+        return result;
     }
 
     void print(ChangeDescription description, MembersChanged changed) {
         globals.output().print(new ChangeDocument(description, options.isDryRun(), changed));
         if (!options.isDryRun()) {
-            EndpointAdvice.give(globals, view, changed); } }
+            EndpointAdvice.give(globals, view, changed);
+        }
+    }
 
     /** Builds an "unchanged" result without asking the leader. */
     MembersChanged unchanged() {

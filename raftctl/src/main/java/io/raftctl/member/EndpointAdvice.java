@@ -1,39 +1,56 @@
 package io.raftctl.member;
 
-import io.raftd.protocol.wire.MemberInfo;
-import io.raftd.protocol.wire.MembersChanged;
+import io.raftctl.cli.Globals;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.Endpoint;
-import io.raftctl.cli.Globals;
-import java.net.UnknownHostException;
+import io.raftd.protocol.wire.MemberInfo;
+import io.raftd.protocol.wire.MembersChanged;
 import java.net.InetAddress;
-import java.util.stream.Stream;
+import java.net.UnknownHostException;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
+
 /** Suggests new endpoints when a change removes the last member that the user's endpoints name. */
 final class EndpointAdvice {
-private EndpointAdvice() {}
+    private EndpointAdvice() {}
 
-/** Prints the advice, if the change makes it necessary. */
-static void give(Globals globals, ClusterView before, MembersChanged changed) {
-List<String> remaining = Stream.concat(changed.getVotersList().stream(), changed.getLearnersList().stream()).map(MemberInfo::getAddress).toList();
-List<String> gone = before.members().stream().map(NodeView::address).filter(address -> !remaining.contains(address)).toList();
-List<Endpoint> given = globals.endpoints();
-if (!remaining.isEmpty() && overlap(given, gone) && !overlap(given, remaining)) {
-globals.say("None of your endpoints is a member any more");
-globals.say("  next: export RAFTCTL_ENDPOINTS=" + String.join(",", remaining)); } }
+    /** Prints the advice, if the change makes it necessary. */
+    static void give(Globals globals, ClusterView before, MembersChanged changed) {
+        List<String> remaining = Stream.concat(
+                        changed.getVotersList().stream(), changed.getLearnersList().stream())
+                .map(MemberInfo::getAddress)
+                .toList();
+        List<String> gone = before.members().stream()
+                .map(NodeView::address)
+                .filter(address -> !remaining.contains(address))
+                .toList();
+        List<Endpoint> given = globals.endpoints();
+        if (!remaining.isEmpty() && overlap(given, gone) && !overlap(given, remaining)) {
+            globals.say("None of your endpoints is a member any more");
+            globals.say("  next: export RAFTCTL_ENDPOINTS=" + String.join(",", remaining));
+        }
+    }
 
-private static boolean overlap(List<Endpoint> given, List<String> addresses) {
-return given.stream().anyMatch(endpoint -> addresses.stream().anyMatch(a -> isSame(endpoint, a))); }
+    private static boolean overlap(List<Endpoint> given, List<String> addresses) {
+        return given.stream()
+                .anyMatch(endpoint -> addresses.stream().anyMatch(a -> isSame(endpoint, a)));
+    }
 
-/** Compares resolved addresses, so that {@code localhost} matches {@code 127.0.0.1}. */
-private static boolean isSame(Endpoint endpoint, String address) {
-try {
-Endpoint other = Endpoint.parse(address);
-return endpoint.equals(other) || endpoint.port() == other.port() && !Collections.disjoint(resolve(endpoint), resolve(other));
-} catch (UnknownHostException | IllegalArgumentException unusable) { return false; } }
+    /** Compares resolved addresses, so that {@code localhost} matches {@code 127.0.0.1}. */
+    private static boolean isSame(Endpoint endpoint, String address) {
+        try {
+            Endpoint other = Endpoint.parse(address);
+            return endpoint.equals(other)
+                    || endpoint.port() == other.port()
+                            && !Collections.disjoint(resolve(endpoint), resolve(other));
+        } catch (UnknownHostException | IllegalArgumentException unusable) {
+            return false;
+        }
+    }
 
-private static List<InetAddress> resolve(Endpoint endpoint) throws UnknownHostException {
-return List.of(InetAddress.getAllByName(endpoint.host())); }
+    private static List<InetAddress> resolve(Endpoint endpoint) throws UnknownHostException {
+        return List.of(InetAddress.getAllByName(endpoint.host()));
+    }
 }

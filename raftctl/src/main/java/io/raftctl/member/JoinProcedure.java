@@ -1,12 +1,12 @@
 package io.raftctl.member;
 
-import io.raftd.text.Phrases;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Interrupts;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.ChangeMembers.Name;
 import io.raftd.protocol.wire.MembersChanged;
+import io.raftd.text.Phrases;
 import java.io.Closeable;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,16 +99,25 @@ final class JoinProcedure implements Closeable {
             if (learners.isEmpty()) {
                 throw e;
             }
-            throw partlyDone(e); } }
+            throw partlyDone(e);
+        }
+    }
 
-private Failure partlyDone(Failure cause) {
-String names = Phrases.and(learners.stream().map(Name::getNode).toList());
-String state = learners.size() == 1 ? " is a learner, not a voter yet" : " are learners, not voters yet";
-if (cause.code() == ErrorCode.UNKNOWN_OUTCOME) { state = " joined, but the outcome of the last step is unknown"; }
-List<String> details = new ArrayList<>(cause.details());
-// Only the failed step changed nothing. The command as a whole has added a learner.
-details.add(0, String.valueOf(cause.getMessage()).replace("; nothing changed", ""));
-return new Failure(ErrorCode.PARTLY_DONE, names + state, cause.endpoints()).withDetails(details).withNext("run this command again"); }
+    private Failure partlyDone(Failure cause) {
+        String names = Phrases.and(learners.stream().map(Name::getNode).toList());
+        String state = learners.size() == 1
+                ? " is a learner, not a voter yet"
+                : " are learners, not voters yet";
+        if (cause.code() == ErrorCode.UNKNOWN_OUTCOME) {
+            state = " joined, but the outcome of the last step is unknown";
+        }
+        List<String> details = new ArrayList<>(cause.details());
+        // Only the failed step changed nothing. The command as a whole has added a learner.
+        details.add(0, String.valueOf(cause.getMessage()).replace("; nothing changed", ""));
+        return new Failure(ErrorCode.PARTLY_DONE, names + state, cause.endpoints())
+                .withDetails(details)
+                .withNext("run this command again");
+    }
 
     @Override
     public void close() {

@@ -1,12 +1,12 @@
 package io.raftctl.member;
 
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeView;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangeMembers;
@@ -14,10 +14,8 @@ import io.raftd.protocol.wire.ChangeMembers.Name;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
-
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * The address and reported status of a node that is about to join the cluster or move to a new
@@ -40,8 +38,13 @@ record JoiningNode(Endpoint address, Status status) {
         try (ClusterClient client = new ClusterClient(reach)) {
             Outcome outcome = client.ask(address.toString(), QUERY);
             if (!outcome.ok()) {
-                List<String> causes = outcome.causes().stream().filter(cause -> cause.endpoint().equals(address)).map(cause -> cause.cause()).toList();
-throw new Failure(outcome.code(), id + " does not answer at " + address).withDetails(causes.isEmpty() ? List.of(outcome.message()) : causes).withNext("start raftd there; if it is still starting, add --timeout 30s");
+                List<String> causes = outcome.causes().stream()
+                        .filter(cause -> cause.endpoint().equals(address))
+                        .map(cause -> cause.cause())
+                        .toList();
+                throw new Failure(outcome.code(), id + " does not answer at " + address)
+                        .withDetails(causes.isEmpty() ? List.of(outcome.message()) : causes)
+                        .withNext("start raftd there; if it is still starting, add --timeout 30s");
             }
             return new JoiningNode(address, outcome.response().getStatus());
         }
@@ -63,7 +66,9 @@ throw new Failure(outcome.code(), id + " does not answer at " + address).withDet
     JoiningNode checkId(String id) {
         if (!id().equals(id)) {
             throw new Failure(
-                    ErrorCode.MISMATCH, "the node at " + address + " is " + id() + ", not " + id).withNext("check the id and the address");
+                            ErrorCode.MISMATCH,
+                            "the node at " + address + " is " + id() + ", not " + id)
+                    .withNext("check the id and the address");
         }
         return this;
     }
@@ -74,18 +79,23 @@ throw new Failure(outcome.code(), id + " does not answer at " + address).withDet
         String clusterId = MemberArguments.diskId(status.getCluster());
         if (clusterId != null && !clusterId.equals(String.valueOf(changes.view().clusterId()))) {
             throw new Failure(
-                    ErrorCode.MISMATCH,
-                    id() + " at " + address + " belongs to another cluster: " + clusterId).withNext("check the address; to move the node to this cluster:", advice);
+                            ErrorCode.MISMATCH,
+                            id() + " at " + address + " belongs to another cluster: " + clusterId)
+                    .withNext("check the address; to move the node to this cluster:", advice);
         }
         if (status.getState().equals("removed")) {
             throw new Failure(
-                    ErrorCode.REFUSED,
-                    id() + " at " + address + " was removed from the cluster").withDetails(List.of("its data directory can never join again")).withNext(advice);
+                            ErrorCode.REFUSED,
+                            id() + " at " + address + " was removed from the cluster")
+                    .withDetails(List.of("its data directory can never join again"))
+                    .withNext(advice);
         }
         if (status.getState().equals("forming")) {
             throw new Failure(
-                    ErrorCode.REFUSED,
-                    id() + " at " + address + " is forming a cluster of its own").withDetails(List.of(status.getHint())).withNext(advice);
+                            ErrorCode.REFUSED,
+                            id() + " at " + address + " is forming a cluster of its own")
+                    .withDetails(List.of(status.getHint()))
+                    .withNext(advice);
         }
         if (changes.view().removed().stream().anyMatch(r -> r.diskId().equals(diskId()))) {
             changes.checkConflict(asLearner(inPlace));
@@ -106,8 +116,10 @@ throw new Failure(outcome.code(), id + " does not answer at " + address).withDet
         return change;
     }
 
-/** Returns the end of a sentence that explains how to start a node so that it can join. */
-static String howToStart(ClusterView view) {
-NodeView leader = view.leaderNode();
-return "with an empty data directory and --join " + (leader == null ? "HOST:PORT" : leader.address()); }
+    /** Returns the end of a sentence that explains how to start a node so that it can join. */
+    static String howToStart(ClusterView view) {
+        NodeView leader = view.leaderNode();
+        return "with an empty data directory and --join "
+                + (leader == null ? "HOST:PORT" : leader.address());
+    }
 }

@@ -1,14 +1,12 @@
 package io.raftctl.member;
 
-import io.raftd.client.view.Reason;
-import io.raftctl.cluster.ClusterSummary;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
 import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.Reason;
 import io.raftd.protocol.ErrorCode;
-
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl leader} groups the commands that show the leader or transfer leadership. */
@@ -31,9 +29,9 @@ public final class LeaderCommand extends VerbGroup {
     /** Returns the leader's id, or fails if there is no leader. */
     static String required(ClusterView view) {
         if (view.leader() == null) {
-            throw new Failure(
-                    ErrorCode.NO_LEADER,
-                    "no leader").withDetails(view.reasons().stream().map(Reason::message).toList()).withNext("raftctl doctor");
+            throw new Failure(ErrorCode.NO_LEADER, "no leader")
+                    .withDetails(view.reasons().stream().map(Reason::message).toList())
+                    .withNext("raftctl doctor");
         }
         return view.leader();
     }

@@ -6,7 +6,6 @@ import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
-
 import java.time.Duration;
 import java.util.concurrent.Callable;
 
@@ -14,8 +13,10 @@ import java.util.concurrent.Callable;
 final class LeaderShowCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Print the leader", "Prints the id of the leader that a quorum confirms. The exit code is 4"
-+ " if there is no leader.");
+        syntax.about(
+                "Print the leader",
+                "Prints the id of the leader that a quorum confirms. The exit code is 4"
+                        + " if there is no leader.");
         syntax.examples("raftctl leader show", "raftctl leader show -o json");
     }
 

@@ -2,7 +2,6 @@ package io.raftctl.member;
 
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
-
 import java.util.concurrent.Callable;
 
 /** {@code raftctl leader step-down} transfers leadership to the most up-to-date follower. */
@@ -11,8 +10,10 @@ final class LeaderStepDownCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Hand leadership to the best follower", "The best follower is the one with the most entries. Prints the id of"
-+ " the new leader.");
+        syntax.about(
+                "Hand leadership to the best follower",
+                "The best follower is the one with the most entries. Prints the id of"
+                        + " the new leader.");
         syntax.option("--dry-run")
                 .about("show the plan and change nothing")
                 .flag(on -> dryRun = on);

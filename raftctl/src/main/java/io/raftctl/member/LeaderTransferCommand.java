@@ -15,11 +15,13 @@ final class LeaderTransferCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Hand leadership to another voter", "Prints the id of the new leader, or 'unchanged' if that voter leads"
-+ " already.");
+        syntax.about(
+                "Hand leadership to another voter",
+                "Prints the id of the new leader, or 'unchanged' if that voter leads"
+                        + " already.");
         syntax.optionalParameter("ID")
                 .about("id or address of the voter (default: the follower with the most"
-+ " entries)")
+                        + " entries)")
                 .takes(String.class, value -> target = MemberArguments.normalize(value));
         syntax.option("--dry-run")
                 .about("show the plan and change nothing")

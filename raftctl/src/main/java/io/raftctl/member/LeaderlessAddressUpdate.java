@@ -1,6 +1,5 @@
 package io.raftctl.member;
 
-import io.raftd.text.Phrases;
 import io.raftctl.cli.Globals;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
@@ -12,11 +11,10 @@ import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.MemberMoved;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
-
+import io.raftd.text.Phrases;
 import java.io.Closeable;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * Reconnects a cluster that has no leader because its members moved and still dial each other's old
@@ -66,7 +64,8 @@ final class LeaderlessAddressUpdate implements Closeable {
 
     void announceAddresses() {
         List<Place> moved = places.stream().filter(Place::isMoved).toList();
-        globals.say("No leader: sending the new addresses to " + Phrases.and(places.stream().map(p -> p.member.name()).toList()));
+        globals.say("No leader: sending the new addresses to "
+                + Phrases.and(places.stream().map(p -> p.member.name()).toList()));
         for (Place to : places) {
             for (Place other : moved) {
                 if (!other.equals(to)) {
@@ -92,7 +91,8 @@ final class LeaderlessAddressUpdate implements Closeable {
                         .setMemberMoved(MemberMoved.newBuilder().setMember(member))
                         .build());
         if (!outcome.ok()) {
-            globals.say(to.member.name() + " did not accept the address of " + other.member.name() + ": " + outcome.message());
+            globals.say(to.member.name() + " did not accept the address of " + other.member.name()
+                    + ": " + outcome.message());
         }
     }
 
@@ -103,7 +103,7 @@ final class LeaderlessAddressUpdate implements Closeable {
         for (Place place : places) {
             if (place.isMoved() && !place.member.equals(done)) {
                 globals.say(place.member.name() + " has moved too");
-globals.say("  next: raftctl member update " + place.member.name() + " "
+                globals.say("  next: raftctl member update " + place.member.name() + " "
                         + place.address);
             }
         }

@@ -1,17 +1,17 @@
 package io.raftctl.member;
 
-import java.util.List;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
-import io.raftctl.cluster.ClusterProbe;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Transferred;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the leader to transfer leadership to another voter, and prints the result. */
@@ -36,15 +36,22 @@ final class LeadershipTransfer {
             String from = LeaderCommand.required(view);
             String target = name == null ? "" : voter(view, name);
             if (target.equals(from)) {
-                print(List.of("unchanged"), false, from, view.term()); explain(from + " leads already");
+                print(List.of("unchanged"), false, from, view.term());
+                explain(from + " leads already");
             } else if (dryRun) {
                 String to = target.isEmpty() ? "the best follower" : target;
-                print(ChangeDescription.nowAndAfter(from + " leads", to + " leads"), false, from, view.term());
+                print(
+                        ChangeDescription.nowAndAfter(from + " leads", to + " leads"),
+                        false,
+                        from,
+                        view.term());
             } else {
                 Transferred done = Failure.check(probe.client().transfer(target))
                         .response()
                         .getTransferred();
-                globals.changed(); print(List.of(done.getLeader()), true, done.getLeader(), done.getTerm()); explain(done.getLeader() + " leads now, in term " + done.getTerm());
+                globals.changed();
+                print(List.of(done.getLeader()), true, done.getLeader(), done.getTerm());
+                explain(done.getLeader() + " leads now, in term " + done.getTerm());
             }
             return 0;
         }
@@ -53,16 +60,29 @@ final class LeadershipTransfer {
     private static String voter(ClusterView view, String name) {
         NodeView node = MemberArguments.required(view, name);
         if (!node.isVoter()) {
-            throw new Failure(ErrorCode.REFUSED, node.name() + " is a learner and cannot lead").withNext("raftctl member promote " + node.name());
+            throw new Failure(ErrorCode.REFUSED, node.name() + " is a learner and cannot lead")
+                    .withNext("raftctl member promote " + node.name());
         }
         return node.name();
     }
 
-    private void explain(String sentence) { if (!globals.format().isJson()) { globals.say(sentence); } }
+    private void explain(String sentence) {
+        if (!globals.format().isJson()) {
+            globals.say(sentence);
+        }
+    }
 
-private void print(List<String> lines, boolean changed, String leader, @Nullable Long term) {
-globals.output().print(new Document() {
-@Override public void text(TextPage page) { lines.forEach(page::line); }
+    private void print(List<String> lines, boolean changed, String leader, @Nullable Long term) {
+        globals.output().print(new Document() {
+            @Override
+            public void text(TextPage page) {
+                lines.forEach(page::line);
+            }
 
-@Override public void json(Json json) { json.put("leader", leader).put("term", term).put("changed", changed); } }); }
+            @Override
+            public void json(Json json) {
+                json.put("leader", leader).put("term", term).put("changed", changed);
+            }
+        });
+    }
 }

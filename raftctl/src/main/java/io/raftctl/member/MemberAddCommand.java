@@ -6,6 +6,7 @@ import io.raftctl.cli.Verb;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
 import io.raftd.protocol.Endpoint;
+import io.raftd.protocol.NodeId;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.ChangeMembers.Name;
@@ -34,12 +35,17 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Add a node as a voter", "Start the node first, with raftd --id ID --join HOST:PORT,... This"
-+ " command checks that the node answers, adds it as a learner, waits"
-+ " until it has caught up, and then makes it a voter.", "Prints 'unchanged' if the node is already a member with that address"
-+ " and role. Exit code 11 means that the node is a learner, but the"
-+ " change is not complete. Run the same command again to continue.");
-        syntax.parameter("ID").about("id of the new node").takes(String.class, value -> idText = value);
+        syntax.about(
+                "Add a node as a voter",
+                "Start the node first, with raftd --id ID --join HOST:PORT. This"
+                        + " command checks that the node answers, adds it as a learner, waits"
+                        + " until it has caught up, and then makes it a voter.",
+                "Prints 'unchanged' if the node is already a member with that address"
+                        + " and role. Exit code 11 means that the node is a learner, but the"
+                        + " change is not complete. Run the same command again to continue.");
+        syntax.parameter("ID")
+                .about("id of the new node")
+                .takes(String.class, value -> idText = value);
         syntax.parameter("ADDR")
                 .about("HOST:PORT at which the other nodes reach it")
                 .takes(String.class, value -> addressText = value);
@@ -54,14 +60,14 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
         syntax.examples(
                 "raftctl member add n4 10.0.0.4:7001",
                 "raftctl member add n4 10.0.0.4:7001 --learner      n4 will not vote",
-                "raftctl member add n4 10.0.0.4:7001 --no-wait && raftctl wait caught-up=n4 && \\",
-                "  raftctl member promote n4");
+                "raftctl member add n4 10.0.0.4:7001 --no-wait      then, later:",
+                "raftctl wait caught-up=n4 && raftctl member promote n4");
     }
 
     @Override
     public Integer call() {
-        String id = MemberArguments.id(idText);
-        Endpoint address = Endpoint.parse(addressText);
+        String id = NodeId.parse(idText);
+        Endpoint address = MemberArguments.address(addressText);
         try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
             List<NodeView> sameId = changes.view().members().stream()
                     .filter(node -> id.equals(node.id()))
@@ -73,8 +79,12 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
             MembersChanged result = sameId.isEmpty()
                     ? addNew(changes, id, address)
                     : resume(changes, sameId.get(0), address);
-            ChangeDescription description = staysLearner() ? new ChangeDescription(id + " is a learner now", List.of(id + " joins as a learner and does not vote")) : new ChangeDescription(id + " is a voter now");
-changes.print(description, result);
+            ChangeDescription description = staysLearner()
+                    ? new ChangeDescription(
+                            id + " is a learner now",
+                            List.of(id + " joins as a learner and does not vote"))
+                    : new ChangeDescription(id + " is a voter now");
+            changes.print(description, result);
             return 0;
         }
     }

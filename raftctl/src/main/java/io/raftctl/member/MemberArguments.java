@@ -1,6 +1,5 @@
 package io.raftctl.member;
 
-import io.raftd.text.Spelling;
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
 import io.raftd.client.view.ClusterView;
@@ -10,6 +9,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.NodeId;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.ChangeMembers.Name;
+import io.raftd.text.Spelling;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -23,42 +23,66 @@ final class MemberArguments {
 
     private MemberArguments() {}
 
-    /** Returns the text if it is a valid node id, or fails with a usage error. */
-    static String id(String text) {
-        if (!NodeId.isValid(text)) {
-throw Failure.usage("'" + text + "' is not a node id").withDetails(List.of("an id has 1 to 63 letters, digits, dots, dashes or underscores", "it starts with a letter or a digit")).withNext("use the value of raftd's --id, such as n4"); }
-return text; }
+    /** Parses a typed address, and checks that a member can have it. */
+    static Endpoint address(String text) {
+        return Endpoint.parseStored(Endpoint.parse(text).toString());
+    }
 
-/** Returns an address in the spelling of the configuration. Other names stay as they are. */
-static String normalize(String name) {
-try { return name.contains(":") ? Endpoint.parse(name).toString() : name; } catch (IllegalArgumentException notAnAddress) { return name; } }
+    /** Returns an address in the spelling of the configuration. Other names stay as they are. */
+    static String normalize(String name) {
+        try {
+            return name.contains(":") ? Endpoint.parse(name).toString() : name;
+        } catch (IllegalArgumentException notAnAddress) {
+            return name;
+        }
+    }
 
-/** Returns the member with this id, address or {@code ID/DISK}, or fails. */
-static NodeView required(ClusterView view, String name) {
-NodeView node = view.member(name);
-if (node == null) { throw notFound(view, name); }
-return node; }
+    /** Returns the member with this id, address or {@code ID/DISK}, or fails. */
+    static NodeView required(ClusterView view, String name) {
+        NodeView node = view.member(name);
+        if (node == null) {
+            throw notFound(view, name);
+        }
+        return node;
+    }
 
-/**
+    /**
      * Converts a node id, an address or {@code ID/DISK} to the {@link Name} to send to the leader.
      * The id of a removed member is accepted. If the leader did not answer, {@code view} may be out
      * of date, so every valid id is accepted.
      */
-static Name of(ClusterView view, String text) {
-List<NodeView> found = view.allCalled(text);
-if (found.isEmpty()) { checkUnlisted(view, text); }
-if (found.isEmpty() || text.equals(found.get(0).id())) { return Name.newBuilder().setNode(text).build(); }
-return found.size() == 1 ? exactly(found.get(0)) : byId(found.get(0));
+    static Name of(ClusterView view, String text) {
+        List<NodeView> found = view.allCalled(text);
+        if (found.isEmpty()) {
+            checkUnlisted(view, text);
+        }
+        if (found.isEmpty() || text.equals(found.get(0).id())) {
+            return Name.newBuilder().setNode(text).build();
+        }
+        return found.size() == 1 ? exactly(found.get(0)) : byId(found.get(0));
     }
 
     private static void checkUnlisted(ClusterView view, String text) {
-if (text.contains(":") || text.contains("/")) { throw notFound(view, text); }
-if (!NodeId.isValid(text)) { throw Failure.usage("'" + text + "' is not a node id or an address").withNext("raftctl member list"); }
-if (view.leaderNode() != null && view.removed().stream().noneMatch(r -> r.id().equals(text))) { throw notFound(view, text); } }
+        if (text.contains(":") || text.contains("/")) {
+            throw notFound(view, text);
+        }
+        if (!NodeId.isValid(text)) {
+            throw Failure.usage("'" + text + "' is not a node id or an address")
+                    .withNext("raftctl member list");
+        }
+        if (view.leaderNode() != null
+                && view.removed().stream().noneMatch(r -> r.id().equals(text))) {
+            throw notFound(view, text);
+        }
+    }
 
-private static Failure notFound(ClusterView view, String text) {
-String similar = Spelling.closest(text, view.members().stream().map(NodeView::name).toList());
-return new Failure(ErrorCode.NOT_FOUND, "no member '" + text + "'").withDetails(similar == null ? List.of() : List.of("did you mean " + similar + "?")).withNext("raftctl member list"); }
+    private static Failure notFound(ClusterView view, String text) {
+        String similar = Spelling.closest(
+                text, view.members().stream().map(NodeView::name).toList());
+        return new Failure(ErrorCode.NOT_FOUND, "no member '" + text + "'")
+                .withDetails(similar == null ? List.of() : List.of("did you mean " + similar + "?"))
+                .withNext("raftctl member list");
+    }
 
     private static Name byId(NodeView node) {
         return Name.newBuilder().setNode(String.valueOf(node.id())).build();

@@ -1,8 +1,5 @@
 package io.raftctl.member;
 
-import io.raftd.client.view.Reason;
-import io.raftd.text.Phrases;
-import java.util.List;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
@@ -11,9 +8,11 @@ import io.raftctl.cluster.ClusterProbe;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
+import io.raftd.client.view.Reason;
 import io.raftd.protocol.ErrorCode;
-
+import io.raftd.text.Phrases;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 
 /**
@@ -25,16 +24,19 @@ final class MemberCanStopCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Check whether a node can be stopped", "The exit code is 0 if the cluster keeps its quorum without the node,"
-+ " and 6 if it does not. A voter counts only if it is up, has caught up"
-+ " and can write.");
+        syntax.about(
+                "Check whether a node can be stopped",
+                "The exit code is 0 if the cluster keeps its quorum without the node,"
+                        + " and 6 if it does not. A voter counts only if it is up, has caught up"
+                        + " and can write.");
         syntax.parameter("ID")
                 .about("id or address of the node")
                 .takes(String.class, value -> name = MemberArguments.normalize(value));
         syntax.examples(
                 "raftctl member can-stop n2",
                 "for n in n1 n2 n3; do",
-                "  raftctl member can-stop $n && restart $n && raftctl wait caught-up=$n || break",
+                "  raftctl member can-stop $n && restart $n &&",
+                "    raftctl wait caught-up=$n || break",
                 "done");
     }
 
@@ -45,7 +47,7 @@ final class MemberCanStopCommand extends Verb implements Callable<Integer> {
             ClusterView view = probe.view(ClusterProbe.MAX_LAG, timeout);
             NodeView node = MemberArguments.required(view, name);
             Quorum left = view.without(node, ClusterProbe.MAX_LAG);
-            
+
             if (view.leader() == null || !left.isThere()) {
                 throw refusal(view, node, left);
             }
@@ -63,21 +65,38 @@ final class MemberCanStopCommand extends Verb implements Callable<Integer> {
     }
 
     private static String count(Quorum left, String verb) {
-return left.reachable() + " of " + Phrases.count(left.voters(), "voter") + " " + verb + " up, " + Phrases.count(left.needed(), "is", "are") + " needed"; }
+        return left.reachable() + " of " + Phrases.count(left.voters(), "voter") + " " + verb
+                + " up, " + Phrases.count(left.needed(), "is", "are") + " needed";
+    }
 
-private static Failure refusal(ClusterView view, NodeView node, Quorum left) {
-String cause = view.leader() == null ? "there is no leader" : count(left, "would stay");
-List<Reason> reasons = view.reasons().stream().filter(reason -> !node.name().equals(reason.node())).toList();
-return new Failure(ErrorCode.REFUSED, "do not stop " + node.name() + ": " + cause).withDetails(reasons.stream().map(Reason::message).toList()).withNext(advice(view, reasons)); }
+    private static Failure refusal(ClusterView view, NodeView node, Quorum left) {
+        String cause = view.leader() == null ? "there is no leader" : count(left, "would stay");
+        List<Reason> reasons = view.reasons().stream()
+                .filter(reason -> !node.name().equals(reason.node()))
+                .toList();
+        return new Failure(ErrorCode.REFUSED, "do not stop " + node.name() + ": " + cause)
+                .withDetails(reasons.stream().map(Reason::message).toList())
+                .withNext(advice(view, reasons));
+    }
 
-private static String advice(ClusterView view, List<Reason> reasons) {
-for (Reason reason : reasons) {
-String id = reason.node();
-if (id != null && reason.code() == Reason.Code.UNREACHABLE && isStoppedVoter(view, id)) {
-return "start raftd on " + id + ", then: raftctl wait caught-up=" + id; } }
-return reasons.isEmpty() ? "add a voter first: raftctl member add ID HOST:PORT" : "raftctl doctor"; }
+    private static String advice(ClusterView view, List<Reason> reasons) {
+        for (Reason reason : reasons) {
+            String id = reason.node();
+            if (id != null
+                    && reason.code() == Reason.Code.UNREACHABLE
+                    && isStoppedVoter(view, id)) {
+                return "start raftd on " + id + ", then: raftctl wait caught-up=" + id;
+            }
+        }
+        return reasons.isEmpty()
+                ? "add a voter first: raftctl member add ID HOST:PORT"
+                : "raftctl doctor";
+    }
 
-/** A voter that runs on an empty disk is unreachable too, but starting it would not help. */
-private static boolean isStoppedVoter(ClusterView view, String id) {
-return view.nodes().stream().filter(node -> id.equals(node.id())).allMatch(node -> node.isVoter() && !node.isReachable()); }
+    /** A voter that runs on an empty disk is unreachable too, but starting it would not help. */
+    private static boolean isStoppedVoter(ClusterView view, String id) {
+        return view.nodes().stream()
+                .filter(node -> id.equals(node.id()))
+                .allMatch(node -> node.isVoter() && !node.isReachable());
+    }
 }

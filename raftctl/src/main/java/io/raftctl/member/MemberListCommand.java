@@ -1,6 +1,5 @@
 package io.raftctl.member;
 
-import java.util.Comparator;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -13,6 +12,7 @@ import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Progress;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -35,9 +35,11 @@ final class MemberListCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("List the members", "MATCH is the last index that a member has confirmed to the leader. LAG"
-+ " is the number of entries that it lacks. -o wide adds the id of its"
-+ " disk.");
+        syntax.about(
+                "List the members",
+                "MATCH is the last index that a member has confirmed to the leader. LAG"
+                        + " is the number of entries that it lacks. -o wide adds the id of its"
+                        + " disk.");
         syntax.examples("raftctl member list", "raftctl member list -o json");
     }
 
@@ -50,7 +52,11 @@ final class MemberListCommand extends Verb implements Callable<Integer> {
             globals().output().print(new Document() {
                 @Override
                 public void text(TextPage page) {
-                    page.table(COLUMNS, view.members().stream().sorted(Comparator.comparing(NodeView::name)).toList());
+                    page.table(
+                            COLUMNS,
+                            view.members().stream()
+                                    .sorted(Comparator.comparing(NodeView::name))
+                                    .toList());
                 }
 
                 @Override

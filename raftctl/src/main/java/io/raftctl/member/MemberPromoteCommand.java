@@ -3,7 +3,6 @@ package io.raftctl.member;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.protocol.wire.ChangeMembers;
-
 import java.util.concurrent.Callable;
 
 /** {@code raftctl member promote} turns a learner that has caught up into a voter. */
@@ -14,8 +13,10 @@ final class MemberPromoteCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Turn a learner into a voter", "The learner must answer the leader and have nearly caught up. Prints"
-+ " 'unchanged' if the node is already a voter.");
+        syntax.about(
+                "Turn a learner into a voter",
+                "The learner must answer the leader and have nearly caught up. Prints"
+                        + " 'unchanged' if the node is already a voter.");
         syntax.parameter("ID")
                 .about("id or address of the learner")
                 .takes(String.class, value -> name = MemberArguments.normalize(value));

@@ -1,6 +1,5 @@
 package io.raftctl.member;
 
-import io.raftd.text.Phrases;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -8,17 +7,17 @@ import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
 import io.raftd.protocol.Endpoint;
+import io.raftd.protocol.NodeId;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.ChangeMembers.Name;
 import io.raftd.protocol.wire.ChangeMembers.Seat;
 import io.raftd.protocol.wire.MembersChanged;
-
+import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 
 /**
  * {@code raftctl member reconfigure} replaces the whole membership in one change. The listed nodes
@@ -34,11 +33,14 @@ final class MemberReconfigureCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Set all voters in one step", "New nodes first join as learners and catch up. Every member that you"
-+ " do not list is removed for good, including learners. The command names"
-+ " these members and asks for confirmation.", "Prints 'unchanged' if the members are already as listed. Exit code 11"
-+ " means that the new nodes are learners, but the change is not complete."
-+ " Run the same command again to continue.");
+        syntax.about(
+                "Set all voters in one step",
+                "New nodes first join as learners and catch up. Every member that you"
+                        + " do not list is removed for good, including learners. The command names"
+                        + " these members and asks for confirmation.",
+                "Prints 'unchanged' if the members are already as listed. Exit code 11"
+                        + " means that the new nodes are learners, but the change is not complete."
+                        + " Run the same command again to continue.");
         syntax.parameter("ID=ADDR,...")
                 .about("all voters with their addresses")
                 .takes(String.class, value -> list = value);
@@ -58,15 +60,17 @@ final class MemberReconfigureCommand extends Verb implements Callable<Integer> {
                     .filter(node -> node.isLearner() && wanted.containsKey(node.name()))
                     .map(MemberArguments::exactly)
                     .toList();
-            List<NodeView> leaving = changes.view().members().stream().filter(node -> !wanted.containsKey(node.name())).toList();
-ChangeDescription description = description(changes.view(), wanted, leaving);
-String question = question(wanted, leaving);
+            List<NodeView> leaving = changes.view().members().stream()
+                    .filter(node -> !wanted.containsKey(node.name()))
+                    .toList();
+            ChangeDescription description = description(changes.view(), wanted, leaving);
+            String question = question(wanted, leaving);
             if (joiningNodes.isEmpty() && (learners.isEmpty() || options.isDryRun())) {
                 return changes.confirmAndExecute(request(wanted), description, question);
             }
             if (options.isDryRun()) {
                 joiningNodes.forEach(node -> changes.plan(node.asLearner(false)));
-changes.print(description, estimate(changes, wanted, joiningNodes));
+                changes.print(description, estimate(changes, wanted, joiningNodes));
                 return 0;
             }
             changes.confirm(description, estimate(changes, wanted, joiningNodes), question);
@@ -82,15 +86,18 @@ changes.print(description, estimate(changes, wanted, joiningNodes));
     private static Map<String, Endpoint> parse(String list) {
         Map<String, Endpoint> wanted = new LinkedHashMap<>();
         // An empty item may be an unset shell variable. Skipping it would remove a member.
-for (String part : list.split(",", -1)) {
+        for (String part : list.split(",", -1)) {
             int equals = part.indexOf('=');
             if (equals < 0) {
-                throw Failure.usage("'" + part + "' is not ID=HOST:PORT").withNext("list all voters, such as n1=10.0.0.1:7001,n2=10.0.0.2:7001");
+                throw Failure.usage("'" + part + "' is not ID=HOST:PORT")
+                        .withNext("list all voters, such as n1=10.0.0.1:7001,n2=10.0.0.2:7001");
             }
-            String id = MemberArguments.id(part.substring(0, equals).strip());
-            Endpoint address = Endpoint.parse(part.substring(equals + 1).strip());
+            String id = NodeId.parse(part.substring(0, equals).strip());
+            Endpoint address =
+                    MemberArguments.address(part.substring(equals + 1).strip());
             if (wanted.containsValue(address)) {
-                throw Failure.usage(address + " is named twice").withNext("give each voter its own address");
+                throw Failure.usage(address + " is named twice")
+                        .withNext("give each voter its own address");
             }
             if (wanted.put(id, address) != null) {
                 throw Failure.usage(id + " is named twice").withNext("list each voter once");
@@ -120,21 +127,32 @@ for (String part : list.split(",", -1)) {
         return ChangeMembers.newBuilder().setReconfigure(request);
     }
 
-    private static ChangeDescription description(ClusterView view, Map<String, Endpoint> wanted, List<NodeView> leaving) {
-String done = wanted.size() == 1 ? " is the only member now" : " are the only members now";
-return new ChangeDescription(Phrases.and(wanted.keySet()) + done, leaving.stream().map(node -> MemberArguments.described(view, node) + " is removed for good").toList()); }
+    private static ChangeDescription description(
+            ClusterView view, Map<String, Endpoint> wanted, List<NodeView> leaving) {
+        String done = wanted.size() == 1 ? " is the only member now" : " are the only members now";
+        return new ChangeDescription(
+                Phrases.and(wanted.keySet()) + done,
+                leaving.stream()
+                        .map(node -> MemberArguments.described(view, node) + " is removed for good")
+                        .toList());
+    }
 
-private static String question(Map<String, Endpoint> wanted, List<NodeView> leaving) {
-String names = Phrases.and(leaving.stream().map(NodeView::name).toList());
-return "Make " + Phrases.and(wanted.keySet()) + (wanted.size() == 1 ? " the only voter" : " the voters") + (leaving.isEmpty() ? "?" : ", and remove " + names + " for good?"); }
+    private static String question(Map<String, Endpoint> wanted, List<NodeView> leaving) {
+        String names = Phrases.and(leaving.stream().map(NodeView::name).toList());
+        return "Make " + Phrases.and(wanted.keySet())
+                + (wanted.size() == 1 ? " the only voter" : " the voters")
+                + (leaving.isEmpty() ? "?" : ", and remove " + names + " for good?");
+    }
 
-/** Estimates the final quorum. A member that gets a new address does not count as up. */
-private static MembersChanged estimate(ChangeRequester changes, Map<String, Endpoint> wanted, List<JoiningNode> joiningNodes) {
-int reachable = joiningNodes.size();
+    /** Estimates the final quorum. A member that gets a new address does not count as up. */
+    private static MembersChanged estimate(
+            ChangeRequester changes, Map<String, Endpoint> wanted, List<JoiningNode> joiningNodes) {
+        int reachable = joiningNodes.size();
         for (NodeView node : changes.view().members()) {
             Endpoint address = wanted.get(node.name());
             boolean stays = address != null && address.toString().equals(node.address());
-            reachable += stays && ChangeRequester.isUp(node) ? 1 : 0; }
-return changes.estimate(new Quorum(wanted.size(), reachable));
+            reachable += stays && ChangeRequester.isUp(node) ? 1 : 0;
+        }
+        return changes.estimate(new Quorum(wanted.size(), reachable));
     }
 }

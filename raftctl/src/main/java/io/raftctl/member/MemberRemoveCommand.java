@@ -3,7 +3,6 @@ package io.raftctl.member;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.protocol.wire.ChangeMembers;
-
 import java.util.concurrent.Callable;
 
 /** {@code raftctl member remove} removes a member permanently, after confirmation. */
@@ -14,9 +13,12 @@ final class MemberRemoveCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Remove a member for good", "The data directory of a removed member can never join again.", "Asks for confirmation. Prints 'unchanged' if the member was already"
-+ " removed. The exit code is 7 if the node was never a member, and 6 if"
-+ " too few voters would stay up.");
+        syntax.about(
+                "Remove a member for good",
+                "The data directory of a removed member can never join again.",
+                "Asks for confirmation. Prints 'unchanged' if the member was already"
+                        + " removed. The exit code is 7 if the node was never a member, and 6 if"
+                        + " too few voters would stay up.");
         syntax.parameter("ID")
                 .about("id or address of the member")
                 .takes(String.class, value -> name = MemberArguments.normalize(value));
@@ -32,10 +34,12 @@ final class MemberRemoveCommand extends Verb implements Callable<Integer> {
     public Integer call() {
         try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
             ChangeMembers.Name member = MemberArguments.of(changes.view(), name);
-            String id = changes.view().allCalled(member.getNode()).size() > 1 ? name : member.getNode();
+            String id =
+                    changes.view().allCalled(member.getNode()).size() > 1 ? name : member.getNode();
             return changes.confirmAndExecute(
                     ChangeMembers.newBuilder().setRemove(member),
-                    new ChangeDescription(id + " is no longer a member"), "Remove " + id + "? Its data directory can never join again.");
+                    new ChangeDescription(id + " is no longer a member"),
+                    "Remove " + id + "? Its data directory can never join again.");
         }
     }
 }

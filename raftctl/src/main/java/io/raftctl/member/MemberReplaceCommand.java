@@ -8,6 +8,7 @@ import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.NodeId;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.ChangeMembers.Name;
 import io.raftd.protocol.wire.MembersChanged;
@@ -40,11 +41,15 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Put a new node in a voter's place", "The new node joins as a learner and catches up. It then replaces the"
-+ " old voter in one step. The old data directory can never join again.", "If a node has lost its disk, start it with an empty data directory and"
-+ " --join. Then give its id as both OLD and NEW.", "Asks for confirmation. Prints 'unchanged' if the voter was already"
-+ " replaced. Exit code 11 means that the new node is a learner, but the"
-+ " change is not complete. Run the same command again to continue.");
+        syntax.about(
+                "Put a new node in a voter's place",
+                "The new node joins as a learner and catches up. It then replaces the"
+                        + " old voter in one step. The old data directory can never join again.",
+                "If a node has lost its disk, start it with an empty data directory and"
+                        + " --join. Then give its id as both OLD and NEW.",
+                "Asks for confirmation. Prints 'unchanged' if the voter was already"
+                        + " replaced. Exit code 11 means that the new node is a learner, but the"
+                        + " change is not complete. Run the same command again to continue.");
         syntax.parameter("OLD")
                 .about("id or address of the voter that leaves")
                 .takes(String.class, value -> oldName = MemberArguments.normalize(value));
@@ -53,7 +58,7 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
                 .takes(String.class, value -> newName = MemberArguments.normalize(value));
         syntax.optionalParameter("ADDR")
                 .about("HOST:PORT of the new node; optional if it is already a member, or has"
-+ " the id and address of OLD")
+                        + " the id and address of OLD")
                 .takes(String.class, value -> addressText = value);
         timeouts.describe(syntax);
         options.describe(syntax);
@@ -65,7 +70,7 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Endpoint address = addressText == null ? null : Endpoint.parse(addressText);
+        Endpoint address = addressText == null ? null : MemberArguments.address(addressText);
         try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
             ClusterView view = changes.view();
             NodeView old = voter(view, oldName);
@@ -76,14 +81,20 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
             if (old.isLearner()) {
                 // Fail early. The leader would reject the swap only after adding the successor.
                 throw new Failure(
-                        ErrorCode.REFUSED,
-                        old.name() + " is a learner; only a voter can be replaced").withNext("raftctl member remove " + old.name(), "raftctl member add " + id + " " + (address == null ? "HOST:PORT" : address));
+                                ErrorCode.REFUSED,
+                                old.name() + " is a learner; only a voter can be replaced")
+                        .withNext(
+                                "raftctl member remove " + old.name(),
+                                "raftctl member add " + id + " "
+                                        + (address == null ? "HOST:PORT" : address));
             }
             Successor successor = successor(changes, old, id, address);
             if (successor.name().equals(MemberArguments.exactly(old))) {
                 changes.checkAddress(old, address);
                 changes.print(description(id, id), changes.unchanged());
-if (!globals().format().isJson()) { globals().say(id + " already votes with its current disk"); }
+                if (!globals().format().isJson()) {
+                    globals().say(id + " already votes with its current disk");
+                }
                 return 0;
             }
             return replace(changes, old, successor);
@@ -99,7 +110,7 @@ if (!globals().format().isJson()) { globals().say(id + " already votes with its 
 
     private String successorId(ClusterView view) {
         NodeView member = view.member(newName);
-        return member == null ? MemberArguments.id(newName) : member.name();
+        return member == null ? NodeId.parse(newName) : member.name();
     }
 
     /**
@@ -111,14 +122,24 @@ if (!globals().format().isJson()) { globals().say(id + " already votes with its 
                 .setOld(MemberArguments.of(changes.view(), oldName))
                 .setNew(Name.newBuilder().setNode(id));
         return changes.confirmAndExecute(
-                ChangeMembers.newBuilder().setReplace(request), description(oldName, id), question(oldName, id));
+                ChangeMembers.newBuilder().setReplace(request),
+                description(oldName, id),
+                question(oldName, id));
     }
 
     private static ChangeDescription description(String old, String successor) {
-        return new ChangeDescription(old.equals(successor) ? old + " is a voter again, on its new disk" : successor + " has replaced " + old); }
+        return new ChangeDescription(
+                old.equals(successor)
+                        ? old + " is a voter again, on its new disk"
+                        : successor + " has replaced " + old);
+    }
 
-private static String question(String old, String successor) {
-return old.equals(successor) ? "Replace the disk of " + old + "? Its old data directory can never join again." : "Replace " + old + " with " + successor + "? The data directory of " + old + " can never join again."; }
+    private static String question(String old, String successor) {
+        return old.equals(successor)
+                ? "Replace the disk of " + old + "? Its old data directory can never join again."
+                : "Replace " + old + " with " + successor + "? The data directory of " + old
+                        + " can never join again.";
+    }
 
     private Successor successor(
             ChangeRequester changes, NodeView old, String id, @Nullable Endpoint address) {
@@ -132,9 +153,10 @@ return old.equals(successor) ? "Replace the disk of " + old + "? Its old data di
         }
         boolean sameId = id.equals(old.id());
         if (address == null && !sameId) {
-            throw Failure.usage(id + " is not a member yet, so its address is needed").withNext("raftctl member replace " + old.name() + " " + id + " HOST:PORT");
+            throw Failure.usage(id + " is not a member yet, so its address is needed")
+                    .withNext("raftctl member replace " + old.name() + " " + id + " HOST:PORT");
         }
-        Endpoint at = address == null ? Endpoint.parse(old.address()) : address;
+        Endpoint at = address == null ? MemberArguments.address(old.address()) : address;
         JoiningNode joining = connect(changes.view(), id, at).checkId(id);
         if (!joining.diskId().equals(old.diskId())) {
             joining.checkCanJoin(changes, sameId);
@@ -143,11 +165,19 @@ return old.equals(successor) ? "Replace the disk of " + old + "? Its old data di
     }
 
     private JoiningNode connect(ClusterView view, String id, Endpoint address) {
-try { return JoiningNode.at(id, address, globals()); } catch (Failure e) {
-if (addressText != null) { throw e; }
-throw e.withNext("start raftd there " + JoiningNode.howToStart(view), "if it runs elsewhere: raftctl member replace " + id + " " + id + " HOST:PORT"); } }
+        try {
+            return JoiningNode.at(id, address, globals());
+        } catch (Failure e) {
+            if (addressText != null) {
+                throw e;
+            }
+            throw e.withNext(
+                    "start raftd there " + JoiningNode.howToStart(view),
+                    "if it runs elsewhere: raftctl member replace " + id + " " + id + " HOST:PORT");
+        }
+    }
 
-private int replace(ChangeRequester changes, NodeView old, Successor successor) {
+    private int replace(ChangeRequester changes, NodeView old, Successor successor) {
         Name next = successor.name();
         boolean sameId = next.getNode().equals(old.id());
         ChangeDescription description = description(old.name(), next.getNode());
@@ -158,11 +188,18 @@ private int replace(ChangeRequester changes, NodeView old, Successor successor) 
         JoiningNode joining = successor.joining();
         if (options.isDryRun()) {
             // For a joining successor, the leader can check only the first step.
-MembersChanged plan = joining == null ? changes.plan(exchange) : changes.plan(joining.asLearner(sameId)).toBuilder().setAfter(estimate(changes, old, successor).getAfter()).build();
-changes.print(description, plan);
+            MembersChanged plan = joining == null
+                    ? changes.plan(exchange)
+                    : changes.plan(joining.asLearner(sameId)).toBuilder()
+                            .setAfter(estimate(changes, old, successor).getAfter())
+                            .build();
+            changes.print(description, plan);
             return 0;
         }
-        changes.confirm(description, estimate(changes, old, successor), question(old.name(), next.getNode()));
+        changes.confirm(
+                description,
+                estimate(changes, old, successor),
+                question(old.name(), next.getNode()));
         try (JoinProcedure join = timeouts.startJoin(globals(), changes)) {
             if (joining != null) {
                 join.admit(joining, sameId);
@@ -174,10 +211,14 @@ changes.print(description, plan);
         }
     }
 
-/** Estimates the final quorum, assuming that a joining successor stays up. */
-private static MembersChanged estimate(ChangeRequester changes, NodeView old, Successor successor) {
-Quorum staying = changes.count(node -> node.isVoter() ? !node.equals(old) : MemberArguments.exactly(node).equals(successor.name()));
-int joining = successor.joining() == null ? 0 : 1;
-return changes.estimate(new Quorum(staying.voters() + joining, staying.reachable() + joining)); }
-
+    /** Estimates the final quorum, assuming that a joining successor stays up. */
+    private static MembersChanged estimate(
+            ChangeRequester changes, NodeView old, Successor successor) {
+        Quorum staying = changes.count(node -> node.isVoter()
+                ? !node.equals(old)
+                : MemberArguments.exactly(node).equals(successor.name()));
+        int joining = successor.joining() == null ? 0 : 1;
+        return changes.estimate(
+                new Quorum(staying.voters() + joining, staying.reachable() + joining));
+    }
 }

@@ -1,6 +1,5 @@
 package io.raftctl.member;
 
-import java.util.List;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -8,7 +7,7 @@ import io.raftd.client.view.NodeView;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangeMembers;
-
+import java.util.List;
 import java.util.concurrent.Callable;
 
 /**
@@ -23,12 +22,15 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Change the address of a member", "The command connects to the new address first, and fails if a"
-+ " different node answers there. If no node answers, the member counts as"
-+ " down, and the other voters must form a quorum.", "If all members have moved, there is no leader. Start them all, pass"
-+ " their new addresses with -e, and update one member after the other."
-+ " The first update sends the new addresses to all members, so that they"
-+ " can elect a leader.");
+        syntax.about(
+                "Change the address of a member",
+                "The command connects to the new address first, and fails if a"
+                        + " different node answers there. If no node answers, the member counts as"
+                        + " down, and the other voters must form a quorum.",
+                "If all members have moved, there is no leader. Start them all, pass"
+                        + " their new addresses with -e, and update one member after the other."
+                        + " The first update sends the new addresses to all members, so that they"
+                        + " can elect a leader.");
         syntax.parameter("ID")
                 .about("id or address of the member")
                 .takes(String.class, value -> name = MemberArguments.normalize(value));
@@ -43,7 +45,7 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Endpoint address = Endpoint.parse(addressText);
+        Endpoint address = MemberArguments.address(addressText);
         try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
             ChangeMembers.Name member = MemberArguments.of(changes.view(), name);
             NodeView node = changes.view().member(name);
@@ -54,8 +56,8 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
                             .setMember(member)
                             .setAddress(address.toString())
                             .setAnswers(answers));
-            ChangeDescription moved =
-                    new ChangeDescription(id + " is at " + address + " now", List.of(id + " moves to " + address));
+            ChangeDescription moved = new ChangeDescription(
+                    id + " is at " + address + " now", List.of(id + " moves to " + address));
             if (node != null && answers && !changes.isDryRun() && changes.view().leader() == null) {
                 return updateWithoutLeader(changes, node, address, change, moved);
             }
@@ -98,8 +100,12 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
         joining.checkId(node.name());
         if (!joining.diskId().equals(node.diskId())) {
             throw new Failure(
-                    ErrorCode.MISMATCH,
-                    node.name() + " at " + address + " runs on a different disk").withDetails(List.of("found     " + joining.diskId(), "expected  " + node.diskId())).withNext("mount the old disk, or: raftctl member replace " + node.name() + " " + node.name() + " " + address);
+                            ErrorCode.MISMATCH,
+                            node.name() + " at " + address + " runs on a different disk")
+                    .withDetails(
+                            List.of("found     " + joining.diskId(), "expected  " + node.diskId()))
+                    .withNext("mount the old disk, or: raftctl member replace " + node.name() + " "
+                            + node.name() + " " + address);
         }
         return true;
     }

@@ -3,7 +3,6 @@ package io.raftctl.member;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +12,9 @@ import org.jspecify.annotations.Nullable;
 public final class ReadLeaseCommand extends VerbGroup {
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Let the leader answer reads without asking a quorum", "'raftctl lease' is an alias for this verb.");
+        syntax.about(
+                "Let the leader answer reads without asking a quorum",
+                "'raftctl lease' is an alias for this verb.");
         syntax.examples(
                 "raftctl read-lease show",
                 "raftctl read-lease on --duration 500ms --dry-run",

@@ -3,7 +3,6 @@ package io.raftctl.member;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.protocol.wire.ChangeMembers;
-
 import java.util.concurrent.Callable;
 
 /** {@code raftctl read-lease off} makes the leader contact a quorum for every linearizable read. */
@@ -12,8 +11,10 @@ final class ReadLeaseOffCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Ask a quorum before each read", "The leader confirms each linearizable read with a quorum. This is the"
-+ " default. Prints 'unchanged' if the read lease is already off.");
+        syntax.about(
+                "Ask a quorum before each read",
+                "The leader confirms each linearizable read with a quorum. This is the"
+                        + " default. Prints 'unchanged' if the read lease is already off.");
         options.describe(syntax);
         syntax.examples("raftctl read-lease off", "raftctl read-lease off --dry-run");
     }

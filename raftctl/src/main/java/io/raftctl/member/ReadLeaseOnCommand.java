@@ -1,12 +1,10 @@
 package io.raftctl.member;
 
-import io.raftd.text.Phrases;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
-import io.raftctl.output.Text;
 import io.raftd.client.view.Lease;
 import io.raftd.protocol.wire.ChangeMembers;
-
+import io.raftd.text.Phrases;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 
@@ -28,15 +26,21 @@ final class ReadLeaseOnCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Answer reads without asking a quorum", "After a voter hears from the leader, it votes for no other node for"
-+ " --duration. The leader can therefore answer linearizable reads alone"
-+ " for that time, minus the clock drift. Prints 'unchanged' if these"
-+ " settings already apply.", "", "Risk: the rates of the monotonic clocks must not differ by more than"
-+ " --max-drift. A clock may stop while its machine is suspended, paused"
-+ " as a virtual machine or migrated live. That machine can then serve a"
-+ " stale read. Writes, and reads without a lease, never depend on clocks.", "", "Cost: if the leader dies, no new leader is elected until the lease"
-+ " expires, even if the voters see that its process is gone. A version of"
-+ " raftd without read leases cannot read a log in which one was set.");
+        syntax.about(
+                "Answer reads without asking a quorum",
+                "After a voter hears from the leader, it votes for no other node for"
+                        + " --duration. The leader can therefore answer linearizable reads alone"
+                        + " for that time, minus the clock drift. Prints 'unchanged' if these"
+                        + " settings already apply.",
+                "",
+                "Risk: the rates of the monotonic clocks must not differ by more than"
+                        + " --max-drift. A clock may stop while its machine is suspended, paused"
+                        + " as a virtual machine or migrated live. That machine can then serve a"
+                        + " stale read. Writes, and reads without a lease, never depend on clocks.",
+                "",
+                "Cost: if the leader dies, no new leader is elected until the lease"
+                        + " expires, even if the voters see that its process is gone. A version of"
+                        + " raftd without read leases cannot read a log in which one was set.");
         syntax.option("--duration")
                 .label("DURATION")
                 .about("length of the lease, from 10ms to 10m (default 1s)")
@@ -44,7 +48,7 @@ final class ReadLeaseOnCommand extends Verb implements Callable<Integer> {
         syntax.option("--max-drift")
                 .label("PERCENT")
                 .about("how much faster one clock may run than another, from 0.0001%% to 100%%"
-+ " (default 1%%)")
+                        + " (default 1%%)")
                 .takes(String.class, value -> maxDrift = value);
         options.describe(syntax);
         syntax.examples(
@@ -70,7 +74,8 @@ final class ReadLeaseOnCommand extends Verb implements Callable<Integer> {
         if (duration.compareTo(HEARTBEAT.multipliedBy(FEW_HEARTBEATS)) < 0
                 && !globals().format().isJson()) {
             globals()
-                    .say("This lease may expire between heartbeats, which are " + Phrases.duration(HEARTBEAT.toMillis()) + " apart by default");
+                    .say("This lease may expire between heartbeats, which are "
+                            + Phrases.duration(HEARTBEAT.toMillis()) + " apart by default");
         }
         return 0;
     }

@@ -28,9 +28,11 @@ final class ReadLeaseShowCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Show the read lease", "TRUSTED is how long the leader answers reads alone after a quorum has"
-+ " confirmed it: the duration minus the clock drift. CONFIG is the index"
-+ " of the current configuration.");
+        syntax.about(
+                "Show the read lease",
+                "TRUSTED is how long the leader answers reads alone after a quorum has"
+                        + " confirmed it: the duration minus the clock drift. CONFIG is the index"
+                        + " of the current configuration.");
         syntax.examples("raftctl read-lease show", "raftctl read-lease show -o json");
     }
 

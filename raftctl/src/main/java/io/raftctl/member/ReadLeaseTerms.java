@@ -1,10 +1,10 @@
 package io.raftctl.member;
 
-import io.raftd.text.Phrases;
 import io.raftctl.cli.Failure;
 import io.raftctl.output.Json;
 import io.raftctl.output.Text;
 import io.raftd.client.view.Lease;
+import io.raftd.text.Phrases;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.regex.Pattern;
@@ -32,27 +32,32 @@ final class ReadLeaseTerms {
     static Lease of(Duration duration, String maxDrift) {
         if (duration.compareTo(SHORTEST) < 0 || duration.compareTo(LONGEST) > 0) {
             throw Failure.usage("--duration " + Text.exactly(duration.toMillis())
-                    + " is not between " + Text.exactly(SHORTEST.toMillis()) + " and "
-                    + Text.exactly(LONGEST.toMillis())).withNext("--duration 1s");
+                            + " is not between " + Text.exactly(SHORTEST.toMillis()) + " and "
+                            + Text.exactly(LONGEST.toMillis()))
+                    .withNext("--duration 1s");
         }
         if (!PERCENTAGE.matcher(maxDrift).matches()) {
-            throw Failure.usage("--max-drift '" + maxDrift
-                    + "' is not a percentage with at most " + DECIMALS + " decimals").withNext("use a value such as 1% or 0.05%");
+            throw Failure.usage("--max-drift '" + maxDrift + "' is not a percentage with at most "
+                            + DECIMALS + " decimals")
+                    .withNext("use a value such as 1% or 0.05%");
         }
         long ppm = new BigDecimal(maxDrift.substring(0, maxDrift.length() - 1))
                 .movePointRight(DECIMALS)
                 .longValueExact();
         if (ppm < 1 || ppm > MAX_DRIFT_PPM) {
             throw Failure.usage("--max-drift " + maxDrift + " is not between " + percentage(1)
-                    + " and " + percentage(MAX_DRIFT_PPM)).withNext("--max-drift 1%");
+                            + " and " + percentage(MAX_DRIFT_PPM))
+                    .withNext("--max-drift 1%");
         }
         return new Lease(duration.toMillis(), ppm);
     }
 
     /** Formats a duration for a sentence. It is not rounded, because the drift is often tiny. */
-static String duration(long ms) { return ms % 1000 == 0 ? Phrases.duration(ms) : ms + " ms"; }
+    static String duration(long ms) {
+        return ms % 1000 == 0 ? Phrases.duration(ms) : ms + " ms";
+    }
 
-/** Formats parts per million as a percentage, such as {@code 0.05%}. */
+    /** Formats parts per million as a percentage, such as {@code 0.05%}. */
     static String percentage(long ppm) {
         return BigDecimal.valueOf(ppm, DECIMALS).stripTrailingZeros().toPlainString() + "%";
     }

@@ -18,7 +18,8 @@ public enum Tone {
         this.begin = begin;
     }
 
-    String of(String text) {
+    /** Returns the text in this colour. */
+    public String of(String text) {
         return this == PLAIN ? text : begin + text + END;
     }
 }

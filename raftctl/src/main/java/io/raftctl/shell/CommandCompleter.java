@@ -18,9 +18,11 @@ import picocli.CommandLine.Model.PositionalParamSpec;
  * come from picocli's model of the commands. Argument values come from {@link ValueSuggestions}.
  */
 final class CommandCompleter {
-    private static final List<Suggestion> HELP_TOPICS = List.of(new Suggestion("exit-codes", "Exit codes for scripts", true), new Suggestion("recovery", "Which command repairs which problem", true));
+    private static final List<Suggestion> HELP_TOPICS = List.of(
+            new Suggestion("exit-codes", "Exit codes for scripts", true),
+            new Suggestion("recovery", "Which command repairs which problem", true));
 
-private final Globals globals;
+    private final Globals globals;
     private final ValueSuggestions values;
     private @Nullable CommandSpec root;
 
@@ -158,7 +160,11 @@ private final Globals globals;
             spec = verb.getCommandSpec();
         }
         List<Suggestion> suggestions = new ArrayList<>(verbs(spec, word));
-        if (before.isEmpty()) { HELP_TOPICS.stream().filter(topic -> topic.text().startsWith(word)).forEach(suggestions::add); }
+        if (before.isEmpty()) {
+            HELP_TOPICS.stream()
+                    .filter(topic -> topic.text().startsWith(word))
+                    .forEach(suggestions::add);
+        }
         return suggestions;
     }
 }

@@ -1,13 +1,12 @@
 package io.raftctl.shell;
 
-import java.util.Locale;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 
 /**
@@ -19,8 +18,10 @@ public final class CompletionCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Print the completion script for your shell", "The script completes verbs, options and values. It asks the cluster"
-+ " for the ids of members while you type.");
+        syntax.about(
+                "Print the completion script for your shell",
+                "The script completes verbs, options and values. It asks the cluster"
+                        + " for the ids of members while you type.");
         syntax.parameter("SHELL")
                 .about("bash, zsh or fish")
                 .takes(String.class, value -> shell = value);
@@ -41,7 +42,8 @@ public final class CompletionCommand extends Verb implements Callable<Integer> {
                             case "zsh" -> "_raftctl";
                             case "fish" -> "raftctl.fish";
                             default ->
-                                throw Failure.usage("no completion script for '" + shell + "'").withNext("use bash, zsh or fish");
+                                throw Failure.usage("no completion script for '" + shell + "'")
+                                        .withNext("use bash, zsh or fish");
                         }));
         globals().output().flush();
         return 0;

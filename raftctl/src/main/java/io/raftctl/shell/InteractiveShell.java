@@ -1,14 +1,13 @@
 package io.raftctl.shell;
 
-import io.raftd.text.InvalidInputException;
-import io.raftd.files.TextFile;
-import io.raftd.files.FileProblem;
-import io.raftd.protocol.ErrorCode;
-import io.raftctl.cli.Failure;
-import java.util.Objects;
 import io.raftctl.cli.Console;
+import io.raftctl.cli.Failure;
 import io.raftctl.cli.SystemTerminal;
 import io.raftctl.cli.VerbThread;
+import io.raftd.files.FileProblem;
+import io.raftd.files.TextFile;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.text.InvalidInputException;
 import java.io.ByteArrayInputStream;
 import java.io.IOError;
 import java.io.IOException;
@@ -18,8 +17,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
 import org.jline.reader.LineReader.Option;
@@ -89,9 +88,11 @@ final class InteractiveShell {
     }
 
     private static Failure terminalFailure(Throwable cause) {
-return new Failure(ErrorCode.FAILED, "cannot use the terminal: " + cause.getMessage()).withNext("run the commands from a file: raftctl shell FILE"); }
+        return new Failure(ErrorCode.FAILED, "cannot use the terminal: " + cause.getMessage())
+                .withNext("run the commands from a file: raftctl shell FILE");
+    }
 
-private void loadHistory() {
+    private void loadHistory() {
         Path state = session.console().stateDirectory();
         if (state == null) {
             session.say("raftctl: cannot save the history: neither XDG_STATE_HOME nor HOME is set");
@@ -111,8 +112,9 @@ private void loadHistory() {
 
     private void noHistory(IOException why) {
         history = null;
-        session.say("raftctl: cannot save the history in " + session.console().stateDirectory() + ": " + FileProblem.reason(why));
-session.say("  next: set XDG_STATE_HOME to a writable directory, or use --no-history");
+        session.say("raftctl: cannot save the history in " + session.console().stateDirectory()
+                + ": " + FileProblem.reason(why));
+        session.say("  next: set XDG_STATE_HOME to a writable directory, or use --no-history");
     }
 
     /** Runs commands until the user exits, and returns the exit code of the shell. */
@@ -124,7 +126,8 @@ session.say("  next: set XDG_STATE_HOME to a writable directory, or use --no-his
         Thread preparation = new Thread(session::prepare, "completion");
         preparation.setDaemon(true);
         preparation.start();
-        session.say("Type help for the verbs. Tab completes, Ctrl-C stops a command, Ctrl-D exits.");
+        session.say(
+                "Type help for the verbs. Tab completes, Ctrl-C stops a command, Ctrl-D exits.");
         while (true) {
             session.refresh(PROMPT_WAIT);
             String text;
@@ -137,7 +140,8 @@ session.say("  next: set XDG_STATE_HOME to a writable directory, or use --no-his
             } catch (EndOfFileException ended) {
                 return 0;
             } catch (IOError e) {
-                return session.fail("", terminalFailure(Objects.requireNonNullElse(e.getCause(), e)));
+                return session.fail(
+                        "", terminalFailure(Objects.requireNonNullElse(e.getCause(), e)));
             } finally {
                 // Clear the interrupt flag. A late Ctrl-C that was meant for the line editor must
                 // not cancel the next verb.
@@ -168,7 +172,8 @@ session.say("  next: set XDG_STATE_HOME to a writable directory, or use --no-his
      * exits the shell.
      */
     private boolean run(String text) {
-        LineJoiner lines = new LineJoiner(new TextFile(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "input"));
+        LineJoiner lines = new LineJoiner(new TextFile(
+                new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "input"));
         try {
             for (LineJoiner.Line line = lines.next(); line != null; line = lines.next()) {
                 ShellLine command = ShellLine.of(line);
@@ -182,8 +187,10 @@ session.say("  next: set XDG_STATE_HOME to a writable directory, or use --no-his
                 }
             }
             return true;
-        } catch (InvalidInputException e) { session.fail("", Failure.usage(String.valueOf(e.getMessage()))); return true;
-} catch (IOException e) {
+        } catch (InvalidInputException e) {
+            session.fail("", Failure.usage(String.valueOf(e.getMessage())));
+            return true;
+        } catch (IOException e) {
             throw new UncheckedIOException("reading from memory", e);
         }
     }
@@ -233,8 +240,6 @@ session.say("  next: set XDG_STATE_HOME to a writable directory, or use --no-his
             }
         }
     }
-
-    
 
     /** Updates the prompt. The line editor calls this before it reads a line. */
     private boolean showPrompt() {

@@ -1,9 +1,9 @@
 package io.raftctl.shell;
 
-import io.raftd.files.TextFile;
-import java.util.ArrayList;
 import io.raftctl.cli.Failure;
+import io.raftd.files.TextFile;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * quote is open or the line ends with a backslash.
  */
 final class LineJoiner {
-    
 
     /**
      * One command, split into words.
@@ -29,49 +28,68 @@ final class LineJoiner {
      * @param lineEnd the characters that ended the line before it
      * @param quoted whether those characters are inside quotes
      */
-private record Continuation(String lineEnd, boolean quoted, String text) {}
+    private record Continuation(String lineEnd, boolean quoted, String text) {}
 
-private final TextFile source;
+    private final TextFile source;
 
-/** The line end after the latest command, which shows how the file was saved. */
-private String fileLineEnd = "\n";
+    /** The line end after the latest command, which shows how the file was saved. */
+    private String fileLineEnd = "\n";
 
-LineJoiner(TextFile source) { this.source = source; }
+    LineJoiner(TextFile source) {
+        this.source = source;
+    }
 
-/** Returns the next command, or null at the end of the input. */
-@Nullable Line next() throws IOException {
-String first = source.readLine();
-if (first == null) { return null; }
-int start = source.lineNumber();
-StringBuilder text = new StringBuilder(first);
-List<Continuation> continuations = new ArrayList<>();
-WordSplitter.Split split = WordSplitter.split(first);
-while (split.error() != null && split.error().isIncomplete()) {
-String lineEnd = source.lineEnd();
-String more = source.readLine();
-if (more == null) { break; }
-continuations.add(new Continuation(lineEnd, split.open() != 0, more));
-split = WordSplitter.split(text.append('\n').append(more).toString()); }
-if (!source.lineEnd().isEmpty()) { fileLineEnd = source.lineEnd(); }
-WordSplitter.SyntaxProblem error = split.error();
-if (error != null) { return invalidLine(start, text.substring(0, error.at()), error); }
-return new Line(start, continuations.isEmpty() ? split.words() : words(first, continuations), null); }
+    /** Returns the next command, or null at the end of the input. */
+    @Nullable
+    Line next() throws IOException {
+        String first = source.readLine();
+        if (first == null) {
+            return null;
+        }
+        int start = source.lineNumber();
+        StringBuilder text = new StringBuilder(first);
+        List<Continuation> continuations = new ArrayList<>();
+        WordSplitter.Split split = WordSplitter.split(first);
+        while (split.error() != null && split.error().isIncomplete()) {
+            String lineEnd = source.lineEnd();
+            String more = source.readLine();
+            if (more == null) {
+                break;
+            }
+            continuations.add(new Continuation(lineEnd, split.open() != 0, more));
+            split = WordSplitter.split(text.append('\n').append(more).toString());
+        }
+        if (!source.lineEnd().isEmpty()) {
+            fileLineEnd = source.lineEnd();
+        }
+        WordSplitter.SyntaxProblem error = split.error();
+        if (error != null) {
+            return invalidLine(start, text.substring(0, error.at()), error);
+        }
+        return new Line(
+                start, continuations.isEmpty() ? split.words() : words(first, continuations), null);
+    }
 
-/**
+    /**
      * Splits a command of several lines. The file's own line end becomes a newline, so that a
      * script means the same on every system. Any other line end inside quotes is part of the value.
      */
-private List<String> words(String first, List<Continuation> continuations) {
-StringBuilder text = new StringBuilder(first);
-for (Continuation line : continuations) {
-boolean isData = line.quoted && !line.lineEnd.equals(fileLineEnd);
-text.append(isData ? line.lineEnd : "\n").append(line.text); }
-return WordSplitter.split(text.toString()).words(); }
+    private List<String> words(String first, List<Continuation> continuations) {
+        StringBuilder text = new StringBuilder(first);
+        for (Continuation line : continuations) {
+            boolean isData = line.quoted && !line.lineEnd.equals(fileLineEnd);
+            text.append(isData ? line.lineEnd : "\n").append(line.text);
+        }
+        return WordSplitter.split(text.toString()).words();
+    }
 
-private static Line invalidLine(int start, String before, WordSplitter.SyntaxProblem error) {
+    private static Line invalidLine(int start, String before, WordSplitter.SyntaxProblem error) {
         int newline = before.lastIndexOf('\n');
         int column = before.codePointCount(newline + 1, before.length()) + 1;
         int line = start + (int) before.chars().filter(c -> c == '\n').count();
-        return new Line(line, List.of(), Failure.usage("column " + column + ": " + error.message()).withNext(error.next()));
+        return new Line(
+                line,
+                List.of(),
+                Failure.usage("column " + column + ": " + error.message()).withNext(error.next()));
     }
 }

@@ -1,14 +1,8 @@
 package io.raftctl.shell;
 
-import io.raftd.files.TextFile;
 import io.raftctl.cli.Console;
-import java.io.ByteArrayOutputStream;
+import io.raftd.files.TextFile;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a script for {@code raftctl shell}, one command at a time, and stops at the first failure.
@@ -39,22 +33,22 @@ final class ScriptRunner {
      * Runs the script and returns the exit code of the failed command, or 0. If the output pipe is
      * closed, the script stops early and returns 0.
      */
-    int run() throws IOException { LineJoiner lines = new LineJoiner(text);
-            for (LineJoiner.Line line = lines.next(); line != null; line = lines.next()) {
-                
-                ShellLine command = ShellLine.of(line);
-                String origin = name + ":" + line.number();
-                if (command.isExit()) {
-                    return 0;
-                }
-                int exit = command.error() != null
-                        ? session.fail(origin, command.error())
-                        : command.isEmpty() ? 0 : session.run(console, origin, command.words());
-                if (exit != 0 || out.isBroken()) {
-                    return exit;
-                }
+    int run() throws IOException {
+        LineJoiner lines = new LineJoiner(text);
+        for (LineJoiner.Line line = lines.next(); line != null; line = lines.next()) {
+
+            ShellLine command = ShellLine.of(line);
+            String origin = name + ":" + line.number();
+            if (command.isExit()) {
+                return 0;
             }
-            return 0;
-        
+            int exit = command.error() != null
+                    ? session.fail(origin, command.error())
+                    : command.isEmpty() ? 0 : session.run(console, origin, command.words());
+            if (exit != 0 || out.isBroken()) {
+                return exit;
+            }
+        }
+        return 0;
     }
 }

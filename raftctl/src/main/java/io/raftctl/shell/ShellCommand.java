@@ -1,17 +1,16 @@
 package io.raftctl.shell;
 
-import io.raftd.protocol.ErrorCode;
-import io.raftd.files.TextFile;
 import io.raftctl.cli.Console;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.files.FileProblem;
+import io.raftd.files.TextFile;
+import io.raftd.protocol.ErrorCode;
 import java.io.BufferedInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -23,22 +22,28 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ShellCommand extends Verb implements Callable<Integer> {
     private @Nullable Path fileParameter;
-private @Nullable Path fileOption;
+    private @Nullable Path fileOption;
     private boolean noHistory;
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Run many commands in one session", "All commands run in one process, so each starts at once. On a"
-+ " terminal, the shell has Tab completion and a history. Its prompt shows"
-+ " the cluster, the leader and the health. Ctrl-C stops a command. To"
-+ " leave, type exit or quit, or press Ctrl-D.", "With a file, or if standard input is not a terminal, the shell runs a"
-+ " script. It stops at the first command that fails, and returns the exit"
-+ " code of that command. A script may be UTF-8 or UTF-16, with Unix or"
-+ " Windows line ends.", "Options of the shell are the defaults for each command. Words are"
-+ " split and quoted as in sh, and # starts a comment. Variables and"
-+ " wildcards are not expanded.");
-        syntax.optionalParameter("FILE").about("the script to run; - is standard input").takes(Path.class, value -> fileParameter = value);
-syntax.option("-f", "--file")
+        syntax.about(
+                "Run many commands in one session",
+                "All commands run in one process, so each starts at once. On a"
+                        + " terminal, the shell has Tab completion and a history. Its prompt shows"
+                        + " the cluster, the leader and the health. Ctrl-C stops a command. To"
+                        + " leave, type exit or quit, or press Ctrl-D.",
+                "With a file, or if standard input is not a terminal, the shell runs a"
+                        + " script. It stops at the first command that fails, and returns the exit"
+                        + " code of that command. A script may be UTF-8 or UTF-16, with Unix or"
+                        + " Windows line ends.",
+                "Options of the shell are the defaults for each command. Words are"
+                        + " split and quoted as in sh, and # starts a comment. Variables and"
+                        + " wildcards are not expanded.");
+        syntax.optionalParameter("FILE")
+                .about("the script to run; - is standard input")
+                .takes(Path.class, value -> fileParameter = value);
+        syntax.option("-f", "--file")
                 .label("FILE")
                 .about("another way to give FILE")
                 .takes(Path.class, value -> fileOption = value);
@@ -55,9 +60,14 @@ syntax.option("-f", "--file")
     @Override
     public Integer call() {
         if (globals().isNested()) {
-            throw Failure.usage("cannot start a shell inside raftctl shell").withNext("type a verb such as status, or exit this shell first"); }
-if (fileParameter != null && fileOption != null) { throw Failure.usage("two scripts are given: " + fileOption + " and " + fileParameter).withNext("run raftctl shell once for each script"); }
-Path file = fileParameter != null ? fileParameter : fileOption;
+            throw Failure.usage("cannot start a shell inside raftctl shell")
+                    .withNext("type a verb such as status, or exit this shell first");
+        }
+        if (fileParameter != null && fileOption != null) {
+            throw Failure.usage("two scripts are given: " + fileOption + " and " + fileParameter)
+                    .withNext("run raftctl shell once for each script");
+        }
+        Path file = fileParameter != null ? fileParameter : fileOption;
         try (ShellSession session = new ShellSession(globals())) {
             if (file != null && !file.toString().equals("-")) {
                 return runFile(session, file);
@@ -82,16 +92,29 @@ Path file = fileParameter != null ? fileParameter : fileOption;
     }
 
     /** Runs the script on standard input. A command can read the rest of it as its own input. */
-private static int runStandardInput(ShellSession session) {
-TextFile text = new TextFile(session.console().in(), "stdin");
-Console console = withSharedInput(session.console(), text.remainder());
-try { return new ScriptRunner(session, "stdin", text, console).run(); } catch (IOException e) { throw unreadable("standard input", e); } }
+    private static int runStandardInput(ShellSession session) {
+        TextFile text = new TextFile(session.console().in(), "stdin");
+        Console console = withSharedInput(session.console(), text.remainder());
+        try {
+            return new ScriptRunner(session, "stdin", text, console).run();
+        } catch (IOException e) {
+            throw unreadable("standard input", e);
+        }
+    }
 
-private static int runFile(ShellSession session, Path file) {
-Console console = withSharedInput(session.console(), new BufferedInputStream(session.console().in()));
-try (TextFile text = TextFile.open(file)) { return new ScriptRunner(session, file.toString(), text, console).run(); } catch (IOException e) { throw unreadable(file.toString(), e); } }
+    private static int runFile(ShellSession session, Path file) {
+        Console console = withSharedInput(
+                session.console(), new BufferedInputStream(session.console().in()));
+        try (TextFile text = TextFile.open(file)) {
+            return new ScriptRunner(session, file.toString(), text, console).run();
+        } catch (IOException e) {
+            throw unreadable(file.toString(), e);
+        }
+    }
 
-private static Failure unreadable(String name, IOException e) {
-ErrorCode code = e instanceof NoSuchFileException ? ErrorCode.NOT_FOUND : ErrorCode.FAILED;
-return new Failure(code, "cannot read " + name + ": " + FileProblem.reason(e)).withNext("name a text file that has one raftctl command per line"); }
+    private static Failure unreadable(String name, IOException e) {
+        ErrorCode code = e instanceof NoSuchFileException ? ErrorCode.NOT_FOUND : ErrorCode.FAILED;
+        return new Failure(code, "cannot read " + name + ": " + FileProblem.reason(e))
+                .withNext("name a text file that has one raftctl command per line");
+    }
 }

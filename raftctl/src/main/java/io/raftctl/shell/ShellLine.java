@@ -1,8 +1,8 @@
 package io.raftctl.shell;
 
-import java.util.Locale;
 import io.raftctl.cli.Failure;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +23,11 @@ record ShellLine(List<String> words, @Nullable Failure error) {
             words = words.subList(1, words.size());
         }
         Failure error = line.error();
-        if (error == null && words.size() > 1 && EXITS.contains(words.get(0).toLowerCase(Locale.ROOT))) {
-            error = Failure.usage(words.get(0) + " takes no arguments; its exit code is always 0").withNext(words.get(0));
+        if (error == null
+                && words.size() > 1
+                && EXITS.contains(words.get(0).toLowerCase(Locale.ROOT))) {
+            error = Failure.usage(words.get(0) + " takes no arguments; its exit code is always 0")
+                    .withNext(words.get(0));
         }
         return new ShellLine(words, error);
     }
@@ -34,6 +37,8 @@ record ShellLine(List<String> words, @Nullable Failure error) {
     }
 
     boolean isExit() {
-        return error == null && words.size() == 1 && EXITS.contains(words.get(0).toLowerCase(Locale.ROOT));
+        return error == null
+                && words.size() == 1
+                && EXITS.contains(words.get(0).toLowerCase(Locale.ROOT));
     }
 }

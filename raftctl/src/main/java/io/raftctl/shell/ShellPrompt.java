@@ -1,23 +1,33 @@
 package io.raftctl.shell;
 
-import org.jspecify.annotations.Nullable;
-import io.raftd.client.view.ClusterView;
 import io.raftctl.cluster.ClusterSummary;
+import io.raftd.client.view.ClusterView;
 import io.raftd.text.TerminalText;
+import org.jspecify.annotations.Nullable;
+
 /** Builds the prompt of the interactive shell from the cluster's id, leader and health. */
 final class ShellPrompt {
-private static final int SHORT_ID_LENGTH = 8;
+    private static final int SHORT_ID_LENGTH = 8;
 
-private ShellPrompt() {}
+    private ShellPrompt() {}
 
-/** Returns a prompt pattern for JLine. {@code view} is null before the first probe. */
-static String of(@Nullable ClusterView view, boolean color) {
-if (view == null) { return "raftctl> "; }
-ClusterSummary summary = ClusterSummary.of(view);
-String health = color ? summary.tone().of(summary.word()) : summary.word();
-if (!view.isAnswered()) { return health + "> "; }
-String cluster = view.clusterId() == null ? "not-formed" : view.clusterId().toString().substring(0, SHORT_ID_LENGTH);
-// The id comes from a node, and JLine interprets % in a prompt.
-String leader = view.leader() == null ? "no-leader" : TerminalText.escape(view.leader()).replace("%", "%%");
-return cluster + " " + leader + " " + health + "> "; }
+    /** Returns a prompt pattern for JLine. {@code view} is null before the first probe. */
+    static String of(@Nullable ClusterView view, boolean color) {
+        if (view == null) {
+            return "raftctl> ";
+        }
+        ClusterSummary summary = ClusterSummary.of(view);
+        String health = color ? summary.tone().of(summary.word()) : summary.word();
+        if (!view.isAnswered()) {
+            return health + "> ";
+        }
+        String cluster = view.clusterId() == null
+                ? "not-formed"
+                : view.clusterId().toString().substring(0, SHORT_ID_LENGTH);
+        // The id comes from a node, and JLine interprets % in a prompt.
+        String leader = view.leader() == null
+                ? "no-leader"
+                : TerminalText.escape(view.leader()).replace("%", "%%");
+        return cluster + " " + leader + " " + health + "> ";
+    }
 }

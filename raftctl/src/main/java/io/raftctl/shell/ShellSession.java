@@ -4,14 +4,12 @@ import com.google.protobuf.ByteString;
 import io.raftctl.cli.Console;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
-import io.raftd.protocol.NodeId;
-import io.raftctl.cluster.StatusDocument;
 import io.raftctl.output.Text;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
-import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.NodeId;
 import io.raftd.protocol.wire.Item;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Scan;
@@ -72,7 +70,8 @@ final class ShellSession implements Closeable, LiveSuggestions {
     }
 
     /** Reports an error of the shell itself and returns the exit code. */
-int fail(String origin, Failure failure) { return globals.runner().report(globals, origin, failure);
+    int fail(String origin, Failure failure) {
+        return globals.runner().report(globals, origin, failure);
     }
 
     /**
@@ -89,8 +88,8 @@ int fail(String origin, Failure failure) { return globals.runner().report(global
     }
 
     /**
-     * Sets the action to run when {@link #prompt} may have changed. The action may be
-     * called on any thread.
+     * Sets the action to run when {@link #prompt} may have changed. The action may be called on any
+     * thread.
      */
     void onChange(Runnable action) {
         changed = action;
@@ -103,7 +102,8 @@ int fail(String origin, Failure failure) { return globals.runner().report(global
     }
 
     /** Returns the prompt, which shows the last known state of the cluster. */
-String prompt() { return ShellPrompt.of(viewCache().view(), globals.colors("STDOUT"));
+    String prompt() {
+        return ShellPrompt.of(viewCache().view(), globals.colors("STDOUT"));
     }
 
     private synchronized ClusterViewCache viewCache() {
@@ -118,7 +118,11 @@ String prompt() { return ShellPrompt.of(viewCache().view(), globals.colors("STDO
         ClusterView view = viewCache().view(MAX_VIEW_AGE, COMPLETION_TIMEOUT);
         return view == null
                 ? List.of()
-                : view.members().stream().map(NodeView::name).filter(NodeId::isValid).distinct().toList();
+                : view.members().stream()
+                        .map(NodeView::name)
+                        .filter(NodeId::isValid)
+                        .distinct()
+                        .toList();
     }
 
     /** Returns printable keys only. The keys may be stale, which is acceptable for suggestions. */

@@ -101,7 +101,11 @@ final class WordSplitter {
                     return comment ? text.length() : end;
                 }
                 if (OPERATORS.indexOf(c) >= 0) {
-                    error(i, "'" + c + "' is not supported in raftctl shell", "put it in quotes if it is part of a key or a value", "");
+                    error(
+                            i,
+                            "'" + c + "' is not supported in raftctl shell",
+                            "put it in quotes if it is part of a key or a value",
+                            "");
                 }
                 append(i, c);
                 return i + 1;
@@ -111,7 +115,11 @@ final class WordSplitter {
 
     private int backslash(int i) {
         if (i + 1 == text.length()) {
-            error(i, "nothing follows the \\", "remove it, or continue the command on the next line", "more");
+            error(
+                    i,
+                    "nothing follows the \\",
+                    "remove it, or continue the command on the next line",
+                    "more");
             return i + 1;
         }
         if (text.charAt(i + 1) != '\n') {

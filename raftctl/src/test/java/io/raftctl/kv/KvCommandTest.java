@@ -1,7 +1,5 @@
 package io.raftctl.kv;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import java.io.OutputStream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,6 +17,7 @@ import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Written;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
@@ -159,11 +159,15 @@ class KvCommandTest {
 
     @Test
     void failedCasExitsWith7() {
-        Answer failed = Answer.failed(ErrorCode.COMPARE_FAILED, "the key changed"); failed.response().getGotBuilder().setVersion(1);
+        Answer failed = Answer.failed(ErrorCode.COMPARE_FAILED, "the key changed");
+        failed.response().getGotBuilder().setVersion(1);
         Result result =
                 answering(OpCase.COMPARE_AND_SET, failed).run("kv", "cas", "k", "--absent", "v");
         assertThat(result.exit()).isEqualTo(7);
-        assertThat(result.err()).isEqualTo("raftctl: nothing written: 'k' already exists\n" + "  next: raftctl kv get k\n");
+        assertThat(result.err()).isEqualTo("""
+                raftctl: nothing written: 'k' already exists
+                  next: raftctl kv get k
+                """);
     }
 
     @Test
@@ -284,40 +288,61 @@ class KvCommandTest {
         assertThat(result.exit()).isEqualTo(4);
     }
 
-    @Test void fileDashMeansStandardInput() {
-answering(OpCase.PUT, written(1)).stdin("piped").run("kv", "put", "k", "--file", "-");
-assertThat(bodies.get(0)).isEqualTo("piped".getBytes(UTF_8)); }
+    @Test
+    void fileDashMeansStandardInput() {
+        answering(OpCase.PUT, written(1)).stdin("piped").run("kv", "put", "k", "--file", "-");
+        assertThat(bodies.get(0)).isEqualTo("piped".getBytes(UTF_8));
+    }
 
-@Test void getEscapesControlCharactersOnlyOnTerminal() {
-String value = "ä\\\033[2J\tb\r\nc\rd\u009b\n";
-Cli cli = answering(OpCase.GET, got(value));
-assertThat(cli.run("kv", "get", "k").out()).isEqualTo(value + "\n");
-cli.with("RAFTCTL_STDOUT_TTY", "1");
-assertThat(cli.run("kv", "get", "k").out()).isEqualTo("ä\\\\x1b[2J\tb\r\nc\\x0dd\\xc2\\x9b\n\n");
-assertThat(cli.run("kv", "get", "k", "--raw").out()).isEqualTo(value);
-assertThat(TerminalValue.of(new byte[] {'a', (byte) 0x9b, 7, '\n'})).isEqualTo("a\\x9b\\x07\n"); }
+    @Test
+    void getEscapesControlCharactersOnlyOnTerminal() {
+        String value = "ä\\\033[2J\tb\r\nc\rd\u009b\n";
+        Cli cli = answering(OpCase.GET, got(value));
+        assertThat(cli.run("kv", "get", "k").out()).isEqualTo(value + "\n");
+        cli.with("RAFTCTL_STDOUT_TTY", "1");
+        assertThat(cli.run("kv", "get", "k").out())
+                .isEqualTo("ä\\\\x1b[2J\tb\r\nc\\x0dd\\xc2\\x9b\n\n");
+        assertThat(cli.run("kv", "get", "k", "--raw").out()).isEqualTo(value);
+        assertThat(TerminalValue.of(new byte[] {'a', (byte) 0x9b, 7, '\n'}))
+                .isEqualTo("a\\x9b\\x07\n");
+    }
 
-@Test void incrAcceptsAmountAsOption() {
-Cli cli = answering(OpCase.INCREMENT, written(1));
-cli.run("kv", "incr", "k", "--by", "3");
-cli.run("kv", "incr", "--by", "-3", "k");
-cli.run("kv", "incr", "--", "-k", "-4");
-assertThat(requests).extracting(r -> r.getIncrement().getBy()).containsExactly(3L, -3L, -4L); }
+    @Test
+    void incrAcceptsAmountAsOption() {
+        Cli cli = answering(OpCase.INCREMENT, written(1));
+        cli.run("kv", "incr", "k", "--by", "3");
+        cli.run("kv", "incr", "--by", "-3", "k");
+        cli.run("kv", "incr", "--", "-k", "-4");
+        assertThat(requests)
+                .extracting(r -> r.getIncrement().getBy())
+                .containsExactly(3L, -3L, -4L);
+    }
 
-@Test void casCanExpectValueThatLooksLikeOption() {
-Result result = answering(OpCase.COMPARE_AND_SET, written(1)).run("kv", "cas", "k", "--expect=-q", "x");
-assertThat(result.err()).isEmpty();
-assertThat(requests.get(0).getCompareAndSet().getValue().toStringUtf8()).isEqualTo("-q"); }
+    @Test
+    void casCanExpectValueThatLooksLikeOption() {
+        Result result = answering(OpCase.COMPARE_AND_SET, written(1))
+                .run("kv", "cas", "k", "--expect=-q", "x");
+        assertThat(result.err()).isEmpty();
+        assertThat(requests.get(0).getCompareAndSet().getValue().toStringUtf8()).isEqualTo("-q");
+    }
 
-@ParameterizedTest @CsvSource({"PUT,kv put k v", "DELETE,kv del k", "INCREMENT,kv incr k", "COMPARE_AND_SET,kv cas k --absent v"})
-void completedWriteIsNotReportedAsFailedIfOutputFails(OpCase op, String command) throws IOException {
-OutputStream closed = OutputStream.nullOutputStream();
-closed.close();
-Result result = answering(op, written(1)).run(closed, command.split(" ", -1));
-assertThat(result.exit()).isNotEqualTo(ErrorCode.FAILED.exit());
-assertThat(result.err()).isNotEmpty().doesNotContain("nothing changed"); }
+    @ParameterizedTest
+    @CsvSource({
+        "PUT,kv put k v",
+        "DELETE,kv del k",
+        "INCREMENT,kv incr k",
+        "COMPARE_AND_SET,kv cas k --absent v"
+    })
+    void completedWriteIsNotReportedAsFailedIfOutputFails(OpCase op, String command)
+            throws IOException {
+        OutputStream closed = OutputStream.nullOutputStream();
+        closed.close();
+        Result result = answering(op, written(1)).run(closed, command.split(" ", -1));
+        assertThat(result.exit()).isEqualTo(10);
+        assertThat(result.err()).contains("the change was made").doesNotContain("nothing changed");
+    }
 
-private static Answer got(String value) {
+    private static Answer got(String value) {
         return new Answer(
                 Response.newBuilder()
                         .setGot(Got.newBuilder()

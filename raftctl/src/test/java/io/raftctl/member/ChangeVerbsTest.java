@@ -135,7 +135,13 @@ class ChangeVerbsTest {
     void asksForConfirmationOnTerminal(String verb) {
         Result no =
                 cluster.cli().with("RAFTCTL_STDIN_TTY", "1").stdin("n\n").run("member", verb, "n3");
-        refused(no, 1, "After  2 of 2 voters", verb.substring(1) + " n3? ", "[y/N]", "nothing changed");
+        refused(
+                no,
+                1,
+                "After  2 of 2 voters",
+                verb.substring(1) + " n3? ",
+                "[y/N]",
+                "nothing changed");
         assertThat(cluster.changes()).isEmpty();
         Result yes =
                 cluster.cli().with("RAFTCTL_STDIN_TTY", "1").stdin("y\n").run("member", verb, "n3");
@@ -288,18 +294,27 @@ class ChangeVerbsTest {
         Result removed = cli.run("member", "remove", "n3", "--yes");
         assertThat(removed.exit()).isZero();
         assertThat(removed.err())
-                .isEqualTo("None of your endpoints is a member any more\n" + "  next: export RAFTCTL_ENDPOINTS="
-                        + cluster.node(1).address() + "," + cluster.node(2).address() + "\n");
+                .isEqualTo("None of your endpoints is a member any more\n"
+                        + "  next: export RAFTCTL_ENDPOINTS=" + cluster.node(1).address() + ","
+                        + cluster.node(2).address() + "\n");
         assertThat(member("remove", "n2", "--yes").err()).isEmpty();
     }
 
-@Test void endpointAdviceResolvesHostNames() {
-String n1 = cluster.node(1).address().replace("127.0.0.1", "localhost");
-String n2 = cluster.node(2).address().replace("127.0.0.1", "localhost");
-assertThat(member("remove", "n3", "-y", "-e", cluster.node(3).address() + "," + n1).err()).isEmpty();
-assertThat(member("remove", "n2", "-y", "-e", n2).err()).startsWith("None of your endpoints"); }
+    @Test
+    void endpointAdviceResolvesHostNames() {
+        String n1 = cluster.node(1).address().replace("127.0.0.1", "localhost");
+        String n2 = cluster.node(2).address().replace("127.0.0.1", "localhost");
+        assertThat(member("remove", "n3", "-y", "-e", cluster.node(3).address() + "," + n1)
+                        .err())
+                .isEmpty();
+        assertThat(member("remove", "n2", "-y", "-e", n2).err())
+                .startsWith("None of your endpoints");
+    }
 
-@Test void acceptsUrlAsMemberName() {
-assertThat(member("remove", "http://" + cluster.node(3).address(), "-y").exit()).isZero();
-assertThat(cluster.members(true)).containsExactly("n1", "n2"); }
+    @Test
+    void acceptsUrlAsMemberName() {
+        assertThat(member("remove", "http://" + cluster.node(3).address(), "-y").exit())
+                .isZero();
+        assertThat(cluster.members(true)).containsExactly("n1", "n2");
+    }
 }

@@ -65,8 +65,7 @@ class MemberAddCommandTest {
     void addsLearnerThenPromotesIt() {
         Result result = add();
         assertThat(result.exit()).as(result.err()).isZero();
-        assertThat(result.out())
-                .isEqualTo("n4 is a voter now; 4 of 4 voters up, can lose 1\n");
+        assertThat(result.out()).isEqualTo("n4 is a voter now; 4 of 4 voters up, can lose 1\n");
         assertThat(cluster.changes())
                 .extracting(ChangeMembers::getChangeCase)
                 .containsExactly(ChangeCase.ADD_LEARNER, ChangeCase.PROMOTE);
@@ -207,7 +206,8 @@ class MemberAddCommandTest {
         assertThat(stalled.out()).isEmpty();
         assertThat(stalled.err())
                 .contains(
-                        "raftctl: n4 is a learner, not a voter yet", "n4 made no progress for 300 ms",
+                        "raftctl: n4 is a learner, not a voter yet",
+                        "n4 made no progress for 300 ms",
                         "next: run this command again");
         assertThat(cluster.members(false)).containsExactly("n4");
         cluster.lag(n4, 0);
@@ -241,7 +241,9 @@ class MemberAddCommandTest {
         Result result = add("-o", "json");
         assertThat(result.exit()).isEqualTo(11);
         assertThat(result.error().get("message").getAsString())
-                .contains("n4 is a learner, not a voter yet"); assertThat(result.error().get("details").toString()).contains("it would leave 2 of 4"); assertThat(result.error().get("next").getAsString()).isEqualTo("run this command again");
+                .contains("n4 is a learner, not a voter yet");
+        assertThat(result.error().get("details").toString()).contains("it would leave 2 of 4");
+        assertThat(result.error().get("next").getAsString()).isEqualTo("run this command again");
         cluster.on(OpCase.CHANGE_MEMBERS, cluster::change);
         assertThat(add().exit()).isZero();
         assertThat(cluster.members(true)).contains("n4");
@@ -284,7 +286,9 @@ class MemberAddCommandTest {
         assertThat(Thread.interrupted()).isTrue();
         assertThat(result.exit()).isEqualTo(11);
         assertThat(result.err())
-                .contains("n4 is a learner, not a voter yet\n  interrupted", "next: run this command again");
+                .contains(
+                        "n4 is a learner, not a voter yet\n  interrupted",
+                        "next: run this command again");
     }
 
     @Test
@@ -300,8 +304,10 @@ class MemberAddCommandTest {
     void dryRunPrintsPlanOrRefusal() {
         Result result = add("--dry-run");
         assertThat(result.exit()).isZero();
-        assertThat(result.out())
-                .isEqualTo("Now    3 of 3 voters up, can lose 1\n" + "After  4 of 4 voters up, can lose 1\n");
+        assertThat(result.out()).isEqualTo("""
+                Now    3 of 3 voters up, can lose 1
+                After  4 of 4 voters up, can lose 1
+                """);
         assertThat(add("--dry-run", "--learner").out()).contains("as a learner", "After  3 of 3");
         assertThat(cluster.changes()).isEmpty();
         JsonObject json = add("--dry-run", "-o", "json").json();
@@ -350,7 +356,8 @@ class MemberAddCommandTest {
             refused(
                     add(),
                     6,
-                    "n4 at " + n4.address() + " belongs to another cluster: 616e6f74-6865-7220", "with an empty data directory");
+                    "n4 at " + n4.address() + " belongs to another cluster: 616e6f74-6865-7220",
+                    "with an empty data directory");
         }
     }
 
@@ -448,8 +455,8 @@ class MemberAddCommandTest {
 
     @ParameterizedTest
     @CsvSource({
-        "-n,127.0.0.1:7004,is not a node id",
-        "n/4,127.0.0.1:7004,is not a node id",
+        "-n,127.0.0.1:7004,is not a valid node id",
+        "n/4,127.0.0.1:7004,is not a valid node id",
         "n4,here,has no port",
         "n4,here:0,port outside 1 to 65535"
     })

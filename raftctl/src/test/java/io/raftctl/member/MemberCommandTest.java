@@ -67,8 +67,7 @@ class MemberCommandTest {
     void oneOfThreeVotersCanStop() {
         Result result = cluster.cli().run("member", "can-stop", "n2");
         assertThat(result.exit()).isZero();
-        assertThat(result.out())
-                .isEqualTo("yes: 2 of 3 voters stay up, 2 are needed\n");
+        assertThat(result.out()).isEqualTo("yes: 2 of 3 voters stay up, 2 are needed\n");
         assertThat(cluster.cli()
                         .run("member", "can-stop", cluster.node(2).address(), "-o", "json")
                         .out())
@@ -105,7 +104,10 @@ class MemberCommandTest {
         assertThat(cluster.cli().run("member", "can-stop", "n1", "n2").exit()).isEqualTo(2);
     }
 
-@Test void canStopDoesNotAdviseStartingNodeThatRunsOnEmptyDisk() {
-cluster.wipe(cluster.node(3));
-assertThat(cluster.cli().run("member", "can-stop", "n2").err()).contains("next: raftctl doctor"); }
+    @Test
+    void canStopDoesNotAdviseStartingNodeThatRunsOnEmptyDisk() {
+        cluster.wipe(cluster.node(3));
+        assertThat(cluster.cli().run("member", "can-stop", "n2").err())
+                .contains("next: raftctl doctor");
+    }
 }

@@ -51,7 +51,8 @@ class MemberReconfigureCommandTest {
         refused(
                 reconfigure(list),
                 2,
-                "Make n1 the only voter, and remove n2 and n3 for good?", "--yes");
+                "Make n1 the only voter, and remove n2 and n3 for good?",
+                "--yes");
         assertThat(cluster.changes()).isEmpty();
         Result asked = cluster.cli()
                 .with("RAFTCTL_STDIN_TTY", "1")
@@ -60,7 +61,9 @@ class MemberReconfigureCommandTest {
         refused(
                 asked,
                 1,
-                "Now    3 of 3 voters", "After  1 of 1 voter up", "n2 (voter, " + cluster.node(2).address() + ") is removed for good");
+                "Now    3 of 3 voters",
+                "After  1 of 1 voter up",
+                "n2 (voter, " + cluster.node(2).address() + ") is removed for good");
         Result result = reconfigure(list, "--yes");
         assertThat(result.exit()).isZero();
         assertThat(result.out()).startsWith("n1 is the only member now");
@@ -81,7 +84,8 @@ class MemberReconfigureCommandTest {
         Result result = reconfigure(list(cluster.node(1), n4, n5), "-y");
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(result.out())
-                .startsWith("n1, n4 and n5 are the only members now").contains("3 of 3 voters up");
+                .startsWith("n1, n4 and n5 are the only members now")
+                .contains("3 of 3 voters up");
         assertThat(cluster.changes())
                 .extracting(ChangeMembers::getChangeCase)
                 .containsExactly(
@@ -98,10 +102,13 @@ class MemberReconfigureCommandTest {
         refused(
                 reconfigure(list, "-y", "--stall-timeout", "300ms"),
                 11,
-                "n4 and n5 are learners, not voters yet", "n5 made no progress", "run this command again");
+                "n4 and n5 are learners, not voters yet",
+                "n5 made no progress",
+                "run this command again");
         assertThat(cluster.members(false)).containsExactly("n4", "n5");
         cluster.lag(n5, 0);
-        assertThat(reconfigure(list, "-y").out()).startsWith("n1, n4 and n5 are the only members now");
+        assertThat(reconfigure(list, "-y").out())
+                .startsWith("n1, n4 and n5 are the only members now");
         assertThat(cluster.changes())
                 .extracting(ChangeMembers::getChangeCase)
                 .containsExactly(
@@ -124,9 +131,9 @@ class MemberReconfigureCommandTest {
         Result result = reconfigure(list(cluster.node(1), cluster.node(2), n4), "--dry-run");
         assertThat(result.exit()).isZero();
         assertThat(result.out())
-                .startsWith("Now    3 of 3").contains("After  3 of 3", "n3 (voter, ");
-        assertThat(reconfigure(list(cluster.node(1)), "--dry-run").out())
-                .contains("After  1 of 1");
+                .startsWith("Now    3 of 3")
+                .contains("After  3 of 3", "n3 (voter, ");
+        assertThat(reconfigure(list(cluster.node(1)), "--dry-run").out()).contains("After  1 of 1");
         assertThat(cluster.changes()).isEmpty();
     }
 
@@ -157,7 +164,7 @@ class MemberReconfigureCommandTest {
                 "n1=h:1,|is not ID=HOST:PORT",
                 "n1=h:1,n1=h:2|n1 is named twice",
                 "n1=h:1,n2=h:1|h:1 is named twice",
-                "-n=h:1|is not a node id",
+                "-n=h:1|is not a valid node id",
                 "n1=h|has no port"
             })
     void invalidListIsUsageError(String list, String message) {
@@ -165,7 +172,11 @@ class MemberReconfigureCommandTest {
         refused(result, 2, message);
     }
 
-@Test void acceptsBlanksAndUrlsInList() {
-String list = list(cluster.node(1), cluster.node(2), cluster.node(3));
-assertThat(reconfigure(list.replace(",", ", ").replace("=", " = http://")).out()).isEqualTo("unchanged\n"); }
+    @Test
+    void acceptsBlanksAndUrlsInList() {
+        String list = list(cluster.node(1), cluster.node(2), cluster.node(3));
+        assertThat(reconfigure(list.replace(",", ", ").replace("=", " = http://"))
+                        .out())
+                .isEqualTo("unchanged\n");
+    }
 }

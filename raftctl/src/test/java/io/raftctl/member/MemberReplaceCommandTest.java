@@ -60,7 +60,8 @@ class MemberReplaceCommandTest {
                 .run("member", "replace", "n3", "n4", n4.address(), "--yes");
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(result.err())
-                .endsWith("None of your endpoints is a member any more\n" + "  next: export RAFTCTL_ENDPOINTS="
+                .endsWith("None of your endpoints is a member any more\n"
+                        + "  next: export RAFTCTL_ENDPOINTS="
                         + cluster.node(1).address() + "," + cluster.node(2).address() + ","
                         + n4.address() + "\n");
     }
@@ -114,7 +115,9 @@ class MemberReplaceCommandTest {
         refused(
                 replace("n3", "n3", "--stall-timeout", "300ms"),
                 11,
-                "n3 is a learner, not a voter yet", "n3 made no progress", "run this command again");
+                "n3 is a learner, not a voter yet",
+                "n3 made no progress",
+                "run this command again");
         assertThat(cluster.members(true)).containsExactly("n1", "n2", "n3");
         assertThat(cluster.members(false)).containsExactly("n3");
         cluster.lag(wiped, 0);
@@ -150,7 +153,8 @@ class MemberReplaceCommandTest {
         refused(
                 no,
                 1,
-                "Replace n3 with n4? The data directory of n3 can never join again. [y/N]", "nothing changed");
+                "Replace n3 with n4? The data directory of n3 can never join again. [y/N]",
+                "nothing changed");
         assertThat(cluster.changes()).isEmpty();
         Result yes = cluster.cli().with("RAFTCTL_STDIN_TTY", "1").stdin("yes\n").run(words);
         assertThat(yes.exit()).isZero();
@@ -175,10 +179,14 @@ class MemberReplaceCommandTest {
     void rejectsInvalidReplacements() {
         FakeNode n4 = cluster.start("n4");
         refused(replace("n9", "n4", n4.address()), 7, "no member 'n9'");
-        refused(replace("n3", "n4"), 2, "n4 is not a member yet", "raftctl member replace n3 n4 HOST:PORT");
+        refused(
+                replace("n3", "n4"),
+                2,
+                "n4 is not a member yet",
+                "raftctl member replace n3 n4 HOST:PORT");
         refused(replace("n3", "n5", n4.address()), 6, "is n4, not n5");
         refused(replace("n3", "n4", "nowhere"), 2, "has no port");
-        refused(replace("n3", "n 4", n4.address()), 2, "is not a node id");
+        refused(replace("n3", "n 4", n4.address()), 2, "is not a valid node id");
         refused(replace("n3"), 2, "NEW is missing");
         refused(
                 replace("n3", "n4", "127.0.0.1:1", "--timeout", "300ms"),

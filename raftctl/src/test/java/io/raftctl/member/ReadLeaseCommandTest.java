@@ -62,7 +62,9 @@ class ReadLeaseCommandTest {
         Result on = lease("on");
         assertThat(on.exit()).as(on.err()).isZero();
         assertThat(on.err()).isEmpty();
-        assertThat(on.out()).isEqualTo("The read lease is on: 1 s; with 1% clock drift, the leader uses 990 ms\n");
+        assertThat(on.out())
+                .isEqualTo(
+                        "The read lease is on: 1 s; with 1% clock drift, the leader uses 990 ms\n");
         assertThat(cluster.changes())
                 .extracting(change -> change.getSetLease().getLease())
                 .containsExactly(wire(1000, 10_000));
@@ -78,8 +80,7 @@ class ReadLeaseCommandTest {
     void setsDurationAndDrift(String duration, String drift, long ms, long ppm, String trusted) {
         Result on = lease("on", "--duration", duration, "--max-drift", drift);
         assertThat(on.exit()).as(on.err()).isZero();
-        assertThat(on.out())
-                .contains("with " + drift + " clock drift, the leader uses " + trusted);
+        assertThat(on.out()).contains("with " + drift + " clock drift, the leader uses " + trusted);
         assertThat(on.out().lines())
                 .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
         assertThat(cluster.changes().get(0).getSetLease().getLease()).isEqualTo(wire(ms, ppm));
@@ -93,7 +94,7 @@ class ReadLeaseCommandTest {
                 "--duration|9ms|--duration 9ms is not between 10ms and 10m",
                 "--duration|11m|--duration 11m is not between 10ms and 10m",
                 "--duration|1|'1' has no unit",
-                "--duration|-1s|'-1s' is no duration",
+                "--duration|-1s|'-1s' is not a duration",
                 "--max-drift|0%|--max-drift 0% is not between 0.0001% and 100%",
                 "--max-drift|100.0001%|--max-drift 100.0001% is not between 0.0001% and 100%",
                 "--max-drift|0.00001%|'0.00001%' is not a percentage with at most 4 decimals",
@@ -110,7 +111,7 @@ class ReadLeaseCommandTest {
 
     @Test
     void extraArgumentsAreUsageErrors() {
-        refused(lease("on", "1s"), 2, "Unmatched argument", "'1s'");
+        refused(lease("on", "1s"), 2, "unexpected argument", "'1s'");
         refused(lease("off", "--duration", "1s"), 2, "no option", "--duration");
     }
 
@@ -121,7 +122,8 @@ class ReadLeaseCommandTest {
         assertThat(lease("on").out()).isEqualTo("unchanged\n");
         assertThat(lease("on", "--duration", "1000ms", "--max-drift", "1.00%").out())
                 .isEqualTo("unchanged\n");
-        assertThat(lease("on", "--max-drift", "2%").out()).startsWith("The read lease is on: 1 s; with 2%");
+        assertThat(lease("on", "--max-drift", "2%").out())
+                .startsWith("The read lease is on: 1 s; with 2%");
         assertThat(lease("on", "--max-drift", "2%", "--dry-run", "-o", "json").out())
                 .isEqualTo("{\"schema\":1,\"changed\":false,\"dryRun\":true,\"configIndex\":21,"
                         + "\"lease\":{\"durationMs\":1000,\"maxDriftPpm\":20000,"
@@ -133,7 +135,8 @@ class ReadLeaseCommandTest {
         lease("on");
         Result off = lease("off");
         assertThat(off.exit()).as(off.err()).isZero();
-        assertThat(off.out()).isEqualTo("The read lease is off: each linearizable read needs a quorum\n");
+        assertThat(off.out())
+                .isEqualTo("The read lease is off: each linearizable read needs a quorum\n");
         assertThat(cluster.changes().get(1).hasSetLease()).isTrue();
         assertThat(cluster.changes().get(1).getSetLease().hasLease()).isFalse();
     }
@@ -143,7 +146,9 @@ class ReadLeaseCommandTest {
         assertThat(lease("on", "--dry-run").out())
                 .startsWith("Now    off: each linearizable read needs a quorum\nAfter  on: 1 s");
         lease("on");
-        assertThat(lease("off", "--dry-run").out()).startsWith("Now    on: 1 s").contains("\nAfter  off");
+        assertThat(lease("off", "--dry-run").out())
+                .startsWith("Now    on: 1 s")
+                .contains("\nAfter  off");
         assertThat(cluster.changes()).hasSize(1);
         assertThat(lease("show").out()).contains("on     1s");
     }
@@ -188,7 +193,7 @@ class ReadLeaseCommandTest {
                 OpCase.STATUS,
                 (node, request, body) -> Answer.of(Response.newBuilder()
                         .setStatus(node.status().clearCluster().clearVoters())));
-        refused(lease("show", "-e", n3), 4, "no node that answers belongs to a cluster yet");
+        refused(lease("show", "-e", n3), 4, "no reachable node belongs to a cluster yet");
         cluster.node(3).close();
         refused(lease("show"), 3, "no node answers");
     }

@@ -43,7 +43,10 @@ class CompletionCommandTest {
         Result result = new Cli().run("completion", "ksh");
         assertThat(result.exit()).isEqualTo(2);
         assertThat(result.out()).isEmpty();
-        assertThat(result.err()).isEqualTo("raftctl: 'ksh' is none of bash, zsh, fish\n");
+        assertThat(result.err()).isEqualTo("""
+                raftctl: no completion script for 'ksh'
+                  next: use bash, zsh or fish
+                """);
         assertThat(new Cli().run("completion").exit()).isEqualTo(2);
     }
 

@@ -147,7 +147,7 @@ class InteractiveShellTest {
         type("kv put a 1\r");
         assertThat(requestArrived.await(60, TimeUnit.SECONDS)).isTrue();
         terminal.raise(Signal.INT);
-        awaitText(err, "may have happened\n  interrupted after the request was sent; it may still");
+        awaitText(err, "raftctl: interrupted after the request was sent; it may still");
         mayRespond.countDown();
         type("wait member-count=9\r");
         until(() -> {

@@ -1,9 +1,5 @@
 package io.raftctl.shell;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.charset.Charset;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -21,15 +17,19 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests {@code raftctl shell} with scripts from a file or standard input, against a fake cluster.
@@ -106,7 +106,7 @@ class ScriptRunnerTest {
         cluster.lag(cluster.node(2), 20_000);
         Result result = stdin("version\nhealth\nversion\n");
         assertThat(result.exit()).isEqualTo(5);
-        assertThat(result.err()).isEqualTo("raftctl: stdin:2: ended with exit code 5\n");
+        assertThat(result.err()).isEqualTo("raftctl: stdin:2: the command exited with code 5\n");
     }
 
     @Test
@@ -121,11 +121,16 @@ class ScriptRunnerTest {
     void reportsSyntaxErrorWithLineAndColumn() {
         Result open = stdin("version\nkv put a 'x\ny\n");
         assertThat(open.exit()).isEqualTo(2);
-        assertThat(open.err()).isEqualTo("raftctl: stdin:2: column 10: the ' is not closed\n" + "  next: add the closing '\n");
+        assertThat(open.err()).isEqualTo("""
+                raftctl: stdin:2: column 10: the ' is not closed
+                  next: add the closing '
+                """);
         Result pipe = stdin("kv put a 'x\ny' | cat\n");
         assertThat(pipe.exit()).isEqualTo(2);
-        assertThat(pipe.err())
-                .isEqualTo("raftctl: stdin:2: column 4: '|' is not supported in raftctl shell\n" + "  next: put it in quotes if it is part of a key or a value\n");
+        assertThat(pipe.err()).isEqualTo("""
+                raftctl: stdin:2: column 4: '|' is not supported in raftctl shell
+                  next: put it in quotes if it is part of a key or a value
+                """);
         assertThat(store).isEmpty();
     }
 
@@ -135,14 +140,17 @@ class ScriptRunnerTest {
         Files.write(script, "version\nkv put a \u00e9\n".getBytes(StandardCharsets.ISO_8859_1));
         Result result = new Cli().run("shell", "-f", script.toString());
         assertThat(result.exit()).isEqualTo(2);
-        assertThat(result.err()).isEqualTo("raftctl: " + script + ":2: the line is not UTF-8 text\n" + "  next: save the file as UTF-8\n");
+        assertThat(result.err())
+                .isEqualTo("raftctl: " + script + ":2: the line is not UTF-8 text\n"
+                        + "  next: save the file as UTF-8\n");
     }
 
     @Test
     void reportsMissingOrUnreadableScript() {
         Result result = new Cli().run("shell", "-f", "/no/such");
         assertThat(result.exit()).isEqualTo(7);
-        assertThat(result.err()).startsWith("raftctl: cannot read /no/such: No such file or directory\n  next:");
+        assertThat(result.err())
+                .startsWith("raftctl: cannot read /no/such: No such file or directory\n  next:");
         Result directory = new Cli().run("shell", "-f", dir.toString());
         assertThat(directory.exit()).isEqualTo(1);
         assertThat(directory.err()).contains("cannot read " + dir);
@@ -223,22 +231,41 @@ class ScriptRunnerTest {
         assertThat(store).hasSize(1);
     }
 
-@ParameterizedTest @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-void resultDoesNotDependOnHowScriptWasSaved(String charset) throws IOException {
-String script = "# it's a seed\nkv put a 'ä\nb'\n \nkv \\\n get a\t\nEXIT\nnonsense\n";
-for (String mark : List.of("", "\ufeff")) {
-for (String lineEnd : List.of("\n", "\r\n", "\r")) {
-Path file = Files.writeString(dir.resolve("seed"), mark + script.replace("\n", lineEnd), Charset.forName(charset));
-Result result = cluster.cli().run("shell", file.toString());
-assertThat(result.err()).isEmpty();
-assertThat(result.out()).isEqualTo("1\nä\nb\n"); } } }
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void resultDoesNotDependOnHowScriptWasSaved(String charset) throws IOException {
+        String script = "# it's a seed\nkv put a 'ä\nb'\n \nkv \\\n get a\t\nEXIT\nnonsense\n";
+        for (String mark : List.of("", "\ufeff")) {
+            for (String lineEnd : List.of("\n", "\r\n", "\r")) {
+                Path file = Files.writeString(
+                        dir.resolve("seed"),
+                        mark + script.replace("\n", lineEnd),
+                        Charset.forName(charset));
+                Result result = cluster.cli().run("shell", file.toString());
+                assertThat(result.err()).isEmpty();
+                assertThat(result.out()).isEqualTo("1\nä\nb\n");
+            }
+        }
+    }
 
-@Test void windowsLineEndOnStdinIsNotPartOfValue() {
-assertThat(cluster.cli().stdin("\ufeffkv put a 1\r\nkv get a\r\n").run("shell", "-").out()).isEqualTo("1\n1\n"); }
+    @Test
+    void windowsLineEndOnStdinIsNotPartOfValue() {
+        assertThat(cluster.cli()
+                        .stdin("\ufeffkv put a 1\r\nkv get a\r\n")
+                        .run("shell", "-")
+                        .out())
+                .isEqualTo("1\n1\n");
+    }
 
-@Test void quotedCarriageReturnsInUnixScriptAreKept() {
-assertThat(stdin("kv put a 'x\r\ny\r'\"z\r\n\"\nkv get a\n").out()).isEqualTo("1\nx\r\ny\rz\r\n\n"); }
+    @Test
+    void quotedCarriageReturnsInUnixScriptAreKept() {
+        assertThat(stdin("kv put a 'x\r\ny\r'\"z\r\n\"\nkv get a\n").out())
+                .isEqualTo("1\nx\r\ny\rz\r\n\n");
+    }
 
-@Test void rejectsTwoScripts() {
-assertThat(new Cli().run("shell", "-f", "a", "b").err()).contains("two scripts are given: a and b"); }
+    @Test
+    void rejectsTwoScripts() {
+        assertThat(new Cli().run("shell", "-f", "a", "b").err())
+                .contains("two scripts are given: a and b");
+    }
 }

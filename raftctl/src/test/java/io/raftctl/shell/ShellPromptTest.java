@@ -1,19 +1,42 @@
 package io.raftctl.shell;
 
-import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
-import java.util.List;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.raftd.protocol.wire.Status;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /** Tests that text from a node cannot control the terminal through the shell's prompt. */
 class ShellPromptTest {
-@Test void escapesIdOfLeader() {
-String id = "n1\033[2J%N\n";
-NodeView node = new NodeView(id, "127.0.0.1:7001", null, NodeView.Membership.VOTER, Status.getDefaultInstance(), null, null, null, null);
-ClusterView view = new ClusterView(null, List.of(), id, 1L, 1L, false, null, 1L, List.of(), new Quorum(1, 1), List.of(node), List.of());
-assertThat(ShellPrompt.of(view, false)).endsWith(" n1\\x1b[2J%%N\\x0a healthy> "); }
+    @Test
+    void escapesIdOfLeader() {
+        String id = "n1\033[2J%N\n";
+        NodeView node = new NodeView(
+                id,
+                "127.0.0.1:7001",
+                null,
+                NodeView.Membership.VOTER,
+                Status.getDefaultInstance(),
+                null,
+                null,
+                null,
+                null);
+        ClusterView view = new ClusterView(
+                null,
+                List.of(),
+                id,
+                1L,
+                1L,
+                false,
+                null,
+                1L,
+                List.of(),
+                new Quorum(1, 1),
+                List.of(node),
+                List.of());
+        assertThat(ShellPrompt.of(view, false)).endsWith(" n1\\x1b[2J%%N\\x0a healthy> ");
+    }
 }

@@ -65,7 +65,8 @@ class WordSplitterTest {
     void operatorsAreRefusedUnlessQuoted(String line) {
         WordSplitter.SyntaxProblem error =
                 requireNonNull(WordSplitter.split(line).error());
-        assertThat(error.message()).contains("is not supported in raftctl shell"); assertThat(error.next()).contains("put it in quotes");
+        assertThat(error.message()).contains("is not supported in raftctl shell");
+        assertThat(error.next()).contains("put it in quotes");
         assertThat(error.isIncomplete()).isFalse();
         assertThat(words("'" + line + "'")).containsExactly(line);
     }
