@@ -269,7 +269,8 @@ public final class Syntax {
         }
     }
 
-    private static <T> ITypeConverter<T> converter(Class<T> type) {
+    /** Returns the standard parser for a type, for an option that is built without this class. */
+    public static <T> ITypeConverter<T> converter(Class<T> type) {
         return new ParserAdapter<>(new TypeParser<>(type));
     }
 

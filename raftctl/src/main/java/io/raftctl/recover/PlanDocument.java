@@ -73,7 +73,7 @@ record PlanDocument(RecoveryPlan plan, String cluster, Path file) implements Doc
 
     private void lost(TextPage page) {
         if (!plan.mayHaveLost()) {
-            page.line("Lost      no confirmed write: every quorum included a survivor");
+            page.line("No confirmed write is lost: every quorum included a survivor");
             return;
         }
         List<String> reasons = new ArrayList<>();

@@ -45,7 +45,7 @@ final class RecoverPlanCommand extends Verb implements Callable<Integer>, Parser
                 "A survey may be reformatted, but its values must not change.",
                 "Exit code 6: a quorum is intact, no node is usable, or the clusters differ.",
                 "Exit code 9: a survey is incomplete or was edited.");
-        syntax.parameters("FILE", 1)
+        syntax.parameters("SURVEY", 1)
                 .about("output of 'recover survey', or - for stdin")
                 .takesAll(Path.class, values -> files = values);
         syntax.option("--plan")
@@ -70,6 +70,7 @@ final class RecoverPlanCommand extends Verb implements Callable<Integer>, Parser
                 .description("table, wide, json or jsonl; any other value means --plan")
                 .type(List.class)
                 .auxiliaryTypes(Path.class)
+                .converters(Syntax.converter(Path.class))
                 .build());
     }
 

@@ -11,6 +11,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Restore;
+import io.raftd.text.Advice;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,7 +107,9 @@ final class RestoreSteps {
             // The cluster has discarded the unfinished restore. Report FAILED, because a user
             // would take NOT_FOUND to mean that the snapshot file is missing.
             case NOT_FOUND ->
-                throw new Failure(ErrorCode.FAILED, outcome.message())
+                throw new Failure(
+                                ErrorCode.FAILED,
+                                Advice.split(outcome.message()).problem())
                         .withNext("run this command again");
             default -> throw Failure.of(outcome);
         }
