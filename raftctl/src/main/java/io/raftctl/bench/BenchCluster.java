@@ -16,6 +16,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
+import io.raftd.text.Phrases;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * can clean up.
  */
 final class BenchCluster implements Closeable {
+    /** The advice for a test cluster that fails or is too slow. */
+    static final String RETRY = "check this machine's load, memory and disk, then try again";
+
     private static final Duration UP_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration POLL_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration INTERVAL = Duration.ofMillis(5);
@@ -45,12 +49,16 @@ final class BenchCluster implements Closeable {
     private final Playground playground;
     private final NodeLauncher launch;
     private final NodeLauncher.Settings settings;
-    private final Interrupts interrupts = Interrupts.ofThisThread();
+    private final Interrupts interrupts;
     private final ClientOptions reach;
     private final ClusterClient client;
 
     private BenchCluster(
-            Playground playground, NodeLauncher launch, NodeLauncher.Settings settings) {
+            Playground playground,
+            NodeLauncher launch,
+            NodeLauncher.Settings settings,
+            Interrupts interrupts) {
+        this.interrupts = interrupts;
         this.playground = playground;
         this.launch = launch;
         this.settings = settings;
@@ -67,41 +75,17 @@ final class BenchCluster implements Closeable {
     static BenchCluster start(Globals globals, @Nullable Path parent) {
         NodeLauncher.Settings settings =
                 new NodeLauncher.Settings(PlaygroundCommand.daemon(), UP_TIMEOUT, globals::say);
-        Path dir = directory(parent);
+        Path dir = Playground.temporaryDirectory(parent, "raftctl-bench");
+        Interrupts interrupts = Interrupts.ofThisThread();
         try {
             NodeLauncher launch = Playground.up(
                             dir, PlaygroundCommand.plan(NODES, "auto"), settings)
                     .orElseThrow();
-            return new BenchCluster(Playground.in(dir), launch, settings);
+            return new BenchCluster(Playground.in(dir), launch, settings, interrupts);
         } catch (RuntimeException e) {
-            remove(dir);
+            interrupts.close();
+            Playground.discard(dir, false);
             throw e;
-        }
-    }
-
-    private static Path directory(@Nullable Path parent) {
-        try {
-            return parent == null
-                    ? Files.createTempDirectory("raftctl-bench")
-                    : Files.createTempDirectory(Files.createDirectories(parent), "raftctl-bench");
-        } catch (IOException e) {
-            throw new Failure(
-                    ErrorCode.FAILED,
-                    "can't make a directory for the cluster: " + FileProblem.reason(e));
-        }
-    }
-
-    private static void remove(Path dir) {
-        if (Playground.exists(dir)) {
-            Playground.in(dir).destroy();
-            return;
-        }
-        try {
-            Files.deleteIfExists(dir.resolve("lock"));
-            Files.deleteIfExists(dir);
-        } catch (IOException e) {
-            throw new Failure(
-                    ErrorCode.FAILED, "can't delete " + dir + ": " + FileProblem.reason(e));
         }
     }
 
@@ -120,7 +104,7 @@ final class BenchCluster implements Closeable {
     /** Waits for a leader and returns it. If several nodes claim to lead, the highest term wins. */
     LocalNode leader() {
         Status[] found = {Status.getDefaultInstance()};
-        await(UP_TIMEOUT, "no node leads", () -> {
+        await(UP_TIMEOUT, "the test cluster has no leader", () -> {
             for (NodeReply reply : client.askAll(QUERY, POLL_TIMEOUT)) {
                 Status status = reply.outcome().response().getStatus();
                 if (status.getRole().equals("leader") && status.getTerm() > found[0].getTerm()) {
@@ -134,7 +118,7 @@ final class BenchCluster implements Closeable {
 
     /** Waits until there is a leader and every node has applied all committed entries. */
     void awaitCaughtUp() {
-        await(UP_TIMEOUT, "not all nodes are up to date", () -> {
+        await(UP_TIMEOUT, "the test nodes have not caught up", () -> {
             List<Status> all = client.askAll(QUERY, POLL_TIMEOUT).stream()
                     .filter(reply -> reply.outcome().ok())
                     .map(reply -> reply.outcome().response().getStatus())
@@ -156,7 +140,9 @@ final class BenchCluster implements Closeable {
     static ProcessHandle process(LocalNode node) {
         Long pid = node.pid();
         return ProcessHandle.of(pid == null ? -1 : pid)
-                .orElseThrow(() -> new Failure(ErrorCode.FAILED, node.id() + " does not run"));
+                .orElseThrow(() -> new Failure(
+                                ErrorCode.FAILED, node.id() + " of the test cluster has exited")
+                        .withNext(RETRY));
     }
 
     /** Kills a node if it is still running, and waits for it to exit. */
@@ -183,7 +169,7 @@ final class BenchCluster implements Closeable {
             }
         } catch (IOException e) {
             throw new Failure(
-                    ErrorCode.FAILED, "can't read " + status + ": " + FileProblem.reason(e));
+                    ErrorCode.FAILED, "cannot read " + status + ": " + FileProblem.reason(e));
         }
         throw new Failure(ErrorCode.FAILED, status + " has no VmRSS");
     }
@@ -194,7 +180,9 @@ final class BenchCluster implements Closeable {
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
                 throw new Failure(
-                        ErrorCode.WAIT_TIMED_OUT, failure + " within " + timeout.toSeconds() + "s");
+                                ErrorCode.WAIT_TIMED_OUT,
+                                failure + " after " + Phrases.duration(timeout.toMillis()))
+                        .withNext(RETRY);
             }
             sleep(INTERVAL);
         }
@@ -214,13 +202,9 @@ final class BenchCluster implements Closeable {
     /** Cleans up completely, even if the thread has been interrupted. */
     @Override
     public void close() {
-        boolean interrupted = Thread.interrupted();
         interrupts.close();
         client.close();
         launch.detach();
-        playground.destroy();
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        Playground.discard(playground.dir(), false);
     }
 }

@@ -7,6 +7,7 @@ import io.raftctl.cli.Verb;
 import io.raftctl.playground.LocalNode;
 import io.raftd.client.LoadClient.Aim;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Phrases;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,22 +48,22 @@ final class BenchFailoverCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Measures from the end of a leader to the next successful write.",
-                "On a cluster of its own, which it starts and removes. 200 puts a second go to the"
-                        + " nodes in turn, each over a connection of its own; the leader is killed"
-                        + " (kill -9), and what counts is the time to the first success of a put"
-                        + " made after that. Then what was acknowledged is read back"
-                        + " and compared.");
+                "Measure the outage after a leader dies",
+                "Starts a temporary cluster and sends 200 writes per second to its nodes in"
+                        + " turn, over one connection per node. Then kills the leader"
+                        + " (SIGKILL). The outage lasts until a write sent after the kill"
+                        + " succeeds.",
+                "At the end, verifies the acknowledged writes and deletes the cluster.");
         syntax.option("--trials")
                 .label("N")
-                .about("how often (default 5)")
+                .about("number of measurements (default 5)")
                 .takes(Integer.class, value -> trials = value);
         syntax.option("--stop")
-                .about("stop the leader (SIGSTOP) instead of killing it")
+                .about("freeze the leader (SIGSTOP) instead of killing it")
                 .flag(on -> stop = on);
         syntax.option("--dir")
                 .label("DIR")
-                .about("in which to make the cluster's directory (default: the system's)")
+                .about("put the cluster below DIR (default: the temporary directory)")
                 .takes(Path.class, value -> dir = value);
         syntax.examples("raftctl bench W7", "raftctl bench W7 --stop --trials 9 -o json");
     }
@@ -76,7 +77,7 @@ final class BenchFailoverCommand extends Verb implements Callable<Integer> {
             for (int trial = 1; trial <= trials; trial++) {
                 times.add(trial(cluster).toMillis());
                 globals()
-                        .say("trial " + trial + " of " + trials + ": " + times.get(times.size() - 1)
+                        .say("Trial " + trial + " of " + trials + ": " + times.get(times.size() - 1)
                                 + " ms");
                 if (trial < trials) {
                     BenchCluster.sleep(SETTLING);
@@ -142,7 +143,9 @@ final class BenchFailoverCommand extends Verb implements Callable<Integer> {
             }
             if (now - begin > faultDelay + FAILOVER_TIMEOUT) {
                 throw new Failure(
-                        ErrorCode.NO_LEADER, "no write succeeded within 30s of the leader's end");
+                                ErrorCode.NO_LEADER,
+                                "no write succeeded for 30 s after the leader failed")
+                        .withNext(BenchCluster.RETRY);
             }
         }
         return Duration.ofNanos(success[0] - faultAt[0]);
@@ -151,8 +154,9 @@ final class BenchFailoverCommand extends Verb implements Callable<Integer> {
     private static void checkService(long acknowledged) {
         if (acknowledged < MIN_WRITES_BEFORE_FAULT) {
             throw new Failure(
-                    ErrorCode.FAILED,
-                    "only " + acknowledged + " writes succeeded while the leader was well");
+                            ErrorCode.FAILED,
+                            "too few writes succeeded before the fault: " + acknowledged)
+                    .withNext(BenchCluster.RETRY);
         }
     }
 
@@ -192,13 +196,9 @@ final class BenchFailoverCommand extends Verb implements Callable<Integer> {
 
     private void report(List<Long> times, Verification verification) {
         String text =
-                "%s the leader to the next write: median %d ms of %s\nverified: %d keys, %d wrong"
-                        .formatted(
-                                stop ? "stopping" : "killing",
-                                TimingReport.median(times),
-                                TimingReport.list(times),
-                                verification.keys(),
-                                verification.wrong());
+                "median " + TimingReport.median(times) + " ms without writes after the leader was "
+                        + (stop ? "frozen" : "killed") + "\nTrials: " + Phrases.and(times) + " ms\n"
+                        + String.join("\n", LoadReport.describe(verification, false));
         globals()
                 .output()
                 .print(new TimingReport(

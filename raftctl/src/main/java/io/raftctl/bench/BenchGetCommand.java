@@ -2,7 +2,6 @@ package io.raftctl.bench;
 
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
-
 import java.time.Duration;
 import java.util.concurrent.Callable;
 
@@ -14,20 +13,22 @@ final class BenchGetCommand extends Verb implements Callable<Integer> {
     private final LoadOptions options = new LoadOptions();
 
     private final LoadOptions.Intervals intervals = new LoadOptions.Intervals();
+    private final BenchSession session = new BenchSession(this::globals);
 
     private boolean stale;
 
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Reads keys below bench/, once it has written them.",
-                "Linearizable reads go to the leader and are compared with what was"
-                        + " written; stale ones"
-                        + " go to all nodes.");
+                "Measure reads",
+                "Writes keys below bench/, reads them repeatedly, and deletes them."
+                        + " Linearizable reads go to the leader, and each result is verified."
+                        + " Stale reads go to all nodes.");
         options.describe(syntax);
         intervals.describe(syntax);
+        session.describe(syntax);
         syntax.option("--stale")
-                .about("take each node's word, which may be behind")
+                .about("read from all nodes; the results may be stale")
                 .flag(on -> stale = on);
         syntax.examples("raftctl bench get", "raftctl bench get --stale --clients 9 -o json");
     }
@@ -36,9 +37,11 @@ final class BenchGetCommand extends Verb implements Callable<Integer> {
     public Integer call() {
         Duration every = intervals.check(globals());
         LoadPlan plan = options.plan("get", 100, stale);
-        LoadRun load = new LoadRun(globals(), plan.keys(), plan.size()).checkService();
-        load.fill(plan.keys(), plan.size());
-        load.measure(plan, every);
+        session.run(plan.keys(), () -> {
+            LoadRun load = session.newRun(plan.keys(), plan.size());
+            load.fill(plan.keys(), plan.size());
+            load.measure(plan, every);
+        });
         return 0;
     }
 }

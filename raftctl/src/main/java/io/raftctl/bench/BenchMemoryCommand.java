@@ -2,6 +2,7 @@ package io.raftctl.bench;
 
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftd.text.Phrases;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,13 +26,13 @@ final class BenchMemoryCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Measures the resident memory of daemons, idle and after W3.",
-                "On a cluster of its own, which it starts and removes: VmRSS of /proc,"
-                        + " of the leader"
-                        + " and of every node.");
+                "Measure the memory that raftd uses",
+                "Starts a temporary cluster and reads the resident memory (VmRSS) of each node:"
+                        + " once when idle, and once after the writes of W3. Deletes the"
+                        + " cluster at the end.");
         syntax.option("--warmup")
                 .label("DURATION")
-                .about("how long puts run before W3, 64 at once (default 30s)")
+                .about("how long to write before W3, with 64 in flight (default 30s)")
                 .takes(Duration.class, value -> warmup = value);
         syntax.option("--duration")
                 .label("DURATION")
@@ -39,7 +40,7 @@ final class BenchMemoryCommand extends Verb implements Callable<Integer> {
                 .takes(Duration.class, value -> duration = value);
         syntax.option("--dir")
                 .label("DIR")
-                .about("in which to make the cluster's directory (default: the system's)")
+                .about("put the cluster below DIR (default: the temporary directory)")
                 .takes(Path.class, value -> dir = value);
         syntax.examples("raftctl bench W9", "raftctl bench W9 --warmup 60s -o json");
     }
@@ -54,18 +55,14 @@ final class BenchMemoryCommand extends Verb implements Callable<Integer> {
             idle = resident(cluster);
             LoadPlan plan = BenchWorkloadCommand.plan("W3", duration);
             LoadRun load = new LoadRun(globals(), cluster.reach(), plan.keys(), plan.size());
-            load.apply(BenchWorkloadCommand.plan("W2", warmup), "warming up");
+            load.apply(BenchWorkloadCommand.plan("W2", warmup), "Warming up");
             load.apply(plan, "W3");
             loaded = resident(cluster);
             leader = cluster.nodes().indexOf(cluster.leader());
         }
-        String text =
-                "the leader's memory is %d MiB idle and %d MiB after W3; all nodes': %s, and %s"
-                        .formatted(
-                                idle.get(leader) / MIB,
-                                loaded.get(leader) / MIB,
-                                TimingReport.list(inMiB(idle)),
-                                TimingReport.list(inMiB(loaded)));
+        String text = "the leader uses " + idle.get(leader) / MIB + " MiB when idle and "
+                + loaded.get(leader) / MIB + " MiB after W3\nAll nodes: " + Phrases.and(inMiB(idle))
+                + " MiB when idle; " + Phrases.and(inMiB(loaded)) + " MiB after W3";
         globals()
                 .output()
                 .print(new TimingReport(

@@ -2,7 +2,6 @@ package io.raftctl.bench;
 
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
-
 import java.time.Duration;
 import java.util.concurrent.Callable;
 
@@ -14,21 +13,23 @@ final class BenchMixedCommand extends Verb implements Callable<Integer> {
     private final LoadOptions options = new LoadOptions();
 
     private final LoadOptions.Intervals intervals = new LoadOptions.Intervals();
+    private final BenchSession session = new BenchSession(this::globals);
 
     private int reads = 90;
 
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Reads and overwrites keys below bench/, once it has written them.",
-                "No linearizable read may be older than a write acknowledged before it"
-                        + " began; then what"
-                        + " was acknowledged last of each key is read back and compared.");
+                "Measure reads and writes together",
+                "Writes keys below bench/, then reads and overwrites them. Checks that each"
+                        + " read sees the writes that were acknowledged before it started. At"
+                        + " the end, verifies the last write of each key and deletes the keys.");
         options.describe(syntax);
         intervals.describe(syntax);
+        session.describe(syntax);
         syntax.option("--reads")
                 .label("N")
-                .about("how many requests of a hundred are reads (default 90)")
+                .about("percentage of requests that are reads (default 90)")
                 .takes(Integer.class, value -> reads = value);
         syntax.examples(
                 "raftctl bench mixed",
@@ -40,9 +41,11 @@ final class BenchMixedCommand extends Verb implements Callable<Integer> {
         LoadOptions.check("--reads", reads, 0, 100);
         Duration every = intervals.check(globals());
         LoadPlan plan = options.plan("mixed", reads, false);
-        LoadRun load = new LoadRun(globals(), plan.keys(), plan.size()).checkService();
-        load.fill(plan.keys(), plan.size());
-        load.measure(plan, every);
+        session.run(plan.keys(), () -> {
+            LoadRun load = session.newRun(plan.keys(), plan.size());
+            load.fill(plan.keys(), plan.size());
+            load.measure(plan, every);
+        });
         return 0;
     }
 }

@@ -9,9 +9,9 @@ import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.Endpoint;
-import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Get;
 import io.raftd.protocol.wire.Request;
+import io.raftd.text.Phrases;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -46,22 +46,22 @@ final class BenchRestartCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Measures the start of one node until it answers a linearizable read.",
-                "On a cluster of its own, which it starts and removes. Fills the log, then kills a"
-                        + " follower and starts it again, and asks it until it returns"
-                        + " what was written"
-                        + " last.");
+                "Measure how long a node takes to start",
+                "Starts a temporary cluster and fills its log. Then kills a follower and starts"
+                        + " it again. The start is complete when the follower answers a"
+                        + " linearizable read with the latest write. Deletes the cluster at"
+                        + " the end.");
         syntax.option("--entries")
                 .label("N")
-                .about("how many puts fill the log (default 200000)")
+                .about("number of writes that fill the log (default 200000)")
                 .takes(Integer.class, value -> entries = value);
         syntax.option("--trials")
                 .label("N")
-                .about("how often (default 3)")
+                .about("number of measurements (default 3)")
                 .takes(Integer.class, value -> trials = value);
         syntax.option("--dir")
                 .label("DIR")
-                .about("in which to make the cluster's directory (default: the system's)")
+                .about("put the cluster below DIR (default: the temporary directory)")
                 .takes(Path.class, value -> dir = value);
         syntax.examples("raftctl bench W8", "raftctl bench W8 --entries 1000000 -o json");
     }
@@ -76,13 +76,12 @@ final class BenchRestartCommand extends Verb implements Callable<Integer> {
             for (int trial = 1; trial <= trials; trial++) {
                 times.add(TimeUnit.NANOSECONDS.toMillis(trial(cluster)));
                 globals()
-                        .say("trial " + trial + " of " + trials + ": " + times.get(times.size() - 1)
+                        .say("Trial " + trial + " of " + trials + ": " + times.get(times.size() - 1)
                                 + " ms");
             }
         }
-        String text = "start of one node until it answers a linearizable read, with " + entries
-                + " entries: median " + TimingReport.median(times) + " ms of "
-                + TimingReport.list(times);
+        String text = "median " + TimingReport.median(times) + " ms from start to first read, with "
+                + entryCount() + "\nTrials: " + Phrases.and(times) + " ms";
         globals()
                 .output()
                 .print(new TimingReport(
@@ -90,14 +89,22 @@ final class BenchRestartCommand extends Verb implements Callable<Integer> {
         return 0;
     }
 
+    private String entryCount() {
+        return Phrases.count(entries, "entry", "entries");
+    }
+
     private void fill(BenchCluster cluster) {
-        globals().say("writing " + entries + " entries first");
+        globals().say("Writing " + entryCount() + " first");
         LoadPlan wide = BenchWorkloadCommand.plan("W3", FILL_TIME);
         LoadPlan plan = wide.of(entries, wide.clients(), wide.size(), wide.keys());
         LoadResult filled = new LoadRun(globals(), cluster.reach(), plan.keys(), plan.size())
-                .apply(plan, "writing");
+                .apply(plan, "Writing");
         if (filled.cause() != null) {
-            throw new Failure(filled.cause(), "can't write " + entries + " entries");
+            throw new Failure(
+                            filled.cause(),
+                            "cannot write " + entryCount() + ": "
+                                    + LoadReport.reason(filled.cause()))
+                    .withNext(BenchCluster.RETRY);
         }
     }
 
@@ -113,7 +120,7 @@ final class BenchRestartCommand extends Verb implements Callable<Integer> {
         cluster.kill(victim);
         long start = System.nanoTime();
         CompletableFuture<Void> started = CompletableFuture.runAsync(() -> cluster.start(victim));
-        BenchCluster.await(BOUND, victim.id() + " does not listen", () -> {
+        BenchCluster.await(BOUND, victim.id() + " is not listening", () -> {
             if (started.isCompletedExceptionally()) {
                 join(started);
             }
@@ -129,7 +136,7 @@ final class BenchRestartCommand extends Verb implements Callable<Integer> {
         try {
             started.join();
         } catch (CompletionException e) {
-            throw new Failure(ErrorCode.FAILED, "can't start the node: " + e.getCause());
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }
     }
 
@@ -146,7 +153,7 @@ final class BenchRestartCommand extends Verb implements Callable<Integer> {
     private static void awaitMark(LocalNode node, ByteString mark) {
         List<Endpoint> alone = List.of(Endpoint.parse(node.address()));
         try (ClusterClient client = new ClusterClient(new ClientOptions(alone, ATTEMPT, ATTEMPT))) {
-            BenchCluster.await(BOUND, node.id() + " does not answer with what was written", () -> {
+            BenchCluster.await(BOUND, node.id() + " has not returned the latest write", () -> {
                 Outcome outcome = client.ask(node.address(), READ, ATTEMPT);
                 return outcome.ok() && outcome.body().equals(mark);
             });

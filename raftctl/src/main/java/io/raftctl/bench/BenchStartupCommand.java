@@ -1,19 +1,16 @@
 package io.raftctl.bench;
 
-import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.playground.PlaygroundCommand;
-import io.raftd.client.ClusterClient;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.wire.Hello;
-
+import io.raftd.text.Phrases;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
@@ -30,25 +27,27 @@ import java.util.stream.Collectors;
  * running time of a minimal Java client.
  */
 final class BenchStartupCommand extends Verb implements Callable<Integer> {
-    private static final String KEY = "bench/marker";
+    private static final String KEY = KeyPicker.key(0).toStringUtf8();
     private static final int WARMUP_RUNS = 3;
     private static final int MAX_TRIALS = 1000;
     private static final long TIMEOUT_SECONDS = 60;
 
+    private final BenchSession session = new BenchSession(this::globals);
     private int trials = 20;
 
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Measures one kv get as a process.",
-                "On the cluster that --endpoints names: the median of the times that raftctl kv get"
-                        + " takes from its start to its end, and, for comparison, of a"
-                        + " JVM that sends"
-                        + " a node one message and uses no library.");
+                "Measure one kv get as a process",
+                "Writes one key to the cluster at --endpoints, and times raftctl kv get from"
+                        + " start to exit. For comparison, also times a minimal Java program"
+                        + " that sends one message to a node. Prints both medians and deletes"
+                        + " the key.");
         syntax.option("--trials")
                 .label("N")
-                .about("how often (default 20)")
+                .about("number of measurements (default 20)")
                 .takes(Integer.class, value -> trials = value);
+        session.describe(syntax);
         syntax.examples("raftctl bench W10", "raftctl bench W10 --trials 50 -o json");
     }
 
@@ -56,10 +55,12 @@ final class BenchStartupCommand extends Verb implements Callable<Integer> {
     public Integer call() {
         LoadOptions.check("--trials", trials, 1, MAX_TRIALS);
         List<String> get = get();
-        try (ClusterClient client = globals().client()) {
-            ByteString key = ByteString.copyFromUtf8(KEY);
-            Failure.check(client.put(key, ByteString.copyFromUtf8("here")));
-        }
+        session.run(1, () -> measure(get));
+        return 0;
+    }
+
+    private void measure(List<String> get) {
+        session.newRun(1, ValueGenerator.HEADER).fill(1, ValueGenerator.HEADER);
         List<String> baseline = baseline();
         List<Long> gets = new ArrayList<>();
         List<Long> baselines = new ArrayList<>();
@@ -74,10 +75,9 @@ final class BenchStartupCommand extends Verb implements Callable<Integer> {
         double ratio = (double) TimingReport.median(gets) / TimingReport.median(baselines);
         String text = String.format(
                 Locale.ROOT,
-                "one kv get as a process: median %.1f ms; a JVM with one message: %.1f ms;"
-                        + " ratio %.2f",
-                TimingReport.median(gets) / 1e3,
-                TimingReport.median(baselines) / 1e3,
+                "median %s for kv get, %s for a minimal Java client; ratio %.2f",
+                Phrases.latency(TimingReport.median(gets)),
+                Phrases.latency(TimingReport.median(baselines)),
                 ratio);
         globals()
                 .output()
@@ -89,7 +89,6 @@ final class BenchStartupCommand extends Verb implements Callable<Integer> {
                         text,
                         json -> json.numbers("bareTrialsUs", baselines)
                                 .put("bareMedianUs", TimingReport.median(baselines))));
-        return 0;
     }
 
     private List<String> get() {
@@ -125,18 +124,23 @@ final class BenchStartupCommand extends Verb implements Callable<Integer> {
                     .start();
             if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                throw new Failure(ErrorCode.WAIT_TIMED_OUT, command.get(0) + " does not end");
+                throw new Failure(
+                                ErrorCode.WAIT_TIMED_OUT,
+                                command.get(0) + " has not exited after " + TIMEOUT_SECONDS + " s")
+                        .withNext("raftctl doctor");
             }
             long micros = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - start);
             if (process.exitValue() != 0) {
                 throw new Failure(
-                        ErrorCode.FAILED,
-                        command.get(0) + " ended with exit code " + process.exitValue());
+                                ErrorCode.FAILED,
+                                command.get(0) + " exited with code " + process.exitValue())
+                        .withNext("raftctl doctor");
             }
             return micros;
         } catch (IOException e) {
             throw new Failure(
-                    ErrorCode.FAILED, "can't run " + command.get(0) + ": " + FileProblem.reason(e));
+                    ErrorCode.FAILED,
+                    "cannot run " + command.get(0) + ": " + FileProblem.reason(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new Failure(ErrorCode.INTERRUPTED, "interrupted");

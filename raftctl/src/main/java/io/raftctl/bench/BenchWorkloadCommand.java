@@ -2,6 +2,7 @@ package io.raftctl.bench;
 
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftd.text.Phrases;
 import io.raftd.units.Quantities;
 import java.time.Duration;
 import java.util.Map;
@@ -23,12 +24,18 @@ final class BenchWorkloadCommand extends Verb implements Callable<Integer> {
 
     /** The description of each workload for the help text. */
     static final Map<String, String> ABOUT = Map.of(
-            "W1", "puts, 1 under way",
-            "W2", "puts, 64 under way over 8 connections",
-            "W3", "puts, 768 under way over 8 connections",
-            "W4", "linearizable gets, 64 under way over 8 connections",
-            "W5", "stale gets from all nodes, 64 under way over 8 connections",
-            "W6", "puts of 64 KiB, 16 under way over 4 connections");
+            "W1",
+            "writes, one at a time",
+            "W2",
+            "writes, 64 in flight",
+            "W3",
+            "writes, 768 in flight",
+            "W4",
+            "linearizable reads, 64 in flight",
+            "W5",
+            "stale reads from all nodes",
+            "W6",
+            "writes of 64 KiB");
 
     private final String name;
 
@@ -36,6 +43,7 @@ final class BenchWorkloadCommand extends Verb implements Callable<Integer> {
     private @Nullable Duration duration;
 
     private final LoadOptions.Intervals intervals = new LoadOptions.Intervals();
+    private final BenchSession session = new BenchSession(this::globals);
 
     BenchWorkloadCommand(String name) {
         this.name = name;
@@ -43,23 +51,29 @@ final class BenchWorkloadCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
+        LoadPlan plan = plan(name, null);
         syntax.about(
-                "Measures " + ABOUT.get(name) + ".",
-                "On the cluster that --endpoints names. Keys of 20 bytes, "
-                        + (name.equals("W6")
-                                ? "100 of them; for 5s, or 24000 puts"
-                                : "10000 of them, and values of 256")
-                        + ".");
+                "Measure " + ABOUT.get(name),
+                "Keeps " + Phrases.count(plan.inflight(), "request") + " in flight over "
+                        + Phrases.count(plan.clients(), "connection")
+                        + " to the cluster at --endpoints. Uses " + plan.keys()
+                        + " keys of 20 B below bench/, with values of " + Phrases.size(plan.size())
+                        + ". Verifies and deletes the keys at the end.");
         syntax.option("--warmup")
                 .label("DURATION")
-                .about("how long puts run before, most of it 64 at once, the last quarter one at"
-                        + " a time (default 30s)")
+                .about("how long to write before measuring: 64 in flight, then one at a time for"
+                        + " the last quarter (default 30s)")
                 .takes(Duration.class, value -> warmup = value);
         syntax.option("--duration")
                 .label("DURATION")
-                .about("how long it counts, after a second that does not (default 6s)")
+                .about(
+                        plan.maxRequests() > 0
+                                ? "how long to measure; stops early after " + plan.maxRequests()
+                                        + " writes (default 5s)"
+                                : "how long to measure, after a ramp-up of 1 s (default 6s)")
                 .takes(Duration.class, value -> duration = value);
         intervals.describe(syntax);
+        session.describe(syntax);
         syntax.examples(
                 "raftctl bench " + name,
                 "raftctl bench " + name + " --warmup 60s --duration 10s -o json");
@@ -69,19 +83,23 @@ final class BenchWorkloadCommand extends Verb implements Callable<Integer> {
     public Integer call() {
         Duration every = intervals.check(globals());
         LoadPlan plan = plan(name, duration).named(name);
-        LoadRun load = new LoadRun(globals(), plan.keys(), plan.size()).checkService();
+        session.run(Math.max(plan.keys(), warming(1).keys()), () -> measure(plan, every));
+        return 0;
+    }
+
+    private void measure(LoadPlan plan, @Nullable Duration every) {
+        LoadRun load = of(plan);
         LoadRun before = plan.size() == BIG ? of(warming(1)) : load;
-        before.apply(warming(64).lasting(Quantities.fraction(warmup, 3, 4)), "warming up");
-        before.apply(warming(1).lasting(Quantities.fraction(warmup, 1, 4)), "warming up");
+        before.apply(warming(64).lasting(Quantities.fraction(warmup, 3, 4)), "Warming up");
+        before.apply(warming(1).lasting(Quantities.fraction(warmup, 1, 4)), "Warming up");
         if (!plan.writes()) {
             load.fill(plan.keys(), plan.size());
         }
         load.measure(plan, every);
-        return 0;
     }
 
     private LoadRun of(LoadPlan plan) {
-        return new LoadRun(globals(), plan.keys(), plan.size());
+        return session.newRun(plan.keys(), plan.size());
     }
 
     private static LoadPlan warming(int inflight) {

@@ -48,8 +48,8 @@ record IntervalReport(
 
     @Override
     public void text(TextPage page) {
-        page.line("%d ops in %d ms, %.0f a second, %d errors, %d unknown"
-                .formatted(ops, durationMs(), opsPerSecond(), errors, unknown));
+        page.line(LoadReport.throughput(plan, ops, durationMs(), opsPerSecond()) + "; "
+                + LoadReport.failures(errors, unknown));
     }
 
     @Override

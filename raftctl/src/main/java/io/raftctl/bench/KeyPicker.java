@@ -1,9 +1,9 @@
 package io.raftctl.bench;
 
 import com.google.protobuf.ByteString;
-
 import java.util.SplittableRandom;
 import java.util.function.IntSupplier;
+import java.util.regex.Pattern;
 
 /**
  * Chooses the key for each benchmark request. Keys are numbered from 0, and the same seed gives the
@@ -16,6 +16,7 @@ final class KeyPicker {
 
     private static final byte[] PREFIX = {'b', 'e', 'n', 'c', 'h', '/'};
     private static final int KEY_BYTES = 20;
+    private static final Pattern KEY = Pattern.compile("bench/[0-9]{14}");
 
     private final SplittableRandom random;
     private final IntSupplier next;
@@ -52,6 +53,12 @@ final class KeyPicker {
             rest /= 10;
         }
         return ByteString.copyFrom(key);
+    }
+
+    /** Returns the number of a key, or -1 if the key does not have the form of {@link #key}. */
+    static long number(ByteString key) {
+        String text = key.toStringUtf8();
+        return KEY.matcher(text).matches() ? Long.parseLong(text.substring(PREFIX.length)) : -1;
     }
 
     private static IntSupplier sequence(int keys) {

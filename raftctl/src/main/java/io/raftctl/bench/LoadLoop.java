@@ -255,7 +255,7 @@ final class LoadLoop {
                     ? new Failure(
                             ErrorCode.UNKNOWN_OUTCOME,
                             "interrupted: up to " + traffic.inFlight()
-                                    + " writes under way may take effect or not")
+                                    + " writes in flight may still take effect")
                     : new Failure(ErrorCode.INTERRUPTED, "interrupted");
         }
     }

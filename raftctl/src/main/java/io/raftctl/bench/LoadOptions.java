@@ -2,12 +2,13 @@ package io.raftctl.bench;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.OptionValues;
 import io.raftctl.cli.Syntax;
 import io.raftctl.output.OutputFormat;
+import io.raftd.text.Phrases;
 import java.time.Duration;
-import java.util.Locale;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.TypeConversionException;
 
 /**
  * The command-line options that shape the load of {@code bench put}, {@code get} and {@code mixed}.
@@ -25,7 +26,7 @@ final class LoadOptions {
     private int clients = 8;
     private @Nullable Integer inflight;
     private @Nullable Integer rate;
-    private int size = 256;
+    private long size = 256;
     private int keys = 10_000;
     private KeyDistribution distribution = KeyDistribution.UNIFORM;
     private @Nullable Duration warmup;
@@ -35,50 +36,40 @@ final class LoadOptions {
     void describe(Syntax syntax) {
         syntax.option("--clients")
                 .label("N")
-                .about("connections (default 8)")
+                .about("number of connections (default 8)")
                 .takes(Integer.class, value -> clients = value);
         syntax.option("--inflight")
                 .label("N")
-                .about("requests under way at once, over all connections (default 64); with"
-                        + " --rate: at most (default 1024 a connection)")
+                .about("requests in flight over all connections (default 64); with --rate, their"
+                        + " upper limit (default 1024 per connection)")
                 .takes(Integer.class, value -> inflight = value);
         syntax.option("--rate")
                 .label("N")
-                .about("requests a second, each due at its time whatever became of those before;"
-                        + " latency counts from then (default: each when one before it has ended)")
+                .about("send N requests per second, and count latency from the time each was due"
+                        + " (default: send a request whenever another completes)")
                 .takes(Integer.class, value -> rate = value);
         syntax.option("--size")
-                .label("B")
-                .about("bytes of a value (default 256); from 16 on they tell their write")
-                .takes(Integer.class, value -> size = value);
+                .label("SIZE")
+                .about("size of a value, such as 256 or 64KiB (default 256); values under 16 B"
+                        + " cannot be fully verified")
+                .takes(Long.class, OptionValues::size, value -> size = value);
         syntax.option("--keys")
                 .label("N")
-                .about("how many keys (default 10000)")
+                .about("number of keys (default 10000)")
                 .takes(Integer.class, value -> keys = value);
         syntax.option("--distribution")
                 .label("KIND")
                 .about("how keys are chosen: uniform, zipf or sequential (default uniform)")
-                .takes(
-                        KeyDistribution.class,
-                        LoadOptions::distribution,
-                        value -> distribution = value);
+                .takes(KeyDistribution.class, value -> distribution = value);
+
         syntax.option("--warmup")
                 .label("DURATION")
-                .about("how long it runs before it counts (default: not at all)")
+                .about("how long to run before measuring (default: no warm-up)")
                 .takes(Duration.class, value -> warmup = value);
         syntax.option("--duration")
                 .label("DURATION")
-                .about("how long it counts (default 10s)")
+                .about("how long to measure (default 10s)")
                 .takes(Duration.class, value -> duration = value);
-    }
-
-    private static KeyDistribution distribution(String text) {
-        for (KeyDistribution each : KeyDistribution.values()) {
-            if (each.name().toLowerCase(Locale.ROOT).equals(text)) {
-                return each;
-            }
-        }
-        throw new TypeConversionException("'" + text + "' is none of uniform, zipf, sequential");
     }
 
     /** The {@code --every} option, which prints interim results while a load runs. */
@@ -88,8 +79,7 @@ final class LoadOptions {
         void describe(Syntax syntax) {
             syntax.option("--every")
                     .label("DURATION")
-                    .about("also print what was done in each DURATION, while it runs; not with"
-                            + " -o json, which is one object")
+                    .about("also print interim results at this interval; not with -o json")
                     .takes(Duration.class, value -> every = value);
         }
 
@@ -100,7 +90,7 @@ final class LoadOptions {
         @Nullable
         Duration check(Globals globals) {
             if (every != null && globals.format() == OutputFormat.JSON) {
-                throw Failure.usage("--every prints many objects: use it with -o jsonl");
+                throw Failure.usage("--every cannot be used with -o json").withNext("-o jsonl");
             }
             return every;
         }
@@ -116,8 +106,19 @@ final class LoadOptions {
         int concurrency = inflight != null
                 ? inflight
                 : rate != null ? max : Math.max(clients, DEFAULT_INFLIGHT);
-        check("--inflight", concurrency, clients, max);
-        check("--size", size, 0, MAX_SIZE);
+        if (concurrency < clients || concurrency > max) {
+            check("--inflight", concurrency, 1, MAX_CLIENTS * WINDOW);
+            int fitting = concurrency < clients ? concurrency : (concurrency + WINDOW - 1) / WINDOW;
+            throw Failure.usage("--inflight " + concurrency + " does not fit "
+                            + Phrases.count(clients, "connection"))
+                    .withDetails(List.of("each connection carries 1 to " + WINDOW + " requests"))
+                    .withNext("--inflight " + concurrency + " --clients " + fitting);
+        }
+        if (size < 0 || size > MAX_SIZE) {
+            throw Failure.usage("--size of " + size + " bytes is not between 0 and "
+                            + Phrases.size(MAX_SIZE))
+                    .withNext("--size 64KiB");
+        }
         check("--keys", keys, 1, MAX_KEYS);
         if (rate != null) {
             check("--rate", rate, 1, MAX_RATE);
@@ -129,7 +130,7 @@ final class LoadOptions {
                 stale,
                 clients,
                 concurrency,
-                size,
+                (int) size,
                 keys,
                 distribution,
                 rate,
@@ -140,7 +141,8 @@ final class LoadOptions {
 
     static void check(String option, int value, int min, int max) {
         if (value < min || value > max) {
-            throw Failure.usage(option + " " + value + " is not within " + min + " to " + max);
+            throw Failure.usage(option + " " + value + " is not between " + min + " and " + max)
+                    .withNext(option + " " + (value < min ? min : max));
         }
     }
 }

@@ -6,6 +6,9 @@ import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Phrases;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -14,47 +17,67 @@ import org.jspecify.annotations.Nullable;
  * Prints the final result of a benchmark load as text or JSON.
  *
  * @param verification the result of reading the keys back, or null if nothing was written
+ * @param keysStay whether the written keys stay in the cluster
  */
 record LoadReport(
-        LoadPlan plan, LoadResult measured, @Nullable Verification verification)
+        LoadPlan plan, LoadResult measured, @Nullable Verification verification, boolean keysStay)
         implements Document {
     @Override
     public void text(TextPage page) {
-        String name = plan.workload() == null ? plan.op() : plan.workload() + ", " + plan.op();
-        page.line("%s: %d ops in %d ms, %.0f a second; p50 %d us, p99 %d us, max %d us%s"
-                .formatted(
-                        name,
-                        measured.ops(),
-                        durationMs(),
-                        measured.opsPerSecond(),
-                        measured.percentile(50),
-                        measured.percentile(99),
-                        measured.latencyUs().getMaxValue(),
-                        measured.errors() + measured.unknown() == 0
-                                ? ""
-                                : "; " + measured.errors() + " errors, " + measured.unknown()
-                                        + " unknown, the first " + measured.cause()));
+        String name = plan.workload() == null ? plan.op() : plan.workload();
+        page.line(name + ": "
+                + throughput(plan, measured.ops(), durationMs(), measured.opsPerSecond())
+                + (measured.ops() == 0 ? "" : "; " + latencies()));
+        if (measured.cause() != null) {
+            page.line(failures(measured.errors(), measured.unknown()));
+            page.line("  first error: " + measured.cause() + " (" + reason(measured.cause()) + ")");
+        }
         if (measured.unsent() > 0) {
-            page.line("not kept up: " + measured.unsent() + " requests were due and not sent, of "
-                    + plan.rate() + " a second");
+            page.line("Did not reach " + plan.rate() + "/s: "
+                    + Phrases.count(measured.unsent(), "request was", "requests were")
+                    + " due but not sent");
         }
         if (verification != null) {
-            page.line(describe(verification));
+            describe(verification, keysStay).forEach(page::line);
         }
     }
 
-    private static String describe(Verification verification) {
-        StringBuilder text = new StringBuilder("verified: ").append(verification.keys());
-        text.append(verification.sample() ? " keys, a sample, read back" : " keys read back");
-        if (verification.overwritten() > 0) {
-            text.append(", ")
-                    .append(verification.overwritten())
-                    .append(" overwritten by another run");
+    /** Returns a phrase such as "86930 writes in 10 s, 8693/s". */
+    static String throughput(LoadPlan plan, long ops, long ms, double perSecond) {
+        String noun = plan.reads() == 0 ? "write" : plan.writes() ? "request" : "read";
+        return Phrases.count(ops, noun) + " in " + Phrases.duration(ms) + ", "
+                + Math.round(perSecond) + "/s";
+    }
+
+    static String failures(long errors, long unknown) {
+        return errors + " failed, " + unknown + " with unknown outcome";
+    }
+
+    /** Explains an error code. Omits "nothing changed", which is true only of a single request. */
+    static String reason(ErrorCode code) {
+        return code.meaning().split(";", 2)[0];
+    }
+
+    private String latencies() {
+        return "p50 " + Phrases.latency(measured.percentile(50)) + ", p99 "
+                + Phrases.latency(measured.percentile(99)) + ", max "
+                + Phrases.latency(measured.latencyUs().getMaxValue());
+    }
+
+    /** Returns the lines that report a verification. */
+    static List<String> describe(Verification result, boolean keysStay) {
+        List<String> lines = new ArrayList<>();
+        lines.add("Verified " + (result.sample() ? "a sample of " : "")
+                + Phrases.count(result.keys(), "key") + ": "
+                + (result.wrong() == 0 ? "no errors" : Phrases.count(result.wrong(), "error"))
+                + (keysStay ? ". They stay in the cluster, below bench/." : ""));
+        if (result.overwritten() > 0) {
+            lines.add("Another bench overwrote " + Phrases.count(result.overwritten(), "key"));
         }
-        if (verification.unread() > 0) {
-            text.append(", ").append(verification.unread()).append(" more could not be");
+        if (result.unread() > 0) {
+            lines.add(Phrases.count(result.unread(), "key") + " could not be read back");
         }
-        return text.append(", ").append(verification.wrong()).append(" wrong").toString();
+        return lines;
     }
 
     private long durationMs() {
@@ -114,13 +137,19 @@ record LoadReport(
     static void check(@Nullable Verification verification) {
         if (verification != null && verification.firstProblem() != null) {
             throw new Failure(
-                    ErrorCode.DIVERGED,
-                    verification.wrong() + " wrong reads, the first: "
-                            + verification.firstProblem());
+                            ErrorCode.DIVERGED,
+                            Phrases.count(verification.wrong(), "read") + " returned wrong data")
+                    .withDetails(List.of(verification.firstProblem()))
+                    .withNext(
+                            "raftctl log compare",
+                            "if several benchmarks ran at once, repeat them with --keep");
         }
         if (verification != null && verification.cause() != null) {
             throw new Failure(
-                    verification.cause(), verification.unread() + " keys could not be read back");
+                            verification.cause(),
+                            "cannot verify " + Phrases.count(verification.unread(), "key") + ": "
+                                    + reason(verification.cause()))
+                    .withNext("raftctl doctor");
         }
     }
 }

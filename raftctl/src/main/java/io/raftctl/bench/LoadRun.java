@@ -1,13 +1,14 @@
 package io.raftctl.bench;
 
+import com.google.protobuf.ByteString;
 import io.raftctl.bench.ReadBackCheck.Verification;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
 import io.raftd.client.ClientOptions;
-import io.raftd.client.ClusterClient;
-import io.raftd.client.ClusterMemory;
 import io.raftd.client.LoadClient.Aim;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Phrases;
 import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.UUID;
@@ -28,44 +29,48 @@ final class LoadRun {
     private final Globals globals;
     private final ClientOptions reach;
     /** The id of the cluster to use, or null to accept whichever cluster answers. */
-    private @Nullable UUID cluster;
+    private final @Nullable UUID cluster;
 
     private final SplittableRandom random = new SplittableRandom();
     private final ValueGenerator values;
     private final WriteLedger ledger;
+    private final boolean keysStay;
     private long writes;
+    private boolean sawAnotherRun;
 
-    /**
-     * Creates a run against the cluster given on the command line, with values of {@code size}
-     * bytes.
-     */
-    LoadRun(Globals globals, int keys, int size) {
-        this(globals, globals.reach(Globals.REQUEST_TIMEOUT), keys, size);
-        cluster = globals.cluster();
+    /** Creates a run against a temporary cluster, with values of {@code size} bytes. */
+    LoadRun(Globals globals, ClientOptions reach, int keys, int size) {
+        this(globals, reach, null, keys, size, false);
     }
 
-    LoadRun(Globals globals, ClientOptions reach, int keys, int size) {
+    LoadRun(
+            Globals globals,
+            ClientOptions reach,
+            @Nullable UUID cluster,
+            int keys,
+            int size,
+            boolean keysStay) {
         this.globals = globals;
         this.reach = reach;
+        this.cluster = cluster;
+        this.keysStay = keysStay;
         values = new ValueGenerator(random.nextLong(), size);
         ledger = new WriteLedger(keys, values);
     }
 
-    /**
-     * Fails early if the cluster is not serving requests. Otherwise restricts the run to the
-     * cluster that answered.
-     */
-    LoadRun checkService() {
-        try (ClusterClient client = new ClusterClient(reach, cluster, new ClusterMemory())) {
-            Failure.check(client.barrier());
-            cluster = client.cluster();
-        }
-        return this;
+    /** Returns whether this run wrote the value. */
+    boolean wrote(ByteString value) {
+        return values.isFromThisRun(value);
+    }
+
+    /** Returns whether the verification found that another run had overwritten a key. */
+    boolean sawAnotherRun() {
+        return sawAnotherRun;
     }
 
     /** Writes every key once. */
     void fill(int keys, int size) {
-        globals.say("writing " + keys + " keys first");
+        globals.say("Writing " + Phrases.count(keys, "key") + " first");
         LoadPlan plan = new LoadPlan(
                 "put",
                 null,
@@ -80,11 +85,17 @@ final class LoadRun {
                 Duration.ZERO,
                 Duration.ofDays(1),
                 keys);
-        LoadResult filled = apply(plan, "writing");
+        LoadResult filled = apply(plan, "Writing");
         if (filled.cause() != null) {
             throw new Failure(
-                    filled.cause(),
-                    "can't write " + (keys - filled.ops()) + " of " + keys + " keys");
+                            filled.cause(),
+                            "cannot write " + (keys - filled.ops()) + " of "
+                                    + Phrases.count(keys, "key") + ": "
+                                    + LoadReport.reason(filled.cause()))
+                    .withNext(
+                            filled.cause() == ErrorCode.TOO_LARGE
+                                    ? "use a smaller --size"
+                                    : "raftctl doctor");
         }
     }
 
@@ -121,9 +132,9 @@ final class LoadRun {
     private static String progressText(String label, LoadResult soFar, long rate) {
         String trouble = soFar.errors() + soFar.unknown() == 0
                 ? ""
-                : ", " + soFar.errors() + " errors, " + soFar.unknown() + " unknown";
-        String latency = soFar.ops() == 0 ? "" : ", p99 " + soFar.percentile(99) + " us";
-        return label + ": " + rate + " a second" + latency + trouble;
+                : "; " + LoadReport.failures(soFar.errors(), soFar.unknown());
+        String latency = soFar.ops() == 0 ? "" : ", p99 " + Phrases.latency(soFar.percentile(99));
+        return label + ": " + rate + "/s" + latency + trouble;
     }
 
     /** Prints a report for each interval after the warm-up. */
@@ -166,7 +177,9 @@ final class LoadRun {
         LoadResult measured = every == null
                 ? apply(plan, label)
                 : apply(plan, label, every, new IntervalPrinter(plan));
-        LoadReport report = new LoadReport(plan, measured, verify());
+        Verification verification = verify();
+        sawAnotherRun = verification != null && verification.overwritten() > 0;
+        LoadReport report = new LoadReport(plan, measured, verification, keysStay);
         globals.output().print(report);
         report.check();
     }

@@ -3,7 +3,6 @@ package io.raftctl.bench;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
-
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -14,7 +13,7 @@ import java.util.function.Consumer;
  * @param op the name of the measured operation
  * @param unit the unit suffix for JSON keys, such as {@code Ms}
  * @param times one or more measurements, in the order taken
- * @param text the summary that follows the workload's name in text output
+ * @param text the lines that follow the workload's name in text output
  * @param more adds further fields to the JSON object
  */
 record TimingReport(
@@ -24,13 +23,9 @@ record TimingReport(
         return times.stream().sorted().toList().get(times.size() / 2);
     }
 
-    static String list(List<Long> times) {
-        return String.join(", ", times.stream().map(String::valueOf).toList());
-    }
-
     @Override
     public void text(TextPage page) {
-        page.line(workload + ", " + op + ": " + text);
+        (workload + ": " + text).lines().forEach(page::line);
     }
 
     /** Writes the JSON object. The fields that apply only to throughput benchmarks are null. */

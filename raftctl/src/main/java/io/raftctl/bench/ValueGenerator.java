@@ -1,5 +1,6 @@
 package io.raftctl.bench;
 
+import com.google.protobuf.ByteString;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.SplittableRandom;
@@ -67,5 +68,23 @@ final class ValueGenerator {
         }
         long id = ByteBuffer.wrap(value).getLong();
         return (id & MARK_MASK) == MARK && id != run;
+    }
+
+    /** Returns whether the value has this run's size and starts with this run's id. */
+    boolean isFromThisRun(ByteString value) {
+        return value.size() == pattern.length && startsWith(value, run, Long.BYTES);
+    }
+
+    /** Returns whether the value starts with the mark that all runs share. */
+    static boolean isFromAnyRun(ByteString value) {
+        return startsWith(value, MARK, Short.BYTES);
+    }
+
+    /**
+     * Compares the first bytes of a value and an id. A short value is compared as far as it goes.
+     */
+    private static boolean startsWith(ByteString value, long id, int bytes) {
+        byte[] header = ByteBuffer.allocate(Long.BYTES).putLong(id).array();
+        return value.startsWith(ByteString.copyFrom(header, 0, Math.min(bytes, value.size())));
     }
 }

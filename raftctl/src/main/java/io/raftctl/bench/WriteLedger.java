@@ -115,7 +115,7 @@ final class WriteLedger {
         if (revision < floor) {
             return wrong(
                     key,
-                    (got == null ? "is not there" : "is read at revision " + revision)
+                    (got == null ? "is missing" : "was read at revision " + revision)
                             + ", but a write was acknowledged at revision " + floor);
         }
         return Verdict.RIGHT;
@@ -124,7 +124,7 @@ final class WriteLedger {
     private Verdict exactly(int key, byte[] value) {
         return values.isOf(writes[key / stride], value)
                 ? Verdict.RIGHT
-                : wrong(key, "holds another value than was written at revision " + revision(key));
+                : wrong(key, "differs from the value written at revision " + revision(key));
     }
 
     /** Checks a linearizable read of a tracked key after all writes have completed. */
@@ -147,8 +147,8 @@ final class WriteLedger {
                 ? Verdict.OVERWRITTEN
                 : wrong(
                         key,
-                        "holds a value at revision " + revision
-                                + " that no acknowledged write put there");
+                        "has a value at revision " + revision
+                                + " that no acknowledged write stored");
     }
 
     private Verdict wrong(int key, String what) {

@@ -1,5 +1,6 @@
 package io.raftctl.cli;
 
+import io.raftctl.output.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -177,8 +178,7 @@ final class TypedLine {
     public String toString() {
         StringBuilder line = new StringBuilder("raftctl");
         for (String arg : args) {
-            boolean safe = arg.matches("[\\p{L}\\w%+,./:=@-]+");
-            line.append(' ').append(safe ? arg : "'" + arg.replace("'", "'\\''") + "'");
+            line.append(' ').append(Text.shellWord(arg));
         }
         return line.toString();
     }

@@ -20,12 +20,13 @@ record ClientReply(ErrorCode code, String message, String value) {
                 || code == ErrorCode.UNKNOWN_OUTCOME;
     }
 
-    /** Formats the reply with the exit code that raftctl would give. */
+    /** Formats the reply. A failure includes the exit code that raftctl would give. */
     @Override
     public String toString() {
         if (ok()) {
-            return value.isEmpty() ? "exit 0" : "exit 0, " + value;
+            return value.isEmpty() ? "ok" : "ok, " + value;
         }
-        return "exit " + code.exit() + ", " + code + (message.isEmpty() ? "" : ": " + message);
+        return (message.isEmpty() ? code.meaning() : message) + " (" + code + ", exit "
+                + code.exit() + ")";
     }
 }

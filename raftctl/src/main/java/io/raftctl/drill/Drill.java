@@ -10,12 +10,14 @@ import java.util.function.BiFunction;
  *
  * @param name the name on the command line
  * @param about a one-line summary for the help
+ * @param details what the drill does and checks, for the help
  * @param setup the cluster that the drill needs
  * @param scenario creates the steps for one run
  */
 record Drill(
         String name,
         String about,
+        String details,
         DrillSetup setup,
         BiFunction<DrillCluster, DrillRunner, DrillScenario> scenario) {
     /** Returns all drills, in the order used by the help text. */
@@ -24,32 +26,40 @@ record Drill(
         return List.of(
                 new Drill(
                         "split-brain",
-                        "two nodes think they lead; nothing acknowledged is lost",
+                        "Two nodes believe they lead",
+                        "Cuts the leader off from the majority, which elects a new leader. Checks"
+                                + " that the old leader cannot commit.",
                         SplitBrainDrill.SETUP,
                         SplitBrainDrill::new),
                 new Drill(
                         "leader-loss",
-                        "the leader is killed; another takes over",
+                        "The leader is killed",
+                        "Checks that another node takes over and accepts writes.",
                         threeNodes,
                         LeaderLossDrill::new),
                 new Drill(
                         "lagging-follower",
-                        "a follower is cut off, falls behind, and catches up",
+                        "A follower falls behind",
+                        "Cuts a follower off. Checks that it later catches up without an election.",
                         threeNodes,
                         LaggingFollowerDrill::new),
                 new Drill(
                         "rolling-restart",
-                        "each node is restarted in its turn, and writes go on",
+                        "Each node restarts in turn",
+                        "Checks that writes succeed while each node is down.",
                         threeNodes,
                         RollingRestartDrill::new),
                 new Drill(
                         "membership",
-                        "a fourth node is admitted, and the leader is removed",
+                        "Nodes join and leave",
+                        "Adds a fourth node and removes the leader. Checks that writes still"
+                                + " succeed.",
                         MembershipDrill.SETUP,
                         MembershipDrill::new),
                 new Drill(
                         "quorum-loss",
-                        "two of three nodes are killed; nothing is acknowledged",
+                        "Two of three nodes are killed",
+                        "Checks that no write succeeds until a second node is back.",
                         threeNodes,
                         QuorumLossDrill::new));
     }

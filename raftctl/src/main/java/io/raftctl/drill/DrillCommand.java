@@ -3,7 +3,6 @@ package io.raftctl.drill;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +13,9 @@ public final class DrillCommand extends VerbGroup {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Rehearses what can go wrong, on a cluster of its own, and checks every claim.");
+                "Rehearse failures on a test cluster",
+                "Each drill starts a temporary cluster on this machine, causes a failure, and"
+                        + " checks how the cluster responds. Your own cluster is not used.");
         syntax.examples(
                 "raftctl drill list",
                 "raftctl drill split-brain",

@@ -4,7 +4,6 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.output.Column;
 import io.raftctl.output.Listing;
-
 import java.util.List;
 import java.util.concurrent.Callable;
 
@@ -15,14 +14,14 @@ final class DrillListCommand extends Verb implements Callable<Integer> {
             List.of(
                     Column.of("DRILL", Drill::name),
                     Column.of("NODES", drill -> drill.setup().nodes()),
-                    Column.of("REHEARSES", Drill::about)),
+                    Column.of("SCENARIO", Drill::about)),
             (json, drill) -> json.put("drill", drill.name())
                     .put("nodes", drill.setup().nodes())
                     .put("about", drill.about()));
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Lists the drills.");
+        syntax.about("List the drills");
         syntax.examples("raftctl drill list");
     }
 

@@ -8,9 +8,7 @@ import io.raftctl.playground.NodeLauncher;
 import io.raftctl.playground.Playground;
 import io.raftctl.playground.PlaygroundCommand;
 import io.raftctl.playground.RequestedLayout;
-import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,19 +35,22 @@ final class DrillRunCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Rehearses: " + drill.about() + ".",
-                "A step says what is done, what is claimed to come of it, and what was"
-                        + " seen. Exit code 1 at the first claim that is false.");
+                drill.about(),
+                drill.details(),
+                "Runs on a temporary cluster. Each step prints an action, a claim about the"
+                        + " result, and the evidence. The last step checks that no acknowledged"
+                        + " write is lost. The drill stops with exit code 1 at the first"
+                        + " false claim.");
         syntax.option("--base-port")
                 .label("PORT")
-                .about("of the first node, the others following (default auto: free ones)")
+                .about("port of n1; the others use the next ports (default auto: pick free ports)")
                 .takes(String.class, value -> basePort = value);
         syntax.option("--dir")
                 .label("DIR")
-                .about("where the cluster lives (default: a directory of its own)")
+                .about("new or empty directory for the cluster (default: a temporary one)")
                 .takes(Path.class, value -> dir = value);
         syntax.option("--keep")
-                .about("leave the cluster running, as a playground")
+                .about("leave the cluster running as a playground")
                 .flag(on -> keep = on);
         syntax.examples(
                 "raftctl drill " + drill.name(),
@@ -68,68 +69,47 @@ final class DrillRunCommand extends Verb implements Callable<Integer> {
                 globals()::say,
                 setup.options(),
                 setup.joiningNodes());
-        Path clusterDir = given == null ? temporary() : given;
-        try {
+        boolean existed = given != null && Files.exists(given);
+        Path clusterDir =
+                given == null ? Playground.temporaryDirectory(null, "raftctl-drill") : given;
+        // A signal interrupts this thread instead of ending the process, so the cleanup still runs.
+        Interrupts interrupts = Interrupts.ofThisThread();
+        try (interrupts) {
             NodeLauncher launcher = Playground.up(clusterDir, plan, settings).orElseThrow();
             run(Playground.in(clusterDir), launcher, settings);
         } finally {
-            cleanUp(clusterDir);
+            cleanUp(clusterDir, existed);
         }
         return 0;
     }
 
-    /**
-     * Runs the drill. A signal interrupts this thread instead of ending the process, so the cleanup
-     * still runs.
-     */
     private void run(Playground playground, NodeLauncher launcher, NodeLauncher.Settings settings) {
-        Interrupts interrupts = Interrupts.ofThisThread();
         try (PlaygroundCluster cluster = new PlaygroundCluster(playground, settings)) {
             new DrillSession(drill, globals().output()).run(cluster);
-            globals().say("every claim holds");
+            globals().say("The drill passed");
         } finally {
-            interrupts.close();
             launcher.detach();
         }
     }
 
-    private void cleanUp(Path clusterDir) {
-        if (keep) {
-            globals().say("kept: raftctl playground status --dir " + clusterDir);
-        } else if (Playground.exists(clusterDir)) {
-            Playground.in(clusterDir).destroy();
+    private void cleanUp(Path clusterDir, boolean existed) {
+        if (keep && Playground.exists(clusterDir)) {
+            globals().changed();
+            globals().say("The cluster stays in " + clusterDir);
+            globals().say("  next: " + Playground.command(clusterDir, "status"));
+            globals().say("  to delete it: " + Playground.command(clusterDir, "destroy"));
         } else {
-            delete(clusterDir);
-        }
-    }
-
-    /** Deletes the directory, which is empty because the cluster was never created. */
-    private static void delete(Path clusterDir) {
-        try {
-            Files.deleteIfExists(clusterDir);
-        } catch (IOException e) {
-            throw new Failure(
-                    ErrorCode.FAILED, "can't delete " + clusterDir + ": " + FileProblem.reason(e));
-        }
-    }
-
-    private static Path temporary() {
-        try {
-            return Files.createTempDirectory("raftctl-drill");
-        } catch (IOException e) {
-            throw new Failure(
-                    ErrorCode.FAILED,
-                    "can't make a directory for the drill: " + FileProblem.reason(e));
+            Playground.discard(clusterDir, existed);
         }
     }
 
     private static Path requireUnused(Path directory) {
         Path clusterDir = directory.toAbsolutePath().normalize();
         if (Playground.exists(clusterDir)) {
-            throw new Failure(
-                    ErrorCode.REFUSED,
-                    clusterDir + " holds a playground; `raftctl playground destroy --dir "
-                            + clusterDir + "`, or choose another --dir");
+            throw new Failure(ErrorCode.REFUSED, clusterDir + " already holds a playground")
+                    .withNext(
+                            "choose another --dir",
+                            "or delete its data: " + Playground.command(clusterDir, "destroy"));
         }
         return clusterDir;
     }

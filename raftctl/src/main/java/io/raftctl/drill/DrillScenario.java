@@ -43,7 +43,7 @@ abstract class DrillScenario {
         AtomicReference<@Nullable NodeReport> leader = new AtomicReference<>();
         runner.step(
                 "one-leader",
-                "writes before=1",
+                "Write before=1",
                 "one node leads, and the write is acknowledged",
                 evidence -> {
                     write(evidence, "before", "1");
@@ -56,8 +56,8 @@ abstract class DrillScenario {
     void readBackStep() {
         runner.step(
                 "nothing-acknowledged-is-lost",
-                "reads all keys, linearizably",
-                "what was acknowledged is there",
+                "Read all keys with linearizable reads",
+                "no acknowledged write is lost",
                 this::readAll);
     }
 
@@ -197,8 +197,8 @@ abstract class DrillScenario {
         }
         evidence.expect(
                 failed == null,
-                "put " + prefix + "0 and so on: " + done + " of " + count + " acknowledged"
-                        + (failed == null ? "" : "; " + failed));
+                "put " + prefix + "0 to " + prefix + (count - 1) + ": " + done + " of " + count
+                        + " acknowledged" + (failed == null ? "" : "; " + failed));
     }
 
     private void acknowledge(
@@ -225,7 +225,7 @@ abstract class DrillScenario {
         }
         evidence.expect(
                 right == acknowledged.size(),
-                right + " of " + acknowledged.size() + " acknowledged writes are there");
+                right + " of " + acknowledged.size() + " acknowledged writes were read back");
     }
 
     /** Expects that the key of an unacknowledged write does not exist. */
@@ -242,13 +242,15 @@ abstract class DrillScenario {
     void compareLogs(Evidence evidence, List<String> nodes) {
         LogLine equal = find(() -> lastOfAll(nodes));
         if (equal != null) {
-            evidence.expect(true, "the logs of all " + nodes.size() + " are equal up to " + equal);
+            evidence.expect(true, "all " + nodes.size() + " logs match up to " + equal);
             return;
         }
         for (String node : nodes) {
             NodeReport report = probe(node);
             LogLine last = report == null ? null : cluster.entry(node, report.lastIndex());
-            evidence.expect(false, node + ": ends with " + last);
+            evidence.expect(
+                    false,
+                    node + (last == null ? ": cannot read its log" : ": log ends with " + last));
         }
     }
 

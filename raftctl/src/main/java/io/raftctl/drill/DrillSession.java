@@ -15,7 +15,9 @@ record DrillSession(Drill drill, Output output) {
         try {
             drill.run(cluster, new DrillRunner(printer));
         } catch (FailedClaim e) {
-            throw new Failure(ErrorCode.FAILED, "drill " + drill.name() + ": " + e.getMessage());
+            throw new Failure(ErrorCode.FAILED, "drill " + drill.name() + ": " + e.getMessage())
+                    .withDetails(e.details())
+                    .withNext("to inspect the cluster: raftctl drill " + drill.name() + " --keep");
         } finally {
             printer.end();
         }

@@ -21,18 +21,18 @@ final class LaggingFollowerDrill extends DrillScenario {
         String isolated = followers.get(0);
         runner.step(
                 "service-goes-on",
-                "cuts " + isolated + " off, and writes " + WRITES + " keys",
-                "the other two acknowledge them all, and " + isolated + " falls behind",
+                "Cut " + isolated + " off and write " + WRITES + " keys",
+                "all writes succeed, and " + isolated + " falls behind",
                 evidence -> fallBehind(evidence, isolated, leader));
         runner.step(
                 "no-term-is-raised",
-                "waits until " + isolated + " misses its leader",
-                "it asks whether it could win, before it raises its term, and so does not",
+                "Wait until " + isolated + " tries to start an election",
+                "its pre-vote fails, so its term does not increase",
                 evidence -> expectPreVote(evidence, isolated, leader));
         runner.step(
                 "caught-up-in-peace",
-                "heals the partition",
-                isolated + " catches up, and the leader stays, in its term",
+                "Heal the partition",
+                isolated + " catches up; the leader and the term do not change",
                 evidence -> catchUp(evidence, leader));
         readBackStep();
     }
@@ -55,7 +55,7 @@ final class LaggingFollowerDrill extends DrillScenario {
                 find(() -> probe(isolated, report -> report.role().equals("precandidate")));
         evidence.expect(
                 asking != null && asking.term() == leader.term(),
-                asking == null ? isolated + ": does not ask" : asking.line());
+                asking == null ? isolated + ": did not start a pre-vote" : asking.line());
     }
 
     private void catchUp(Evidence evidence, NodeReport leader) {
@@ -63,7 +63,7 @@ final class LaggingFollowerDrill extends DrillScenario {
         NodeReport now = expectOneLeader(evidence, cluster.nodes());
         evidence.expect(
                 now != null && now.id().equals(leader.id()) && now.term() == leader.term(),
-                "before: " + leader.line());
+                "before the partition, " + leader.line());
         compareLogs(evidence, cluster.nodes());
     }
 }

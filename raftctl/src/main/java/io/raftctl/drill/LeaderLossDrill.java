@@ -19,18 +19,18 @@ final class LeaderLossDrill extends DrillScenario {
         String id = leader.id();
         runner.step(
                 "successor-elected",
-                "kills " + id + ", the leader",
-                "another one leads, in a newer term, with the votes of both that are left",
+                "Kill the leader, " + id,
+                "the other two nodes elect a leader in a newer term",
                 evidence -> killLeader(evidence, id, leader.term()));
         runner.step(
                 "service-goes-on",
-                "writes after=2",
-                "two of three nodes are enough to acknowledge it",
+                "Write after=2",
+                "two of three nodes are enough to commit the write",
                 evidence -> write(evidence, "after", "2"));
         runner.step(
                 "back-as-a-follower",
-                "starts " + id + " again",
-                "it follows, and gets what it missed",
+                "Start " + id + " again",
+                id + " becomes a follower and catches up",
                 evidence -> restart(evidence, id));
         readBackStep();
     }
@@ -42,16 +42,15 @@ final class LeaderLossDrill extends DrillScenario {
         evidence.expect(
                 leader != null && leader.term() > term,
                 leader == null
-                        ? "they do not agree on one leader"
+                        ? "the nodes do not agree on a leader"
                         : leader.id() + " leads in term " + leader.term() + "; " + id
-                                + " did in term " + term);
+                                + " led in term " + term);
         Elected elected = elected(left, NEEDED);
         evidence.expect(
                 elected != null,
                 elected == null
-                        ? "none has " + NEEDED + " votes"
-                        : elected.leader().id() + " has " + elected.votes()
-                                + " of 3 votes in term " + elected.leader().term() + ", and "
-                                + NEEDED + " are needed");
+                        ? "no node has " + NEEDED + " votes"
+                        : elected.leader().id() + " has " + elected.votes() + " of 3 votes in term "
+                                + elected.leader().term() + "; " + NEEDED + " are needed");
     }
 }

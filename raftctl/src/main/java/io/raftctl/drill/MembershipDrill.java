@@ -1,5 +1,6 @@
 package io.raftctl.drill;
 
+import io.raftd.text.Phrases;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,7 +26,7 @@ final class MembershipDrill extends DrillScenario {
     void run() {
         runner.step(
                 "one-leader",
-                "writes before=1",
+                "Write before=1",
                 "one of three nodes leads, and the write is acknowledged",
                 evidence -> {
                     write(evidence, "before", "1");
@@ -33,32 +34,33 @@ final class MembershipDrill extends DrillScenario {
                 });
         runner.step(
                 "a-stranger-counts-nowhere",
-                "starts n4, which is told where the others are",
-                "it waits to be admitted, and the voters are who they were",
+                "Start n4 with --join",
+                "n4 waits to be added; the voters do not change",
                 evidence -> {
                     cluster.start(JOINING);
                     NodeReport waiting =
                             find(() -> probe(JOINING, report -> report.role().equals("waiting")));
                     evidence.expect(
-                            waiting != null, waiting == null ? "n4: does not wait" : "n4: waiting");
+                            waiting != null,
+                            waiting == null ? "n4: not waiting" : "n4: waiting to be added");
                     voters(evidence, INITIAL_VOTERS);
                 });
         runner.step(
                 "admitted-when-caught-up",
-                "admits n4",
-                "it follows first, and votes when it has the log",
+                "Add n4",
+                "n4 catches up as a learner, then becomes a voter",
                 this::admit);
         String id = leader == null ? "" : leader.id();
         List<String> left = nodesExcept(id);
         runner.step(
                 "the-leader-may-go",
-                "removes " + id + ", the leader",
-                "another takes over, and the removed one ends by itself",
+                "Remove the leader, " + id,
+                "another node takes over, and " + id + " exits",
                 evidence -> remove(evidence, id, left));
         runner.step(
                 "service-goes-on",
-                "writes after=2",
-                "it is acknowledged by those that are left",
+                "Write after=2",
+                "the remaining nodes commit the write",
                 evidence -> {
                     write(evidence, "after", "2");
                     compareLogs(evidence, left);
@@ -68,12 +70,14 @@ final class MembershipDrill extends DrillScenario {
 
     private void voters(Evidence evidence, List<String> expected) {
         List<String> voters = cluster.voters();
-        evidence.expect(voters.equals(expected), "voters: " + String.join(", ", voters));
+        evidence.expect(
+                voters.equals(expected),
+                "voters: " + (voters.isEmpty() ? "unknown" : Phrases.and(voters)));
     }
 
     private void admit(Evidence evidence) {
         ClientReply reply = cluster.admit(JOINING);
-        evidence.expect(reply.ok(), "admit n4: " + reply);
+        evidence.expect(reply.ok(), "add n4: " + reply);
         leader = expectOneLeader(evidence, cluster.nodes());
         compareLogs(evidence, cluster.nodes());
         voters(evidence, cluster.nodes());
@@ -85,6 +89,6 @@ final class MembershipDrill extends DrillScenario {
         expectOneLeader(evidence, left);
         voters(evidence, left);
         boolean exited = cluster.await(WAIT_TIMEOUT, () -> probe(id) == null);
-        evidence.expect(exited, id + (exited ? ": runs no more" : ": runs"));
+        evidence.expect(exited, id + (exited ? ": exited" : ": still running"));
     }
 }

@@ -23,7 +23,7 @@ record NodeReport(
     /** Formats the status as one line of a drill's output. */
     String line() {
         String whom = leads() || leader.isEmpty() ? "" : " of " + leader;
-        return id + ": " + role + whom + ", term " + term + ", log to " + lastIndex + ", committed "
-                + commitIndex;
+        return id + ": " + role + whom + ", term " + term + ", last index " + lastIndex
+                + ", committed " + commitIndex;
     }
 }

@@ -232,7 +232,7 @@ final class PlaygroundCluster implements DrillCluster, Closeable {
         return new ClientReply(
                 outcome.code(),
                 outcome.message(),
-                after.getReachable() + " of " + after.getVoters() + " voters reachable, "
+                after.getReachable() + " of " + after.getVoters() + " voters up, "
                         + after.getNeeded() + " needed");
     }
 

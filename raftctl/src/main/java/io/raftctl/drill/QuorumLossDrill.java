@@ -1,7 +1,6 @@
 package io.raftctl.drill;
 
 import io.raftd.protocol.ErrorCode;
-
 import java.time.Duration;
 import java.util.List;
 
@@ -22,8 +21,8 @@ final class QuorumLossDrill extends DrillScenario {
         List<String> followers = nodesExcept(id);
         runner.step(
                 "nothing-is-acknowledged",
-                "kills both followers, and asks " + id + " to write in-doubt=1",
-                "its client is not told that it is done",
+                "Kill both followers and ask " + id + " to write in-doubt=1",
+                "the write is not acknowledged",
                 evidence -> {
                     followers.forEach(cluster::kill);
                     ClientReply reply = cluster.putAt(id, "in-doubt", "1", CLIENT_TIMEOUT);
@@ -32,13 +31,13 @@ final class QuorumLossDrill extends DrillScenario {
                 });
         runner.step(
                 "it-steps-down",
-                "waits until " + id + " has missed the others for an election timeout",
-                "it leads no more, and neither writes nor reads: nothing changes",
+                "Wait for the election timeout of " + id,
+                id + " steps down and refuses writes and linearizable reads",
                 evidence -> stepDown(evidence, id));
         runner.step(
                 "two-are-enough",
-                "starts " + followers.get(0) + " again, and writes after=2",
-                "there is a leader again, and the write is acknowledged",
+                "Start " + followers.get(0) + " again and write after=2",
+                "a leader is elected, and the write is acknowledged",
                 evidence -> {
                     cluster.start(followers.get(0));
                     write(evidence, "after", "2");
@@ -46,13 +45,13 @@ final class QuorumLossDrill extends DrillScenario {
                 });
         runner.step(
                 "all-are-back",
-                "starts " + followers.get(1) + " again",
-                "all follow one leader, with one log",
+                "Start " + followers.get(1) + " again",
+                "all nodes have the same leader and the same log",
                 evidence -> restart(evidence, followers.get(1)));
         runner.step(
                 "nothing-acknowledged-is-lost",
-                "reads all keys, linearizably",
-                "what was acknowledged is there; what was in doubt is there or not",
+                "Read all keys with linearizable reads",
+                "no acknowledged write is lost; the key in-doubt may or may not exist",
                 evidence -> {
                     readAll(evidence);
                     ClientReply doubt = cluster.get("in-doubt");
@@ -65,7 +64,7 @@ final class QuorumLossDrill extends DrillScenario {
     private void stepDown(Evidence evidence, String id) {
         NodeReport now = find(
                 () -> probe(id, report -> !report.leads() && report.leader().isEmpty()));
-        evidence.expect(now != null, now == null ? id + ": leads still" : now.line());
+        evidence.expect(now != null, now == null ? id + ": still the leader" : now.line());
         ClientReply write = cluster.putAt(id, "refused", "1", CLIENT_TIMEOUT);
         evidence.expect(write.isUnavailable(), "put refused 1 at " + id + ": " + write);
         ClientReply read = cluster.getAt(id, "before", CLIENT_TIMEOUT);

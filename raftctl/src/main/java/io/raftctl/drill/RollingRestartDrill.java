@@ -12,8 +12,8 @@ final class RollingRestartDrill extends DrillScenario {
         for (String node : cluster.nodes()) {
             runner.step(
                     "goes-on-without-" + node,
-                    "stops " + node + ", and writes without-" + node + "=1",
-                    "the other two agree on a leader, and acknowledge it",
+                    "Stop " + node + " and write without-" + node + "=1",
+                    "the other two nodes have a leader and commit the write",
                     evidence -> {
                         cluster.stop(node);
                         write(evidence, "without-" + node, "1");
@@ -21,8 +21,8 @@ final class RollingRestartDrill extends DrillScenario {
                     });
             runner.step(
                     "caught-up-" + node,
-                    "starts " + node + " again",
-                    "it catches up, so that the next one may be stopped",
+                    "Start " + node + " again",
+                    node + " catches up, so another node can be stopped",
                     evidence -> restart(evidence, node));
         }
         readBackStep();

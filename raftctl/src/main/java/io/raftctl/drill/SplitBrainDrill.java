@@ -1,6 +1,7 @@
 package io.raftctl.drill;
 
 import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Phrases;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -39,48 +40,48 @@ final class SplitBrainDrill extends DrillScenario {
     void run() {
         runner.step(
                 "one-leader",
-                "writes before=1, and hands leadership to n1",
-                "n1 leads alone, and the write is acknowledged",
+                "Write before=1 and hand leadership to n1",
+                "n1 is the only leader, and the write is acknowledged",
                 this::oneLeader);
         runner.step(
                 "two-leaders",
-                "cuts n1 and n2 off from n3, n4 and n5",
-                "two nodes think they lead, in different terms",
+                "Cut n1 and n2 off from n3, n4 and n5",
+                "two nodes believe they lead, in different terms",
                 this::twoLeaders);
         runner.step(
                 "old-leader-cannot-commit",
-                "asks n1 to write split/old=1",
-                "n1 takes it into its log, and never has it on a majority",
+                "Ask n1 to write split/old=1",
+                "n1 appends the entry but cannot replicate it to a majority",
                 this::oldLeaderCannotCommit);
         runner.step(
                 "no-false-answer",
-                "listens to what the clients of n1 are told",
-                "nobody is told \"done\", nor shown what may be out of date",
+                "Check how n1 answers its clients",
+                "n1 does not acknowledge the write or serve a stale read",
                 this::noFalseAnswer);
         runner.step(
                 "elected-by-a-majority",
-                "asks each node whom it has voted for",
-                "the new leader has the votes of a majority, the old one none of them",
+                "Ask each node how it voted",
+                "a majority elected the new leader without n1 and n2",
                 this::electedByMajority);
         runner.step(
                 "majority-goes-on",
-                "asks the new leader to write split/new=2",
-                "it is committed by a majority, and acknowledged",
+                "Ask the new leader to write split/new=2",
+                "the majority commits and acknowledges the write",
                 this::majorityGoesOn);
         runner.step(
                 "one-leader-again",
-                "heals the partition",
-                "n1 hears of the newer term, and follows",
+                "Heal the partition",
+                "n1 sees the newer term and becomes a follower",
                 this::oneLeaderAgain);
         runner.step(
                 "only-the-uncommitted-is-cut",
-                "compares the logs",
-                "the entry that never committed is cut off, and all logs are equal",
+                "Compare the logs",
+                "the uncommitted entry is replaced, and all logs match",
                 this::onlyTheUncommittedIsCut);
         runner.step(
                 "nothing-acknowledged-is-lost",
-                "reads all keys, linearizably",
-                "what was acknowledged is there; what was not had no effect",
+                "Read all keys with linearizable reads",
+                "no acknowledged write is lost, and split/old does not exist",
                 evidence -> {
                     readAll(evidence);
                     expectAbsent(evidence, "split/old");
@@ -100,7 +101,9 @@ final class SplitBrainDrill extends DrillScenario {
         compareLogs(evidence, cluster.nodes());
         evidence.expect(
                 old != null && old.id().equals(OLD),
-                old == null ? "they do not agree on one leader" : "all follow " + old.id());
+                old == null
+                        ? "the nodes do not agree on a leader"
+                        : "all nodes agree on leader " + old.id());
         oldTerm = old == null ? 0 : old.term();
         lastCommonIndex = old == null ? 0 : old.lastIndex();
     }
@@ -115,10 +118,12 @@ final class SplitBrainDrill extends DrillScenario {
         NodeReport old = leader(MINORITY);
         evidence.expect(
                 winner != null && winner.term() > oldTerm,
-                winner == null ? "n3, n4, n5: none leads" : winner.line());
+                winner == null ? "n3, n4 and n5 have no leader" : winner.line());
         evidence.expect(
                 old != null && old.term() == oldTerm,
-                old == null ? "n1, n2: none leads any more" : old.line() + ", asked after it");
+                old == null
+                        ? "n1 and n2 no longer have a leader"
+                        : old.line() + " (after that election)");
     }
 
     private @Nullable NodeReport leader(List<String> side) {
@@ -129,7 +134,7 @@ final class SplitBrainDrill extends DrillScenario {
         oldLeaderReply = cluster.putAt(OLD, "split/old", "1", CLIENT_TIMEOUT);
         uncommitted = find(() -> findEntry("split/old"));
         if (uncommitted == null) {
-            evidence.expect(false, "n1: its log has no such entry");
+            evidence.expect(false, "n1: split/old is not in its log");
             return;
         }
         LogLine entry = uncommitted;
@@ -139,8 +144,8 @@ final class SplitBrainDrill extends DrillScenario {
         evidence.expect(holders.contains(OLD) && entry.term() == oldTerm, "n1: " + entry);
         evidence.expect(
                 holders.size() < NEEDED,
-                String.join(", ", holders) + " have it: " + holders.size() + " of 5, and " + NEEDED
-                        + " are needed");
+                "the entry is on " + holders.size() + " of 5 nodes (" + Phrases.and(holders) + "); "
+                        + NEEDED + " are needed");
         expectStatus(evidence, OLD, old -> old.commitIndex() < entry.index());
     }
 
@@ -182,12 +187,13 @@ final class SplitBrainDrill extends DrillScenario {
         evidence.expect(
                 elected.votes() >= NEEDED,
                 winner.id() + " has " + elected.votes() + " of 5 votes in term " + winner.term()
-                        + ", and " + NEEDED + " are needed");
+                        + "; " + NEEDED + " are needed");
     }
 
     private static String vote(NodeReport report) {
-        String whom = report.votedFor().isEmpty() ? "nobody" : report.votedFor();
-        return report.id() + ": in term " + report.term() + ", has voted for " + whom;
+        String vote =
+                report.votedFor().isEmpty() ? "did not vote" : "voted for " + report.votedFor();
+        return report.id() + ": " + vote + " in term " + report.term();
     }
 
     private void majorityGoesOn(Evidence evidence) {
@@ -203,19 +209,19 @@ final class SplitBrainDrill extends DrillScenario {
         evidence.expect(
                 leader != null && !leader.id().equals(OLD) && leader.term() > oldTerm,
                 leader == null
-                        ? "they do not agree on one leader"
-                        : "all follow " + leader.id() + ", in term " + leader.term());
+                        ? "the nodes do not agree on a leader"
+                        : "all nodes agree on leader " + leader.id() + " in term " + leader.term());
     }
 
     private void onlyTheUncommittedIsCut(Evidence evidence) {
         compareLogs(evidence, cluster.nodes());
         long index = uncommitted == null ? 0 : uncommitted.index();
-        evidence.expect(index > lastCommonIndex, "before: n1, n2: " + uncommitted);
+        evidence.expect(index > lastCommonIndex, "n1 and n2 had " + uncommitted);
         for (String node : MINORITY) {
             LogLine now = cluster.entry(node, index);
             evidence.expect(
                     now != null && now.term() > oldTerm,
-                    "now: " + node + ": " + (now == null ? "no entry " + index : now));
+                    node + " now has " + (now == null ? "no entry " + index : now));
         }
     }
 }

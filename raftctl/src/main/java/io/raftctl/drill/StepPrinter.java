@@ -1,10 +1,12 @@
 package io.raftctl.drill;
 
 import io.raftctl.drill.Evidence.Fact;
+import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.Listing;
 import io.raftctl.output.Output;
-
+import io.raftctl.output.TextPage;
+import io.raftd.text.Phrases;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -12,10 +14,12 @@ import java.util.function.Consumer;
 final class StepPrinter implements Consumer<StepResult> {
     private static final int COLUMNS = 80;
 
+    private final String drill;
     private final Output output;
     private final Listing<StepResult> listing;
 
     StepPrinter(String drill, Output output) {
+        this.drill = drill;
         this.output = output;
         this.listing = output.listing(new Listing.Shape<>(
                 "steps", List.of(), (json, step) -> members(drill, json, step)));
@@ -40,8 +44,7 @@ final class StepPrinter implements Consumer<StepResult> {
         if (output.format().isJson()) {
             listing.add(List.of(step));
         } else {
-            output.write(text(step));
-            output.flush();
+            output.print(new StepDocument(drill, step));
         }
     }
 
@@ -52,33 +55,35 @@ final class StepPrinter implements Consumer<StepResult> {
         }
     }
 
-    static String text(StepResult step) {
-        StringBuilder text = new StringBuilder();
-        wrap(text, step.number() + ". ", step.action());
-        wrap(text, "   claim " + step.claim() + ": ", step.statement());
-        for (Fact seen : step.evidence()) {
-            wrap(text, seen.fits() ? "     - " : "     ! ", seen.what());
+    private record StepDocument(String drill, StepResult step) implements Document {
+        @Override
+        public void text(TextPage page) {
+            wrap(page, step.number() + ". ", step.action());
+            wrap(page, "   Claim: ", step.statement());
+            for (Fact seen : step.evidence()) {
+                wrap(page, seen.fits() ? "     - " : "     ! ", seen.what());
+            }
+            page.line((step.holds() ? "   Passed in " : "   FAILED after ")
+                            + Phrases.duration(step.elapsedMs()))
+                    .line("");
         }
-        text.append("   ").append(step.holds() ? "holds" : "IS FALSE");
-        return text.append(", after ").append(step.elapsedMs()).append("ms\n\n").toString();
+
+        @Override
+        public void json(Json json) {
+            members(drill, json, step);
+        }
     }
 
     /** Appends the words, wrapping at spaces and indenting the continuation lines. */
-    private static void wrap(StringBuilder text, String prefix, String words) {
-        String indent = " ".repeat(prefix.indexOf(prefix.strip()) + 4);
-        int column = prefix.length();
-        text.append(prefix);
-        boolean first = true;
+    private static void wrap(TextPage page, String prefix, String words) {
+        StringBuilder line = new StringBuilder(prefix);
         for (String word : words.split(" ", -1)) {
-            if (!first && column + 1 + word.length() > COLUMNS) {
-                text.append('\n').append(indent).append(word);
-                column = indent.length() + word.length();
-            } else {
-                text.append(first ? "" : " ").append(word);
-                column += word.length() + (first ? 0 : 1);
+            if (line.length() > prefix.length() && line.length() + word.length() > COLUMNS) {
+                page.line(line.toString().stripTrailing());
+                line = new StringBuilder(" ".repeat(prefix.length()));
             }
-            first = false;
+            line.append(word).append(' ');
         }
-        text.append('\n');
+        page.line(line.toString().stripTrailing());
     }
 }

@@ -27,7 +27,7 @@ public final class DirectoryOption {
     public void describe(Syntax syntax) {
         syntax.option("--dir")
                 .label("DIR")
-                .about("where it lives (default $XDG_STATE_HOME/raftctl/playground)")
+                .about("directory of the playground (default $XDG_STATE_HOME/raftctl/playground)")
                 .inherited()
                 .takes(Path.class, value -> path = value);
     }
@@ -38,7 +38,8 @@ public final class DirectoryOption {
         }
         Path state = globals.get().console().stateDirectory();
         if (state == null) {
-            throw Failure.usage("neither XDG_STATE_HOME nor HOME is set: give --dir");
+            throw Failure.usage("no default directory: XDG_STATE_HOME and HOME are not set")
+                    .withNext("add --dir DIR");
         }
         return state.resolve("playground");
     }
@@ -48,11 +49,22 @@ public final class DirectoryOption {
         return Playground.in(path());
     }
 
-    /** Prints {@code what} if something changed, otherwise "unchanged". */
-    void print(boolean changed, String what) {
+    /** Returns a playground command for the user to type. It repeats {@code --dir} if given. */
+    String command(String words) {
+        return path == null ? "raftctl playground " + words : Playground.command(path(), words);
+    }
+
+    /** Prints {@code result} if something changed. Otherwise prints "unchanged" and the reason. */
+    void print(boolean changed, String result, String reason) {
+        if (changed) {
+            globals.get().changed();
+        }
         globals.get()
                 .output()
-                .print(changed ? what : "unchanged", json -> json.put("changed", changed));
+                .print(changed ? result : "unchanged", json -> json.put("changed", changed));
+        if (!changed) {
+            globals.get().say(reason);
+        }
     }
 
     FaultInjector injector() {

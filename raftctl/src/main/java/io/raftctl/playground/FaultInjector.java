@@ -13,7 +13,7 @@ import io.raftd.protocol.wire.InjectFaults;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
-
+import io.raftd.text.Phrases;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -69,10 +69,9 @@ public final class FaultInjector implements Closeable {
                     Failure.check(client.ask(node.address(), QUERY)).response().getStatus();
             if (!status.hasFaults()) {
                 throw new Failure(
-                        ErrorCode.REFUSED,
-                        node.id() + " takes no faults: it was started without"
-                                + " --enable-fault-injection; `raftctl playground down`, then up,"
-                                + " starts it with it");
+                                ErrorCode.REFUSED,
+                                node.id() + " was started without --enable-fault-injection")
+                        .withNext(playground.command("down"), playground.command("up --detach"));
             }
             Faults next = change.apply(node.id(), status.getFaults());
             if (!next.equals(status.getFaults())) {
@@ -96,18 +95,17 @@ public final class FaultInjector implements Closeable {
         for (LocalNode node : playground.nodes()) {
             if (node.state() == State.PAUSED) {
                 throw new Failure(
-                        ErrorCode.REFUSED,
-                        node.id() + " is paused and hears nothing: `raftctl playground resume "
-                                + node.id() + "` first");
+                                ErrorCode.REFUSED,
+                                node.id() + " is paused, so its faults cannot be changed")
+                        .withNext(playground.command("resume " + node.id()));
             }
         }
         List<LocalNode> running = playground.nodes().stream()
                 .filter(node -> node.state() == State.RUNNING)
                 .toList();
         if (running.isEmpty()) {
-            throw new Failure(
-                    ErrorCode.REFUSED,
-                    "no node of " + playground.dir() + " runs: `raftctl playground up` first");
+            throw new Failure(ErrorCode.REFUSED, "no node is running in " + playground.dir())
+                    .withNext(playground.command("up --detach"));
         }
         return running;
     }
@@ -119,9 +117,11 @@ public final class FaultInjector implements Closeable {
         Outcome outcome = client.ask(node.address(), request);
         if (!outcome.ok() && !updated.isEmpty()) {
             throw new Failure(
-                    ErrorCode.PARTLY_DONE,
-                    String.join(", ", updated) + " told, and not " + node.id() + ": "
-                            + outcome.message() + "; running it again continues");
+                            ErrorCode.PARTLY_DONE,
+                            "the faults changed on " + Phrases.and(updated) + ", but not on "
+                                    + node.id())
+                    .withDetails(List.of(node.id() + ": " + outcome.message()))
+                    .withNext("run this command again");
         }
         Failure.check(outcome);
         updated.add(node.id());

@@ -121,7 +121,7 @@ public final class LocalNode {
                                     .redirectError(Redirect.DISCARD)))
                     .get(0);
         } catch (IOException e) {
-            throw PlaygroundException.failed("can't start " + id, e);
+            throw PlaygroundException.failed("cannot start " + id, e);
         }
     }
 
@@ -146,24 +146,24 @@ public final class LocalNode {
     }
 
     /**
-     * Builds the error for a process that exited during startup. The message quotes the last lines
+     * Builds the error for a process that exited during startup. The details quote the last lines
      * of {@code raftd.log}.
      */
     PlaygroundException failed(Process process) {
         Polling.until(STOP_TIME, this::isGone);
         return new PlaygroundException(
                 ErrorCode.FAILED,
-                id + " ended with exit code " + process.exitValue() + "; its last words:\n"
-                        + logTail());
+                id + " exited with code " + process.exitValue() + " while starting",
+                logTail(),
+                "read its log: " + logFile());
     }
 
-    private String logTail() {
+    private List<String> logTail() {
         try {
             List<String> lines = Files.readAllLines(logFile());
-            return String.join(
-                    "\n", lines.subList(Math.max(0, lines.size() - TAIL_LINES), lines.size()));
+            return lines.subList(Math.max(0, lines.size() - TAIL_LINES), lines.size());
         } catch (IOException e) {
-            return logFile() + " can't be read: " + FileProblem.reason(e);
+            return List.of("cannot read " + logFile() + ": " + FileProblem.reason(e));
         }
     }
 
@@ -190,7 +190,9 @@ public final class LocalNode {
         Processes.signal("KILL", pid);
         if (!Polling.until(KILL_TIME, this::isGone)) {
             throw new PlaygroundException(
-                    ErrorCode.FAILED, id + ", process " + pid + ", does not end");
+                    ErrorCode.FAILED,
+                    id + " (process " + pid + ") is still running after SIGKILL",
+                    "ps -l -p " + pid);
         }
         return true;
     }

@@ -41,7 +41,9 @@ public final class LoopbackPorts {
             }
         }
         throw new PlaygroundException(
-                ErrorCode.FAILED, "found no " + count + " free ports in a row below " + end);
+                ErrorCode.FAILED,
+                "cannot find " + count + " consecutive free ports below " + end,
+                "choose the ports with --base-port PORT");
     }
 
     private static int firstEphemeral() {

@@ -5,7 +5,7 @@ import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
-
+import io.raftd.text.Phrases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,12 +105,20 @@ public final class NodeLauncher {
     }
 
     private Map<LocalNode, Process> startAll() {
+        settings.progress().accept(startMessage(nodes));
         Map<LocalNode, Process> processes = new LinkedHashMap<>();
         for (LocalNode node : nodes) {
-            settings.progress().accept("starting " + node.id() + " on " + node.address());
+
             processes.put(node, settings.start(node, playground));
         }
         return processes;
+    }
+
+    /** Returns a line such as "Starting n1, n2 and n3 on 127.0.0.1:7001 to 7003". */
+    static String startMessage(List<LocalNode> nodes) {
+        PortLayout layout = new PortLayout(nodes.stream().map(LocalNode::port).toList());
+        return "Starting " + Phrases.and(nodes.stream().map(LocalNode::id).toList())
+                + " on 127.0.0.1:" + layout;
     }
 
     private void awaitLeader(Map<LocalNode, Process> processes) {
@@ -131,7 +139,10 @@ public final class NodeLauncher {
                 if (System.nanoTime() - deadline > 0) {
                     throw new PlaygroundException(
                             ErrorCode.WAIT_TIMED_OUT,
-                            "no leader serves in time: " + outcome.message());
+                            "the cluster is not ready after "
+                                    + Phrases.duration(settings.timeout().toMillis()),
+                            List.of(outcome.message()),
+                            "try again with a longer --timeout");
                 }
                 outcome = client.barrier();
             }
@@ -183,7 +194,7 @@ public final class NodeLauncher {
     private void stop() {
         for (LocalNode node : nodes) {
             if (node.stop()) {
-                settings.progress().accept("stopped " + node.id());
+                settings.progress().accept("Stopped " + node.id());
             }
         }
         try {

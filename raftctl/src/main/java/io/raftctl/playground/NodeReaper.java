@@ -37,7 +37,7 @@ final class NodeReaper {
                     .redirectError(Redirect.DISCARD)
                     .start());
         } catch (IOException e) {
-            throw PlaygroundException.failed("can't run sh", e);
+            throw PlaygroundException.failed("cannot run sh", e);
         }
     }
 
@@ -46,7 +46,7 @@ final class NodeReaper {
         try (OutputStream pipe = shell.getOutputStream()) {
             pipe.write("dismissed\n".getBytes(StandardCharsets.US_ASCII));
         } catch (IOException e) {
-            throw new UncheckedIOException("the keeper of the nodes is gone", e);
+            throw new UncheckedIOException("the cleanup process has exited", e);
         }
     }
 }

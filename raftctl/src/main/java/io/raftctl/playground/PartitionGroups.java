@@ -2,7 +2,6 @@ package io.raftctl.playground;
 
 import io.raftctl.cli.Failure;
 import io.raftd.protocol.wire.Faults;
-
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,11 +22,13 @@ public record PartitionGroups(List<Set<String>> all) {
             Set<String> group = new LinkedHashSet<>();
             for (String name : word.split(",", -1)) {
                 if (name.isEmpty()) {
-                    throw Failure.usage("'" + word + "' has an empty name in it");
+                    throw Failure.usage("group '" + word + "' has an empty node id")
+                            .withNext("write each group without blanks, such as n1,n2");
                 }
                 LocalNode node = playground.node(name);
                 if (!rest.remove(node.id())) {
-                    throw Failure.usage(node.id() + " is named twice");
+                    throw Failure.usage(node.id() + " is named twice")
+                            .withNext("put each node in one group only");
                 }
                 group.add(node.id());
             }
@@ -37,8 +38,10 @@ public record PartitionGroups(List<Set<String>> all) {
             groups.add(rest);
         }
         if (groups.size() < 2) {
-            throw Failure.usage("all nodes are in one group: that is no partition; "
-                    + "to take one away, `raftctl playground heal`");
+            throw Failure.usage("all nodes are in one group; a partition needs two")
+                    .withNext(
+                            "list only the nodes to cut off",
+                            "to remove a partition: " + playground.command("heal"));
         }
         return new PartitionGroups(groups);
     }

@@ -2,9 +2,11 @@ package io.raftctl.playground;
 
 import static io.raftctl.playground.PlaygroundException.refused;
 
+import io.raftctl.output.Text;
 import io.raftctl.playground.LocalNode.State;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Phrases;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster of raftd processes on this machine, with all its files in one directory. This class
@@ -63,7 +66,9 @@ public final class Playground {
         } catch (IOException e) {
             throw PlaygroundException.cannot("read", dir, e);
         }
-        throw refused(dir + " is not empty, and no playground made it");
+        throw refused(
+                dir + " is not a playground and is not empty",
+                "choose a new or empty directory with --dir");
     }
 
     /** Opens the playground in the directory, or fails with {@code NOT_FOUND}. */
@@ -71,7 +76,9 @@ public final class Playground {
         if (!exists(dir)) {
             throw new PlaygroundException(
                     ErrorCode.NOT_FOUND,
-                    "no playground in " + dir + ": start one, or name its directory with --dir");
+                    "no playground in " + dir,
+                    "name its directory with --dir",
+                    "or start one: " + command(dir, "--detach"));
         }
         return at(dir, PortLayout.read(dir));
     }
@@ -99,16 +106,14 @@ public final class Playground {
         try {
             Files.createDirectories(dir, PRIVATE);
         } catch (IOException e) {
-            throw PlaygroundException.cannot("make", dir, e);
+            throw PlaygroundException.cannot("create", dir, e);
         }
         return locked(dir, () -> {
             PortLayout layout =
                     fresh == null || PortLayout.isIn(dir) ? PortLayout.read(dir) : fresh;
             Playground playground = at(dir, layout);
             if (!plan.allows(layout)) {
-                throw refused(dir + " holds a playground of another shape, " + layout + " ("
-                        + playground.processes() + "); to start that one, leave out --nodes and"
-                        + " --base-port; to make another one, choose another --dir");
+                throw plan.mismatch(dir, layout, playground.processes());
             }
             List<LocalNode> stopped = playground.nodes.stream()
                     .filter(node -> !settings.joiningNodes().contains(node.id()))
@@ -126,8 +131,19 @@ public final class Playground {
 
     private String processes() {
         return nodes.stream()
-                .map(node -> node.id() + (node.pid() == null ? " stopped" : " pid " + node.pid()))
+                .map(node -> node.id()
+                        + (node.pid() == null ? " is stopped" : " is process " + node.pid()))
                 .collect(Collectors.joining(", "));
+    }
+
+    /** Returns a command for the user to type, with the {@code --dir} of this playground. */
+    public String command(String words) {
+        return command(dir, words);
+    }
+
+    /** Returns {@code raftctl playground WORDS --dir DIR}, quoted for a shell. */
+    public static String command(Path dir, String words) {
+        return "raftctl playground " + words + " --dir " + Text.shellWord(dir.toString());
     }
 
     public Path dir() {
@@ -141,10 +157,13 @@ public final class Playground {
     /** Returns the node with the given id or address, or fails with {@code NOT_FOUND}. */
     public LocalNode node(String name) {
         return nodes.stream()
-                .filter(node -> node.id().equals(name) || node.address().equals(name))
+                .filter(node -> node.id().equalsIgnoreCase(name.strip())
+                        || node.address().equals(name.strip()))
                 .findFirst()
                 .orElseThrow(() -> new PlaygroundException(
-                        ErrorCode.NOT_FOUND, "no node " + name + " in " + dir));
+                        ErrorCode.NOT_FOUND,
+                        "no node '" + name + "' in " + dir,
+                        Phrases.or(nodes.stream().map(LocalNode::id).toList())));
     }
 
     /** Returns the nodes' addresses in the format of {@code --endpoints}. */
@@ -198,7 +217,10 @@ public final class Playground {
             }
             if (!ended) {
                 throw new PlaygroundException(
-                        ErrorCode.WAIT_TIMED_OUT, node.id() + " is not ready in time");
+                        ErrorCode.WAIT_TIMED_OUT,
+                        node.id() + " is not ready after "
+                                + Phrases.duration(settings.timeout().toMillis()),
+                        "read its log: " + node.logFile());
             }
             return true;
         });
@@ -210,7 +232,7 @@ public final class Playground {
             State wanted = paused ? State.PAUSED : State.RUNNING;
             Long pid = node.pid();
             if (pid == null) {
-                throw refused(node.id() + " is stopped");
+                throw refused(node.id() + " is stopped", command("start " + node.id()));
             }
             if (node.state() == wanted) {
                 return false;
@@ -218,14 +240,52 @@ public final class Playground {
             Processes.signal(paused ? "STOP" : "CONT", pid);
             if (!Polling.until(SIGNAL_TIME, () -> node.state() == wanted)) {
                 throw new PlaygroundException(
-                        ErrorCode.FAILED, node.id() + " is not " + wanted + " in time");
+                        ErrorCode.FAILED,
+                        node.id() + " did not react to " + (paused ? "SIGSTOP" : "SIGCONT"),
+                        command("status"));
             }
             return true;
         });
     }
 
-    /** Stops all nodes and deletes the files that the playground created. */
+    /** Creates a directory below {@code parent}, or in the temporary directory if that is null. */
+    public static Path temporaryDirectory(@Nullable Path parent, String prefix) {
+        Path base = parent == null ? Path.of(System.getProperty("java.io.tmpdir")) : parent;
+        try {
+            return Files.createTempDirectory(
+                    Files.isDirectory(base) ? base : Files.createDirectories(base), prefix);
+        } catch (IOException e) {
+            throw PlaygroundException.cannot("create a directory in", base, e);
+        }
+    }
+
+    /** Removes a temporary playground, even if its start failed or this thread was interrupted. */
+    public static void discard(Path dir, boolean keepDirectory) {
+        boolean interrupted = Thread.interrupted();
+        try {
+            if (PortLayout.isIn(dir)) {
+                in(dir).clear();
+            }
+            if (!keepDirectory && Files.isDirectory(dir)) {
+                Files.deleteIfExists(dir.resolve("lock"));
+                deleteDirectory(dir);
+            }
+        } catch (IOException e) {
+            throw PlaygroundException.cannot("delete", dir, e);
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** Stops all nodes and deletes the playground's files and its directory. */
     public void destroy() {
+        clear();
+        deleteDirectory(dir);
+    }
+
+    private void clear() {
         down(nodes);
         locked(() -> {
             for (LocalNode node : nodes) {
@@ -236,12 +296,16 @@ public final class Playground {
             Files.delete(dir.resolve(PortLayout.FILE));
             return true;
         });
+    }
+
+    private static void deleteDirectory(Path dir) {
         try {
             Files.delete(dir);
         } catch (IOException e) {
             throw new PlaygroundException(
                     ErrorCode.PARTLY_DONE,
-                    dir + " holds files that no playground made: " + FileProblem.reason(e));
+                    "the playground is deleted, but " + dir + " stays: " + FileProblem.reason(e),
+                    "ls -la " + Text.shellWord(dir.toString()));
         }
     }
 
@@ -268,7 +332,9 @@ public final class Playground {
         try (FileChannel channel = FileChannel.open(
                 dir.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             if (!Polling.until(LOCK_TIME, () -> isLocked(channel))) {
-                throw refused("another raftctl is starting or stopping nodes in " + dir);
+                throw refused(
+                        "another raftctl is starting or stopping nodes in " + dir,
+                        "try again when it has finished");
             }
             return work.run();
         } catch (IOException e) {
@@ -282,7 +348,7 @@ public final class Playground {
         } catch (OverlappingFileLockException e) {
             return false;
         } catch (IOException e) {
-            throw PlaygroundException.failed("can't lock", e);
+            throw PlaygroundException.failed("cannot lock the playground", e);
         }
     }
 }

@@ -20,11 +20,14 @@ public final class PlaygroundCommand extends VerbGroup implements Callable<Integ
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Runs a cluster of raftd processes on this machine. Without a verb: up.");
+        syntax.about(
+                "Run a test cluster on this machine",
+                "Each node is a raftd process on 127.0.0.1. Without a verb, this command runs"
+                        + " playground up.");
         directory.describe(syntax);
         options.describe(syntax);
         syntax.examples(
-                "raftctl playground                     until Ctrl-C",
+                "raftctl playground",
                 "raftctl playground --detach",
                 "raftctl playground kill n1",
                 "raftctl playground start n1",
@@ -57,7 +60,8 @@ public final class PlaygroundCommand extends VerbGroup implements Callable<Integ
     public static Path daemon() {
         String daemon = System.getProperty("raftctl.daemon");
         if (daemon == null) {
-            throw Failure.usage("start raftctl by its launcher, raftctl/bin/raftctl");
+            throw Failure.usage("cannot find raftd: raftctl was started without its launcher")
+                    .withNext("run raftctl/bin/raftctl");
         }
         return Path.of(daemon);
     }

@@ -2,7 +2,6 @@ package io.raftctl.playground;
 
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
-
 import java.util.concurrent.Callable;
 
 /** {@code raftctl playground destroy} stops a local cluster and deletes its data. */
@@ -16,8 +15,9 @@ final class PlaygroundDestroyCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Stops the nodes, and deletes the directory with all their data.",
-                "Asks before, and touches only a directory that a playground made.");
+                "Stop the nodes and delete their data",
+                "Asks for confirmation. Deletes only the playground's own files, and then its"
+                        + " directory.");
         syntax.examples("raftctl playground destroy --yes");
     }
 
@@ -25,10 +25,15 @@ final class PlaygroundDestroyCommand extends Verb implements Callable<Integer> {
     public Integer call() {
         boolean exists = Playground.exists(directory.path());
         if (exists) {
-            globals().confirm("destroy " + directory.path());
+            globals()
+                    .confirm("Destroy the playground in " + directory.path()
+                            + "? All its data is lost.");
             directory.open().destroy();
         }
-        directory.print(exists, "destroyed");
+        directory.print(
+                exists,
+                "Deleted the playground in " + directory.path(),
+                "No playground in " + directory.path());
         return 0;
     }
 }

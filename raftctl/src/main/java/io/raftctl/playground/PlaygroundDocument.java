@@ -19,14 +19,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Prints the nodes of a local cluster with their process states and injected faults.
  *
- * @param heading a line to print above the table, or empty
  * @param faults the reported faults by node id, or null if the nodes were not asked
  */
-record PlaygroundDocument(
-        Playground playground, String heading, @Nullable Map<String, Faults> faults)
+record PlaygroundDocument(Playground playground, @Nullable Map<String, Faults> faults)
         implements Document {
     private static final List<Column<LocalNode>> COLUMNS = List.of(
-            Column.of("ID", LocalNode::id),
+            Column.of("NODE", LocalNode::id),
             Column.of("ADDRESS", LocalNode::address),
             Column.of("PID", LocalNode::pid),
             Column.<LocalNode>of("STATE", PlaygroundDocument::state)
@@ -34,16 +32,9 @@ record PlaygroundDocument(
             Column.wide("DATA", LocalNode::dataDir),
             Column.wide("LOG", LocalNode::logFile));
 
-    /** Creates a document that shows no faults. */
-    static PlaygroundDocument of(Playground playground, String heading) {
-        return new PlaygroundDocument(playground, heading, null);
-    }
-
     @Override
     public void text(TextPage page) {
-        if (!heading.isEmpty()) {
-            page.line(heading);
-        }
+
         List<Column<LocalNode>> columns = new ArrayList<>(COLUMNS);
         if (faults != null && !faults.isEmpty()) {
             columns.add(4, Column.of("FAULTS", this::faultsOf));
@@ -92,8 +83,16 @@ record PlaygroundDocument(
         }
         StringJoiner text = new StringJoiner("; ").setEmptyValue("none");
         names(known, link -> link.getDropSent() && link.getDropReceived(), "cut off from ", text);
-        names(known, link -> link.getDropSent() && !link.getDropReceived(), "mute to ", text);
-        names(known, link -> !link.getDropSent() && link.getDropReceived(), "deaf to ", text);
+        names(
+                known,
+                link -> link.getDropSent() && !link.getDropReceived(),
+                "cannot send to ",
+                text);
+        names(
+                known,
+                link -> !link.getDropSent() && link.getDropReceived(),
+                "cannot receive from ",
+                text);
         known.getLinksList().stream()
                 .mapToInt(Faults.Link::getDelayMs)
                 .max()

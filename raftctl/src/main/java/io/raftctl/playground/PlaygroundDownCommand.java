@@ -2,7 +2,7 @@ package io.raftctl.playground;
 
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
-
+import io.raftd.text.Phrases;
 import java.util.List;
 import java.util.concurrent.Callable;
 
@@ -18,24 +18,32 @@ final class PlaygroundDownCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Stops the nodes in order, and keeps their data.");
+        syntax.about(
+                "Stop the nodes and keep their data",
+                "Stops one node at a time with SIGTERM. playground up starts them again.");
         syntax.parameters("ID", 0)
-                .about("only these nodes (default: all)")
+                .about("nodes to stop (default: all)")
                 .takesAll(String.class, values -> ids = values);
         syntax.examples("raftctl playground down", "raftctl playground down n3");
     }
 
     @Override
     public Integer call() {
-        boolean changed = false;
-        if (Playground.exists(directory.path())) {
-            Playground playground = directory.open();
-            List<LocalNode> nodes = ids.isEmpty()
-                    ? playground.nodes()
-                    : ids.stream().map(playground::node).toList();
-            changed = playground.down(nodes);
+        if (!Playground.exists(directory.path())) {
+            directory.print(false, "", "No playground in " + directory.path());
+            globals().say("  next: name its directory with --dir");
+            return 0;
         }
-        directory.print(changed, "stopped");
+        Playground playground = directory.open();
+        List<LocalNode> nodes = ids.isEmpty()
+                ? playground.nodes()
+                : ids.stream().map(playground::node).distinct().toList();
+        String subject = Phrases.and(nodes.stream().map(LocalNode::id).toList())
+                + (nodes.size() == 1 ? " is" : " are");
+        directory.print(
+                playground.down(nodes),
+                subject + " stopped; the data is kept",
+                subject + " already stopped");
         return 0;
     }
 }

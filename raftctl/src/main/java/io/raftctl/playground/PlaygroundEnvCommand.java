@@ -2,7 +2,6 @@ package io.raftctl.playground;
 
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
-
 import java.util.concurrent.Callable;
 
 /** {@code raftctl playground env} prints a shell command that points raftctl at a local cluster. */
@@ -15,7 +14,9 @@ final class PlaygroundEnvCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Prints what lets a shell's raftctl talk to the playground.");
+        syntax.about(
+                "Print the endpoints for your shell",
+                "Prints a command that sets RAFTCTL_ENDPOINTS to the playground's nodes.");
         syntax.examples("raftctl playground env", "eval \"$(raftctl playground env)\"");
     }
 

@@ -3,15 +3,19 @@ package io.raftctl.playground;
 import io.raftctl.cli.CodedException;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
-
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
 /** Thrown when an operation on a local cluster fails. The message is shown to the user. */
 public final class PlaygroundException extends CodedException {
 
-    PlaygroundException(ErrorCode code, String message) {
-        super(code, message);
+    PlaygroundException(ErrorCode code, String message, String... next) {
+        this(code, message, List.of(), next);
+    }
+
+    PlaygroundException(ErrorCode code, String message, List<String> details, String... next) {
+        super(code, message, details, List.of(next));
     }
 
     /** Returns a one-line error that consists of {@code what} and the operating system's reason. */
@@ -19,14 +23,15 @@ public final class PlaygroundException extends CodedException {
         return new PlaygroundException(ErrorCode.FAILED, what + ": " + FileProblem.reason(e));
     }
 
-    /** Returns a one-line error such as "can't read PATH: Permission denied". */
+    /** Returns a one-line error such as "cannot read PATH: Permission denied". */
     static PlaygroundException cannot(String verb, Path path, IOException e) {
         return new PlaygroundException(
                 ErrorCode.FAILED,
-                "can't " + verb + " " + path + ": " + FileProblem.reason(path, e));
+                "cannot " + verb + " " + path + ": " + FileProblem.reason(path, e),
+                "check that path and its permissions, or change --dir");
     }
 
-    static PlaygroundException refused(String message) {
-        return new PlaygroundException(ErrorCode.REFUSED, message);
+    static PlaygroundException refused(String message, String... next) {
+        return new PlaygroundException(ErrorCode.REFUSED, message, next);
     }
 }

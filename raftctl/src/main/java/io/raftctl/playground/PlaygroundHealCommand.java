@@ -3,7 +3,6 @@ package io.raftctl.playground;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.protocol.wire.Faults;
-
 import java.util.concurrent.Callable;
 
 /** {@code raftctl playground heal} removes all injected faults from a local cluster. */
@@ -16,14 +15,20 @@ final class PlaygroundHealCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Takes all faults away: partitions, slow links and slow disks.");
+        syntax.about(
+                "Remove all injected faults",
+                "Removes partitions, network delays and disk delays. Does not start or"
+                        + " resume nodes.");
         syntax.examples("raftctl playground heal");
     }
 
     @Override
     public Integer call() {
         try (FaultInjector injector = directory.injector()) {
-            directory.print(injector.put((node, now) -> Faults.getDefaultInstance()), "healed");
+            directory.print(
+                    injector.put((node, now) -> Faults.getDefaultInstance()),
+                    "Removed all injected faults",
+                    "No faults are injected");
         }
         return 0;
     }

@@ -2,7 +2,6 @@ package io.raftctl.playground;
 
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
-
 import java.util.Locale;
 import java.util.concurrent.Callable;
 
@@ -12,16 +11,21 @@ import java.util.concurrent.Callable;
  */
 final class PlaygroundNodeCommand extends Verb implements Callable<Integer> {
     enum NodeAction {
-        KILL("killed", "Kills a node as a crash would, with SIGKILL."),
-        START("started", "Starts a node again, and returns when it is ready."),
-        PAUSE("paused", "Stops a node's clock, with SIGSTOP: it neither hears nor says anything."),
-        RESUME("resumed", "Lets a paused node go on, with SIGCONT.");
+        KILL("stopped", "Kill a node (SIGKILL)", "Simulates a crash. The node keeps its data."),
+        START("running", "Start a node again", "Returns when the node is ready."),
+        PAUSE(
+                "paused",
+                "Freeze a node (SIGSTOP)",
+                "The node keeps its connections open but does not answer."),
+        RESUME("running", "Continue a frozen node (SIGCONT)", "Undoes playground pause.");
 
-        private final String pastTense;
+        private final String result;
+        private final String summary;
         private final String about;
 
-        NodeAction(String pastTense, String about) {
-            this.pastTense = pastTense;
+        NodeAction(String result, String summary, String about) {
+            this.result = result;
+            this.summary = summary;
             this.about = about;
         }
     }
@@ -37,8 +41,10 @@ final class PlaygroundNodeCommand extends Verb implements Callable<Integer> {
 
     @Override
     public void describe(Syntax syntax) {
-        syntax.about(action.about);
-        syntax.parameter("ID").about("the node").takes(String.class, value -> id = value);
+        syntax.about(action.summary, action.about);
+        syntax.parameter("ID")
+                .about("id or address of the node")
+                .takes(String.class, value -> id = value);
         syntax.examples("raftctl playground " + action.name().toLowerCase(Locale.ROOT) + " n1");
     }
 
@@ -52,7 +58,10 @@ final class PlaygroundNodeCommand extends Verb implements Callable<Integer> {
             case PAUSE -> playground.pause(node, true);
             case RESUME -> playground.pause(node, false);
         };
-        directory.print(changed, id + " " + action.pastTense);
+        String reason = action == NodeAction.START && node.state() == LocalNode.State.PAUSED
+                ? " is paused; to continue it: " + directory.command("resume " + node.id())
+                : " is already " + action.result;
+        directory.print(changed, node.id() + " is " + action.result + " now", node.id() + reason);
         return 0;
     }
 }

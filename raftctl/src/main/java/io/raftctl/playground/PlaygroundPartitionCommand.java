@@ -2,7 +2,6 @@ package io.raftctl.playground;
 
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
-
 import java.util.List;
 import java.util.concurrent.Callable;
 
@@ -19,14 +18,15 @@ final class PlaygroundPartitionCommand extends Verb implements Callable<Integer>
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Cuts groups of nodes off from each other; clients still reach them all.",
-                "Nodes that are not named are a group together. In place of a partition that "
-                        + "there was. A node that starts again has no faults.");
-        syntax.parameters("ID,...", 1)
-                .about("a group")
+                "Cut nodes off from each other",
+                "Each argument is a group of nodes. The remaining nodes form one more group. A"
+                        + " node reaches only its own group, but clients reach all nodes.",
+                "Replaces any earlier partition. A node loses its faults when it restarts.");
+        syntax.parameters("GROUP", 1)
+                .about("nodes that can still reach each other, such as n1,n2")
                 .takesAll(String.class, values -> words = values);
         syntax.examples(
-                "raftctl playground partition n1              n1 from all others",
+                "raftctl playground partition n1",
                 "raftctl playground partition n1,n2 n3,n4,n5",
                 "raftctl playground heal");
     }
@@ -35,9 +35,12 @@ final class PlaygroundPartitionCommand extends Verb implements Callable<Integer>
     public Integer call() {
         PartitionGroups groups = PartitionGroups.parse(words, directory.open());
         try (FaultInjector injector = directory.injector()) {
-            directory.print(injector.put(groups::partition), "partitioned: " + groups);
+            directory.print(
+                    injector.put(groups::partition),
+                    "The network is partitioned: " + groups,
+                    "This partition already exists");
             for (String id : injector.stopped()) {
-                globals().say(id + " is stopped, and starts without faults");
+                globals().say(id + " is stopped and will start without faults");
             }
         }
         return 0;

@@ -3,9 +3,13 @@ package io.raftctl.playground;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftctl.output.Text;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Faults;
+import io.raftd.text.Phrases;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
@@ -27,16 +31,19 @@ final class PlaygroundSlowCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Makes a node's links or its disk slow, until they are healed.",
-                "In place of a delay that there was; partitions stay.");
-        syntax.parameter("ID").about("the node").takes(String.class, value -> id = value);
+                "Slow down a node's network or disk",
+                "The delay replaces any earlier delay of the same kind, and lasts until"
+                        + " playground heal. Partitions are not affected.");
+        syntax.parameter("ID")
+                .about("id or address of the node")
+                .takes(String.class, value -> id = value);
         syntax.option("--link")
                 .label("DURATION")
-                .about("all that it sends other nodes, and is sent, comes so much later")
+                .about("delay added to each message to or from other nodes")
                 .takes(Duration.class, value -> link = value);
         syntax.option("--disk")
                 .label("DURATION")
-                .about("each force of its log or hard state takes so much longer")
+                .about("delay added to each fsync of the log, the term or the vote")
                 .takes(Duration.class, value -> disk = value);
         syntax.examples(
                 "raftctl playground slow n1 --disk 50ms",
@@ -47,29 +54,45 @@ final class PlaygroundSlowCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
         if (link == null && disk == null) {
-            throw Failure.usage("slow by how much: --link 100ms, --disk 50ms?");
+            throw Failure.usage("--link or --disk is missing")
+                    .withNext("add --link 100ms or --disk 50ms");
         }
         checkLimit("--link", link);
         checkLimit("--disk", disk);
         Playground playground = directory.open();
         LocalNode slow = playground.node(id);
         if (slow.state() == LocalNode.State.STOPPED) {
-            throw new Failure(
-                    ErrorCode.REFUSED,
-                    slow.id() + " is stopped: `raftctl playground start " + slow.id() + "` first");
+            throw new Failure(ErrorCode.REFUSED, slow.id() + " is stopped")
+                    .withNext(directory.command("start " + slow.id()));
         }
         try (FaultInjector injector = directory.injector()) {
             boolean changed = injector.put((node, now) ->
                     node.equals(slow.id()) ? slowed(now, playground, slow.id()) : now);
-            directory.print(changed, slow.id() + " is slow");
+            directory.print(
+                    changed,
+                    slow.id() + " is slow now: " + delays(),
+                    slow.id() + " already has this delay");
         }
         return 0;
     }
 
+    private String delays() {
+        List<String> delays = new ArrayList<>();
+        if (link != null) {
+            delays.add(Phrases.duration(link.toMillis()) + " more per message");
+        }
+        if (disk != null) {
+            delays.add(Phrases.duration(disk.toMillis()) + " more per fsync");
+        }
+        return Phrases.and(delays);
+    }
+
     private static void checkLimit(String option, @Nullable Duration given) {
         if (given != null && given.compareTo(LONGEST) > 0) {
-            throw Failure.usage(option + " " + given.toMillis() + "ms is more than "
-                    + LONGEST.toSeconds() + "s");
+            throw Failure.usage(option + " " + Text.exactly(given.toMillis())
+                            + " is longer than the limit of "
+                            + Phrases.duration(LONGEST.toMillis()))
+                    .withNext(option + " " + Text.exactly(LONGEST.toMillis()));
         }
     }
 

@@ -4,7 +4,6 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.playground.LocalNode.State;
 import io.raftd.protocol.wire.Faults;
-
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -23,8 +22,8 @@ final class PlaygroundStatusCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Shows the processes of the playground, and the faults that are in force.",
-                "How the cluster is: raftctl status.");
+                "Show the processes and their faults",
+                "To see roles and health, use raftctl status.");
         syntax.examples("raftctl playground status", "raftctl playground status -o json");
     }
 
@@ -37,7 +36,7 @@ final class PlaygroundStatusCommand extends Verb implements Callable<Integer> {
                 faults = injector.activeFaults(PROBE_TIMEOUT);
             }
         }
-        globals().output().print(new PlaygroundDocument(playground, "", faults));
+        globals().output().print(new PlaygroundDocument(playground, faults));
         return 0;
     }
 }

@@ -2,7 +2,6 @@ package io.raftctl.playground;
 
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
-
 import java.util.concurrent.Callable;
 
 /** {@code raftctl playground up} starts a local cluster, creating it if necessary. */
@@ -18,10 +17,13 @@ final class PlaygroundUpCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Starts a cluster, and runs it until it is interrupted.",
-                "With --detach, returns when a leader serves. Stopping keeps "
-                        + "the data. 'unchanged' when it runs already; exit code 6 when "
-                        + "the directory holds another shape, or a port is in use.");
+                "Start a cluster",
+                "Runs until Ctrl-C. With --detach, returns when the cluster is ready. The nodes"
+                        + " keep their data when they stop. --timeout limits the start"
+                        + " (default 60s).",
+                "Prints 'unchanged' if the cluster is already running. The exit code is 6 if a"
+                        + " port is in use, or if --nodes or --base-port does not match the"
+                        + " existing playground.");
         options.describe(syntax);
         syntax.examples(
                 "raftctl playground up",

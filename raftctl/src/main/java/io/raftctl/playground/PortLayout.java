@@ -2,7 +2,7 @@ package io.raftctl.playground;
 
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
-
+import io.raftd.text.Phrases;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.channels.FileChannel;
@@ -13,6 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -39,15 +40,20 @@ record PortLayout(List<Integer> ports) {
         try (Reader in = Files.newBufferedReader(file)) {
             properties.load(in);
             if (!FORMAT.equals(properties.getProperty("format"))) {
-                throw new IllegalArgumentException("not of format " + FORMAT);
+                throw new IllegalArgumentException("unknown format");
             }
             return new PortLayout(Stream.of(properties.getProperty("ports", "").split(","))
                     .map(Integer::parseInt)
                     .toList());
         } catch (IOException | IllegalArgumentException e) {
-            String reason = e instanceof IOException io ? FileProblem.reason(io) : e.getMessage();
+            String reason = e instanceof IOException io
+                    ? FileProblem.reason(io)
+                    : "expected the lines format=" + FORMAT + " and ports=PORT,PORT,...";
             throw new PlaygroundException(
-                    ErrorCode.CORRUPT, file + " is not the mark of a playground: " + reason);
+                    ErrorCode.CORRUPT,
+                    "cannot read " + file,
+                    List.of(reason),
+                    "repair the file, or change --dir");
         }
     }
 
@@ -63,10 +69,13 @@ record PortLayout(List<Integer> ports) {
         Files.move(temporary, dir.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
     }
 
+    /** Returns the ports as "7001 to 7003", or as a list if they are not a range. */
     @Override
     public String toString() {
-        return ports.size()
-                + (ports.size() == 1 ? " node on port " : " nodes on ports ")
-                + ports.stream().map(String::valueOf).collect(Collectors.joining(", "));
+        int first = ports.get(0);
+        int last = first + ports.size() - 1;
+        boolean range = ports.size() > 2
+                && ports.equals(IntStream.rangeClosed(first, last).boxed().toList());
+        return range ? first + " to " + last : Phrases.and(ports);
     }
 }

@@ -1,7 +1,6 @@
 package io.raftctl.playground;
 
 import io.raftd.protocol.ErrorCode;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -40,7 +39,7 @@ final class Processes {
                 pids.add(Long.parseLong(entry.getFileName().toString()));
             }
         } catch (IOException e) {
-            throw PlaygroundException.failed("a playground needs /proc, and it can't be read", e);
+            throw PlaygroundException.failed("cannot list the processes in /proc", e);
         }
         return pids;
     }
@@ -75,7 +74,7 @@ final class Processes {
         try {
             new ProcessBuilder(command).inheritIO().start().waitFor();
         } catch (IOException e) {
-            throw PlaygroundException.failed("can't run " + command[0], e);
+            throw PlaygroundException.failed("cannot run " + command[0], e);
         } catch (InterruptedException e) {
             throw new PlaygroundException(ErrorCode.INTERRUPTED, "interrupted");
         }

@@ -2,6 +2,9 @@ package io.raftctl.playground;
 
 import static io.raftctl.playground.PlaygroundException.refused;
 
+import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Phrases;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +24,7 @@ public record RequestedLayout(int nodes, @Nullable Integer basePort) {
             return new PortLayout(LoopbackPorts.free(nodes));
         }
         PortLayout layout = new PortLayout(consecutive(basePort));
-        layout.ports().forEach(RequestedLayout::checkFree);
+        layout.ports().forEach(port -> checkFree(port, "--base-port auto"));
         return layout;
     }
 
@@ -30,19 +33,36 @@ public record RequestedLayout(int nodes, @Nullable Integer basePort) {
                 && (basePort == null || layout.ports().equals(consecutive(basePort)));
     }
 
+    /** Returns the error for an existing playground that has other nodes or ports. */
+    PlaygroundException mismatch(Path dir, PortLayout layout, String detail) {
+        int count = layout.ports().size();
+        String problem = count == nodes
+                ? " starts at port " + layout.ports().get(0) + ", not " + basePort
+                : " has " + Phrases.count(count, "node") + ", not " + nodes;
+        String option = count == nodes ? "--base-port" : "--nodes";
+        return new PlaygroundException(
+                ErrorCode.REFUSED,
+                dir + problem,
+                List.of(detail),
+                "omit " + option + ", or change --dir");
+    }
+
     private List<Integer> consecutive(int base) {
         return IntStream.range(base, base + nodes).boxed().toList();
     }
 
+    /** Fails if the port of an existing node is in use. Such a node cannot move to another port. */
     static void checkFree(int port) {
+        checkFree(port, "stop that process, or use another --dir with --base-port auto");
+    }
+
+    private static void checkFree(int port, String next) {
         if (LoopbackPorts.isFree(port)) {
             return;
         }
         Long pid = LoopbackPorts.owner(port);
-        String owner = pid == null
-                ? "a process that can't be seen from here"
-                : Processes.name(pid) + " (process " + pid + ")";
-        throw refused("port " + port + " is in use by " + owner
-                + "; stop it, or choose others with --base-port");
+        String owner =
+                pid == null ? "another process" : Processes.name(pid) + " (process " + pid + ")";
+        throw refused(owner + " uses port " + port, next);
     }
 }

@@ -3,6 +3,9 @@ package io.raftctl.playground;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
+import io.raftctl.output.OutputFormat;
+import io.raftd.protocol.Endpoint;
+import io.raftd.units.Quantities;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +18,7 @@ final class UpOptions {
     private static final int MAX_PORT = 65535;
     private static final int DEFAULT_NODES = 3;
     private static final String DEFAULT_PORT = "7001";
+    private static final String PORT_ADVICE = "--base-port 7001 or --base-port auto";
 
     private @Nullable Integer nodes;
     private @Nullable String basePort;
@@ -23,36 +27,61 @@ final class UpOptions {
     void describe(Syntax syntax) {
         syntax.option("--nodes")
                 .label("N")
-                .about("how many (default: as the directory has them, else 3)")
+                .about("number of nodes (default 3; an existing playground keeps its own)")
                 .takes(Integer.class, value -> nodes = value);
         syntax.option("--base-port")
                 .label("PORT")
-                .about("port of the first node, the others use the next ones; auto: any free ones"
-                        + " (default: as the directory has them, else 7001)")
+                .about("port of n1; the others use the next ports. auto: pick free ports (default"
+                        + " 7001; an existing playground keeps its own)")
                 .takes(String.class, value -> basePort = value);
         syntax.option("--detach")
-                .about("return when a leader serves, and leave it running")
+                .about("return when the cluster is ready, and leave it running")
                 .flag(on -> detach = on);
     }
 
     int up(Globals globals, DirectoryOption directory) {
         checkNodes(nodes == null ? DEFAULT_NODES : nodes);
-        NodeLauncher.Settings settings = directory.settings();
         Optional<NodeLauncher> launcher =
-                Playground.up(directory.path(), plan(directory.path()), settings);
+                Playground.up(directory.path(), plan(directory.path()), directory.settings());
         if (launcher.isEmpty()) {
-            globals.output().print(PlaygroundDocument.of(directory.open(), "unchanged"));
+            globals.output()
+                    .print("unchanged", new PlaygroundDocument(directory.open(), null)::json);
+            globals.say("The cluster is already running");
             return 0;
         }
+        globals.changed();
         if (detach) {
             launcher.get().detach();
         }
-        globals.output().print(PlaygroundDocument.of(directory.open(), "a leader serves"));
+        globals.output().print(ready(globals, directory, detach));
         if (!detach) {
-            globals.say("Ctrl-C stops the nodes");
+
             launcher.get().awaitDown();
         }
         return 0;
+    }
+
+    /** Returns the report for a cluster that has just started. */
+    static ReadyDocument ready(Globals globals, DirectoryOption directory, boolean detached) {
+        Playground playground = directory.open();
+        String status = isReachedByDefault(globals, playground)
+                ? "raftctl status"
+                : "raftctl -e " + playground.nodes().get(0).address() + " status";
+        return new ReadyDocument(
+                new PlaygroundDocument(playground, null),
+                detached ? status : status + " (in another terminal)",
+                detached ? directory.command("down") : "Ctrl-C",
+                globals.format() == OutputFormat.WIDE);
+    }
+
+    /** Returns whether a raftctl command without {@code -e} contacts only this playground. */
+    private static boolean isReachedByDefault(Globals globals, Playground playground) {
+        try {
+            return !globals.hasEndpoints()
+                    && Endpoint.parseList(playground.endpoints()).containsAll(globals.endpoints());
+        } catch (Failure | IllegalArgumentException invalidEndpoints) {
+            return false;
+        }
     }
 
     /**
@@ -73,24 +102,27 @@ final class UpOptions {
 
     private static void checkNodes(int nodes) {
         if (nodes < 1 || nodes > RequestedLayout.MAX_NODES) {
-            throw Failure.usage(
-                    "--nodes " + nodes + " is not within 1 to " + RequestedLayout.MAX_NODES);
+            throw Failure.usage("--nodes " + nodes + " is not between 1 and "
+                            + RequestedLayout.MAX_NODES)
+                    .withNext("--nodes " + DEFAULT_NODES);
         }
     }
 
     private static @Nullable Integer port(int nodes, String basePort) {
-        if (basePort.equals("auto")) {
+        if (basePort.strip().equalsIgnoreCase("auto")) {
             return null;
         }
         int highest = MAX_PORT - nodes + 1;
         try {
-            int port = Integer.parseInt(basePort);
+            long port = Quantities.integer(basePort);
             if (port >= 1 && port <= highest) {
-                return port;
+                return (int) port;
             }
-        } catch (NumberFormatException e) {
-            throw Failure.usage("--base-port '" + basePort + "' is neither a port nor auto");
+        } catch (IllegalArgumentException e) {
+            throw Failure.usage("--base-port '" + basePort + "' is not a port")
+                    .withNext(PORT_ADVICE);
         }
-        throw Failure.usage("--base-port " + basePort + " is not within 1 to " + highest);
+        throw Failure.usage("--base-port " + basePort + " is not between 1 and " + highest)
+                .withNext(PORT_ADVICE);
     }
 }

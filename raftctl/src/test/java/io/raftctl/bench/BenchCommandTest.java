@@ -11,10 +11,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Got;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
-import io.raftd.protocol.wire.Written;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -33,41 +30,20 @@ class BenchCommandTest {
     private final Set<String> keys = ConcurrentHashMap.newKeySet();
     private final AtomicInteger puts = new AtomicInteger();
     private final AtomicInteger gets = new AtomicInteger();
-    private final Map<String, Stored> stored = new HashMap<>();
-    private long revision;
+    private final FakeBenchStore store = new FakeBenchStore(cluster);
 
-    private record Stored(long revision, byte[] value) {}
-
-    /** Makes the fake cluster store values and revisions. */
     @BeforeEach
-    void store() {
+    void countRequests() {
         cluster.on(OpCase.PUT, (node, request, body) -> {
             puts.incrementAndGet();
             String key = request.getPut().getKey().toStringUtf8();
             keys.add(key + " " + body.length);
-            return put(key, body);
+            return store.put(key, body);
         });
         cluster.on(OpCase.GET, (node, request, body) -> {
             gets.incrementAndGet();
-            return get(request.getGet().getKey().toStringUtf8());
+            return store.get(request.getGet().getKey().toStringUtf8());
         });
-    }
-
-    private synchronized Answer put(String key, byte[] value) {
-        Stored now = new Stored(++revision, value);
-        stored.put(key, now);
-        return Answer.of(
-                Response.newBuilder().setWritten(Written.newBuilder().setRevision(now.revision)));
-    }
-
-    private synchronized Answer get(String key) {
-        Stored found = stored.get(key);
-        return found == null
-                ? Answer.failed(ErrorCode.NOT_FOUND, key)
-                : new Answer(
-                        Response.newBuilder()
-                                .setGot(Got.newBuilder().setModRevision(found.revision)),
-                        found.value);
     }
 
     @AfterEach
@@ -127,7 +103,11 @@ class BenchCommandTest {
         Result result = bench("get", "--keys", "20", "--clients", "1", "--inflight", "3");
         assertThat(result.exit()).isZero();
         assertThat(result.out()).startsWith("get: ");
-        assertThat(result.err()).isEqualTo("writing 20 keys first\n");
+        assertThat(result.err()).isEqualTo("""
+                Writing 20 keys first
+                Deleting keys: 16 done
+                Deleted the 20 keys that bench wrote
+                """);
         assertThat(puts).hasValue(20);
         assertThat(keys).hasSize(20);
         assertThat(gets).hasValueGreaterThan(2);
@@ -141,7 +121,7 @@ class BenchCommandTest {
                 OpCase.PUT,
                 (node, request, body) -> n.incrementAndGet() % 2 == 0
                         ? Answer.failed(ErrorCode.REFUSED, "no")
-                        : put(request.getPut().getKey().toStringUtf8(), body));
+                        : store.put(request.getPut().getKey().toStringUtf8(), body));
         JsonObject json = bench("put", "--keys", "1", "-o", "json").json();
         assertThat(json.get("errors").getAsInt()).isPositive();
         assertThat(json.get("ops").getAsInt()).isPositive();
@@ -183,7 +163,8 @@ class BenchCommandTest {
                 .isPositive()
                 .isLessThanOrEqualTo(whole.get("ops").getAsLong());
         assertThat(bench("put", "--keys", "3", "--every", "50ms").out())
-                .containsPattern("(?m)^\\d+ ops in \\d+ ms, \\d+ a second, 0 errors, 0 unknown$");
+                .containsPattern(
+                        "(?m)^\\d+ writes? in \\d+ ms, \\d+/s; 0 failed, 0 with unknown outcome$");
         assertThat(bench("put", "--every", "50ms", "-o", "json").exit()).isEqualTo(2);
     }
 
@@ -204,7 +185,7 @@ class BenchCommandTest {
                 "--rate 10000001",
                 "--rate x",
                 "--distribution pareto",
-                "--distribution UNIFORM"
+                "--size 4GiB"
             })
     void badLoadsAreRefused(String words) {
         String[] line = ("bench put " + words).split(" ", -1);
@@ -233,6 +214,23 @@ class BenchCommandTest {
     }
 
     @Test
+    void acceptsSizeUnitsAndUpperCase() {
+        JsonObject json = bench(
+                        "put",
+                        "--size",
+                        "64KiB",
+                        "--keys",
+                        "1",
+                        "--distribution",
+                        "ZIPF",
+                        "-o",
+                        "json")
+                .json();
+        assertThat(json.get("distribution").getAsString()).isEqualTo("zipf");
+        assertThat(keys).containsExactly("bench/00000000000000 65536");
+    }
+
+    @Test
     void rateSelectsAnOpenLoop() {
         JsonObject json =
                 bench("put", "--rate", "100", "--keys", "5", "-o", "json").json();
@@ -247,7 +245,7 @@ class BenchCommandTest {
     void reportsWhenTheRateIsNotReached() {
         Result result = bench("put", "--rate", "1000000", "--inflight", "8", "--keys", "5");
         assertThat(result.exit()).isZero();
-        assertThat(result.out()).contains("not kept up: ", " of 1000000 a second");
+        assertThat(result.out()).contains("Did not reach 1000000/s: ", " due but not sent");
     }
 
     @Test
@@ -264,7 +262,7 @@ class BenchCommandTest {
     void aLostWriteFailsLoudly() {
         cluster.on(OpCase.PUT, (node, request, body) -> {
             String key = request.getPut().getKey().toStringUtf8();
-            Answer answer = put(key, body);
+            Answer answer = store.put(key, body);
             return key.endsWith("3") ? lose(key, answer) : answer;
         });
         Result result = bench("put", "--keys", "5", "-o", "json");
@@ -272,12 +270,14 @@ class BenchCommandTest {
         assertThat(result.json().getAsJsonObject("verified").get("wrong").getAsInt())
                 .isOne();
         assertThat(result.error().get("message").getAsString())
-                .startsWith("1 wrong reads, the first: bench/00000000000003 is not there, but a"
-                        + " write was acknowledged at revision ");
+                .isEqualTo("1 read returned wrong data");
+        assertThat(result.error().getAsJsonArray("details").get(0).getAsString())
+                .startsWith("bench/00000000000003 is missing, but a write was acknowledged at"
+                        + " revision ");
     }
 
-    private synchronized Answer lose(String key, Answer answer) {
-        stored.remove(key);
+    private Answer lose(String key, Answer answer) {
+        store.delete(key);
         return answer;
     }
 
@@ -286,11 +286,11 @@ class BenchCommandTest {
         cluster.on(OpCase.PUT, (node, request, body) -> {
             byte[] wrong = body.clone();
             wrong[body.length - 1]++;
-            return put(request.getPut().getKey().toStringUtf8(), wrong);
+            return store.put(request.getPut().getKey().toStringUtf8(), wrong);
         });
         Result result = bench("put", "--keys", "1");
         assertThat(result.exit()).isEqualTo(9);
-        assertThat(result.err()).contains("bench/00000000000000 holds another value");
+        assertThat(result.err()).contains("bench/00000000000000 differs from the value");
     }
 
     /**
@@ -306,12 +306,12 @@ class BenchCommandTest {
                         ? new Answer(
                                 Response.newBuilder().setGot(Got.newBuilder().setModRevision(1)),
                                 new byte[256])
-                        : get(request.getGet().getKey().toStringUtf8()));
+                        : store.get(request.getGet().getKey().toStringUtf8()));
         Result result = cluster.cli()
                 .run("bench", "mixed", "--keys", "2", "--reads", "50", "--duration", "2s");
         assertThat(n).hasValueGreaterThan(200);
         assertThat(result.exit()).isEqualTo(9);
-        assertThat(result.err()).contains("is read at revision 1, but a write");
+        assertThat(result.err()).contains("was read at revision 1, but a write");
         assertThat(bench("get", "--stale", "--keys", "2").exit()).isZero();
     }
 

@@ -43,7 +43,7 @@ class BenchFailoverCommandTest {
         assertThatThrownBy(
                         () -> failover.nextSuccess(traffic, 1000 * MS, () -> faults.add("fault")))
                 .isInstanceOf(Failure.class)
-                .hasMessage("only 0 writes succeeded while the leader was well");
+                .hasMessage("too few writes succeeded before the fault: 0");
         assertThat(faults).isEmpty();
     }
 
@@ -53,6 +53,6 @@ class BenchFailoverCommandTest {
         assertThatThrownBy(
                         () -> failover.nextSuccess(traffic, 1000 * MS, () -> faults.add("fault")))
                 .isInstanceOf(Failure.class)
-                .hasMessage("no write succeeded within 30s of the leader's end");
+                .hasMessage("no write succeeded for 30 s after the leader failed");
     }
 }

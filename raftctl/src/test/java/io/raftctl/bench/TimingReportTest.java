@@ -24,7 +24,7 @@ class TimingReportTest {
     void textIsOneLine() {
         TextPage page = new TextPage(new TextStyle(false, true, false));
         REPORT.text(page);
-        assertThat(page).hasToString("W7, failover: 5 ms\n");
+        assertThat(page).hasToString("W7: 5 ms\n");
     }
 
     /** Fields that apply only to throughput benchmarks are present, but null. */

@@ -35,8 +35,7 @@ class WriteLedgerTest {
         assertThat(ledger.after(3, at(20), value(6))).isEqualTo(Verdict.WRONG);
         assertThat(ledger.wrongReads()).isEqualTo(1);
         assertThat(ledger.firstProblem())
-                .isEqualTo("bench/00000000000003 holds another value than was written at"
-                        + " revision 20");
+                .isEqualTo("bench/00000000000003 differs from the value written at revision 20");
     }
 
     @Test
@@ -45,7 +44,7 @@ class WriteLedgerTest {
         ledger.acknowledged(3, 7, 20);
         assertThat(ledger.after(3, at(19), value(6))).isEqualTo(Verdict.WRONG);
         assertThat(ledger.firstProblem())
-                .isEqualTo("bench/00000000000003 is read at revision 19, but a write was"
+                .isEqualTo("bench/00000000000003 was read at revision 19, but a write was"
                         + " acknowledged at revision 20");
         assertThat(ledger.after(3, null, new byte[0])).isEqualTo(Verdict.WRONG);
         assertThat(ledger.wrongReads()).isEqualTo(2);
@@ -70,7 +69,7 @@ class WriteLedgerTest {
         assertThat(ledger.after(3, at(30), value(9))).isEqualTo(Verdict.RIGHT);
         assertThat(ledger.firstProblem()).isNull();
         assertThat(ledger.after(3, at(30), value(10))).isEqualTo(Verdict.WRONG);
-        assertThat(ledger.firstProblem()).contains("that no acknowledged write put there");
+        assertThat(ledger.firstProblem()).contains("that no acknowledged write stored");
     }
 
     @Test

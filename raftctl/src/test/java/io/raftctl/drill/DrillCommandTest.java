@@ -52,8 +52,7 @@ class DrillCommandTest {
         assertThat(list.json().getAsJsonArray("drills")).hasSize(Drill.all().size());
         assertThat(new Cli().run("drill", "list").out().lines())
                 .allMatch(line -> line.length() <= 80)
-                .contains("split-brain       5      two nodes think they lead; "
-                        + "nothing acknowledged is lost");
+                .contains("split-brain       5      Two nodes believe they lead");
     }
 
     @Test
@@ -73,11 +72,10 @@ class DrillCommandTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "split-brain --base-port x | is neither a port nor auto",
-                "split-brain --base-port 65534 | --base-port 65534 is not within 1 to 65531",
-                "split-brain extra | Unmatched argument",
-                "earthquake | Unmatched argument",
-                "split-brain | start raftctl by its launcher"
+                "split-brain --base-port x | --base-port 'x' is not a port",
+                "split-brain --base-port 65534 | --base-port 65534 is not between 1 and 65531",
+                "split-brain extra | unexpected argument 'extra'",
+                "earthquake | no verb 'earthquake'"
             })
     void rejectsInvalidArguments(String words, String reason) {
         Result result = new Cli().run(("drill " + words).split(" ", -1));
@@ -86,11 +84,23 @@ class DrillCommandTest {
     }
 
     @Test
+    void needsTheLauncherToFindRaftd() {
+        String daemon = System.clearProperty("raftctl.daemon");
+        try {
+            rejectsInvalidArguments("split-brain", "started without its launcher");
+        } finally {
+            if (daemon != null) {
+                System.setProperty("raftctl.daemon", daemon);
+            }
+        }
+    }
+
+    @Test
     void refusesDirectoryOfExistingPlayground(@TempDir Path dir) throws IOException {
         Files.writeString(dir.resolve("playground.properties"), "format=1\nports=17001\n");
         Result result = new Cli().run("drill", "split-brain", "--dir", dir.toString());
         assertThat(result.exit()).isEqualTo(6);
-        assertThat(result.err()).contains(dir + " holds a playground", "another --dir");
+        assertThat(result.err()).contains(dir + " already holds a playground", "another --dir");
     }
 
     @Test
@@ -99,18 +109,20 @@ class DrillCommandTest {
                 Failure.class, () -> session(OutputFormat.TABLE).run(new Forgetful()));
         assertThat(failure.code().exit()).isEqualTo(1);
         assertThat(failure)
-                .hasMessage("drill split-brain: claim nothing-acknowledged-is-lost is false: what"
-                        + " was acknowledged is there; what was not had no effect; seen: get"
-                        + " before: exit 7, NOT_FOUND: there is no such key; get split/new: exit"
-                        + " 7, NOT_FOUND: there is no such key; 0 of 2 acknowledged writes are"
-                        + " there");
+                .hasMessage("drill split-brain: claim nothing-acknowledged-is-lost is false");
+        assertThat(failure.details())
+                .containsExactly(
+                        "expected: no acknowledged write is lost, and split/old does not exist",
+                        "observed: get before: there is no such key (NOT_FOUND, exit 7)",
+                        "observed: get split/new: there is no such key (NOT_FOUND, exit 7)",
+                        "observed: 0 of 2 acknowledged writes were read back");
         assertThat(out.toString(UTF_8).lines())
                 .allMatch(line -> line.length() <= 80)
                 .contains(
-                        "   claim two-leaders: two nodes think they lead, in different terms",
-                        "     ! get before: exit 7, NOT_FOUND: there is no such key",
-                        "     - get split/old: exit 7, NOT_FOUND: there is no such key")
-                .anyMatch(line -> line.startsWith("   IS FALSE, after "));
+                        "   Claim: two nodes believe they lead, in different terms",
+                        "     ! get before: there is no such key (NOT_FOUND, exit 7)",
+                        "     - get split/old: there is no such key (NOT_FOUND, exit 7)")
+                .anyMatch(line -> line.startsWith("   FAILED after "));
     }
 
     @Test

@@ -53,7 +53,7 @@ class DrillTest {
             }
         };
         FailedClaim failed = catchThrowableOfType(FailedClaim.class, () -> run(drill, forgetful));
-        assertThat(failed).hasMessageStartingWith("claim nothing-acknowledged-is-lost is false: ");
+        assertThat(failed).hasMessage("claim nothing-acknowledged-is-lost is false");
     }
 
     @ParameterizedTest
@@ -72,7 +72,7 @@ class DrillTest {
     void everySplitBrainClaimDetectsItsFault(String claim) {
         FailedClaim failed = catchThrowableOfType(
                 FailedClaim.class, () -> run(Drill.all().get(0), new FaultyCluster(claim)));
-        assertThat(failed).hasMessageStartingWith("claim " + claim + " is false: ");
+        assertThat(failed).hasMessage("claim " + claim + " is false");
         assertThat(results).last().matches(step -> step.claim().equals(claim) && !step.holds());
         assertThat(results.subList(0, results.size() - 1)).allMatch(StepResult::holds);
     }

@@ -51,6 +51,7 @@ class BenchIT {
                     cluster.json("bench", "W1", "--duration", "500ms", "--warmup", "100ms");
             checkLoad(named, true);
             assertThat(named.get("workload").getAsString()).isEqualTo("W1");
+            assertThat(cluster.json("kv", "scan").getAsJsonArray("items")).isEmpty();
         }
     }
 

@@ -6,6 +6,10 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.raftctl.e2e.Launchers.Ended;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +49,17 @@ class DrillIT {
     }
 
     @Test
+    void failedDrillLeavesAnExistingDirectory() throws IOException {
+        Path dir = Files.createDirectory(temp.resolve("drill"));
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            assertThat(run("drill", "leader-loss", "--base-port", "" + taken.getLocalPort())
+                            .exit())
+                    .isEqualTo(6);
+        }
+        assertThat(dir).isEmptyDirectory();
+    }
+
+    @Test
     void splitBrainDrillPassesAndKeptClusterAcceptsFaults() {
         try {
             Ended drill = run("drill", "split-brain", "--keep", "-o", "jsonl");
@@ -55,13 +70,15 @@ class DrillIT {
                     .toList();
             assertThat(steps).hasSize(9).allMatch(step -> step.get("holds").getAsBoolean());
             Ended cut = run("playground", "partition", "n1,n2", "n3,n4,n5");
-            assertThat(cut.out()).as("%s", cut).isEqualTo("partitioned: n1,n2 | n3,n4,n5\n");
+            assertThat(cut.out())
+                    .as("%s", cut)
+                    .isEqualTo("The network is partitioned: n1,n2 | n3,n4,n5\n");
             assertThat(run("playground", "slow", "n5", "--disk", "5ms").out())
-                    .isEqualTo("n5 is slow\n");
+                    .isEqualTo("n5 is slow now: 5 ms more per fsync\n");
             assertThat(faults().get(4))
                     .hasToString("{\"diskDelayMs\":5,\"links\":[" + cutOff("n1") + ","
                             + cutOff("n2") + "]}");
-            assertThat(run("playground", "heal").out()).isEqualTo("healed\n");
+            assertThat(run("playground", "heal").out()).isEqualTo("Removed all injected faults\n");
             assertThat(faults())
                     .containsOnly(JsonParser.parseString("{\"diskDelayMs\":0,\"links\":[]}"));
         } finally {

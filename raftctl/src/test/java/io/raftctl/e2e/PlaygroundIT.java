@@ -79,7 +79,7 @@ class PlaygroundIT {
                 .start();
         BufferedReader out = new BufferedReader(
                 new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
-        assertThat(out.readLine()).isEqualTo("a leader serves");
+        assertThat(out.readLine()).isEqualTo("The cluster is ready");
         return process;
     }
 
@@ -91,7 +91,7 @@ class PlaygroundIT {
         assertThat(raftctl.waitFor(60, TimeUnit.SECONDS)).isTrue();
         assertThat(raftctl.exitValue()).isEqualTo(143);
         assertThat(Files.readString(dir.resolve("err")))
-                .endsWith("stopped n1\nstopped n2\nstopped n3\n");
+                .endsWith("Stopped n1\nStopped n2\nStopped n3\n");
         assertThat(states()).containsExactly("stopped", "stopped", "stopped");
         assertThat(dir.resolve("p/n1/data/identity")).exists();
     }
@@ -108,7 +108,8 @@ class PlaygroundIT {
     @Test
     void downAlsoStopsForegroundProcess() throws Exception {
         Process raftctl = foreground();
-        assertThat(playground("down").out()).isEqualTo("stopped\n");
+        assertThat(playground("down").out())
+                .isEqualTo("n1, n2 and n3 are stopped; the data is kept\n");
         assertThat(raftctl.waitFor(60, TimeUnit.SECONDS)).isTrue();
         assertThat(raftctl.exitValue()).isZero();
         assertThat(playground("down").out()).isEqualTo("unchanged\n");
@@ -120,10 +121,10 @@ class PlaygroundIT {
         List<String> pids = nodes().map(node -> node.get("pid").getAsString()).toList();
         Ended again = playground("up", "--detach", "--base-port", "auto");
         assertThat(again.exit()).isZero();
-        assertThat(again.out()).startsWith("unchanged\n");
+        assertThat(again.out()).isEqualTo("unchanged\n");
         Ended other = playground("up", "--detach", "--base-port", "auto", "--nodes", "1");
         assertThat(other.exit()).isEqualTo(6);
-        assertThat(other.err()).contains("another shape", "n1 pid " + pids.get(0));
+        assertThat(other.err()).contains("has 3 nodes, not 1", "n1 is process " + pids.get(0));
         assertThat(nodes().map(node -> node.get("pid").getAsString()))
                 .containsExactlyElementsOf(pids);
         assertThat(playground("pause", "n3").exit()).isZero();

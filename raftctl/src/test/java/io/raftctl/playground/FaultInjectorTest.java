@@ -100,17 +100,18 @@ class FaultInjectorTest {
     @Test
     void injectsShowsAndHealsFaults() {
         enableFaults();
-        assertThat(run("partition", "n2").out()).isEqualTo("partitioned: n2 | n1,n3\n");
+        assertThat(run("partition", "n2").out())
+                .isEqualTo("The network is partitioned: n2 | n1,n3\n");
         assertThat(links("n1")).extracting(Faults.Link::getNode).containsExactly("n2");
         assertThat(links("n2")).extracting(Faults.Link::getNode).containsExactly("n1", "n3");
         assertThat(run("partition", "n1,n3", "n2").out()).isEqualTo("unchanged\n");
         assertThat(run("slow", "n2", "--disk", "50ms", "--link", "20ms").out())
-                .isEqualTo("n2 is slow\n");
+                .isEqualTo("n2 is slow now: 20 ms more per message and 50 ms more per fsync\n");
         assertThat(run("status", "--no-headers").out().lines().map(l -> l.replaceAll(" +", " ")))
                 .anyMatch(l -> l.endsWith("running cut off from n1,n3; links +20ms; disk +50ms"))
                 .anyMatch(l -> l.startsWith("n3") && l.endsWith("running cut off from n2"))
                 .hasSize(3);
-        assertThat(run("heal").out()).isEqualTo("healed\n");
+        assertThat(run("heal").out()).isEqualTo("Removed all injected faults\n");
         assertThat(run("status").out()).contains("FAULTS", "none").doesNotContain("cut off");
         assertThat(faults.values()).containsOnly(Faults.getDefaultInstance());
     }
@@ -120,9 +121,9 @@ class FaultInjectorTest {
         Result result = run("partition", "n1");
         assertThat(result.exit()).isEqualTo(6);
         assertThat(result.err())
-                .isEqualTo("raftctl: n1 takes no faults: it was started without"
-                        + " --enable-fault-injection; `raftctl playground down`, then up,"
-                        + " starts it with it\n");
+                .isEqualTo("raftctl: n1 was started without --enable-fault-injection\n"
+                        + "  next: raftctl playground down --dir " + dir
+                        + "\n        raftctl playground up --detach --dir " + dir + "\n");
         assertThat(run("status").out()).doesNotContain("FAULTS");
     }
 
@@ -136,9 +137,11 @@ class FaultInjectorTest {
                         : put(node, request));
         Result result = run("partition", "n1");
         assertThat(result.exit()).isEqualTo(11);
-        assertThat(result.err())
-                .isEqualTo("raftctl: n1, n2 told, and not n3: it will not; running it again"
-                        + " continues\n");
+        assertThat(result.err()).isEqualTo("""
+                raftctl: the faults changed on n1 and n2, but not on n3
+                  n3: it will not
+                  next: run this command again
+                """);
     }
 
     @Test
@@ -147,7 +150,7 @@ class FaultInjectorTest {
         processes.get(2).destroyForcibly().onExit().join();
         Result result = run("partition", "n1");
         assertThat(result.exit()).isZero();
-        assertThat(result.err()).isEqualTo("n3 is stopped, and starts without faults\n");
+        assertThat(result.err()).isEqualTo("n3 is stopped and will start without faults\n");
         assertThat(faults).containsOnlyKeys("n1", "n2");
     }
 }

@@ -93,9 +93,9 @@ class LocalNodeTest {
     void startupFailureQuotesLog() throws Exception {
         Process process = start("echo one; echo 'the directory is in use' >&2; exit 64");
         process.waitFor();
-        assertThat(node.failed(process))
-                .hasMessageContaining("exit code 64")
-                .hasMessageContaining("the directory is in use");
+        PlaygroundException failure = node.failed(process);
+        assertThat(failure).hasMessage("n1 exited with code 64 while starting");
+        assertThat(failure.details()).containsExactly("one", "the directory is in use");
     }
 
     @Test

@@ -76,21 +76,21 @@ class PartitionGroupsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "2 | partition | Missing required parameter",
+                "2 | partition | GROUP is missing",
                 "2 | partition n1,n2 n2 | n2 is named twice",
-                "2 | partition n1,,n2 | has an empty name in it",
+                "2 | partition n1,,n2 | has an empty node id",
                 "2 | partition n1,n2,n3,n4 | all nodes are in one group",
-                "7 | partition n1 n5 | no node n5",
-                "6 | partition n1 | no node of",
-                "6 | heal | no node of",
-                "2 | heal n1 | Unmatched argument",
-                "2 | slow n1 | slow by how much",
-                "2 | slow --disk 5ms | Missing required parameter",
-                "2 | slow n1 --disk 5 | no duration",
-                "2 | slow n1 --disk 61s | --disk 61000ms is more than 60s",
-                "2 | slow n1 --link 2m | --link 120000ms is more than 60s",
-                "7 | slow n5 --disk 5ms | no node n5",
-                "6 | slow n1 --disk 5ms | n1 is stopped: `raftctl playground start n1` first"
+                "7 | partition n1 n5 | no node 'n5'",
+                "6 | partition n1 | no node is running",
+                "6 | heal | no node is running",
+                "2 | heal n1 | unexpected argument 'n1'",
+                "2 | slow n1 | --link or --disk is missing",
+                "2 | slow --disk 5ms | ID is missing",
+                "2 | slow n1 --disk 5 | --disk: '5' has no unit",
+                "2 | slow n1 --disk 61s | --disk 61s is longer than the limit of 60 s",
+                "2 | slow n1 --link 2m | --link 2m is longer than the limit of 60 s",
+                "7 | slow n5 --disk 5ms | no node 'n5'",
+                "6 | slow n1 --disk 5ms | next: raftctl playground start n1 --dir"
             })
     void rejectsInvalidUseWithReason(int exit, String words, String reason) {
         Result result = run(words.split(" ", -1));

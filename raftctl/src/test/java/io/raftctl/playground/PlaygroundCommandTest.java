@@ -64,8 +64,7 @@ class PlaygroundCommandTest {
         for (String line : List.of("--nodes 5 up", "--detach up", "--base-port auto status")) {
             Result result = run(line.split(" ", -1));
             assertThat(result.exit()).isEqualTo(2);
-            assertThat(result.err())
-                    .contains(line.split(" ", 2)[0], "see raftctl playground --help");
+            assertThat(result.err()).contains(line.split(" ", 2)[0], "next: raftctl playground");
         }
     }
 
@@ -86,7 +85,7 @@ class PlaygroundCommandTest {
         for (String verb : List.of("kill", "start", "pause", "resume")) {
             Result result = run(verb, "n1");
             assertThat(result.exit()).isEqualTo(7);
-            assertThat(result.err()).contains("start one, or name its directory with --dir");
+            assertThat(result.err()).contains("name its directory with --dir", "or start one");
         }
     }
 
@@ -95,7 +94,7 @@ class PlaygroundCommandTest {
         Path file = Files.writeString(dir.resolve("thesis.tex"), "years of work");
         for (String verb : List.of("up", "down", "status", "env", "destroy")) {
             Result result = run(verb, "--yes");
-            assertThat(result.exit()).isEqualTo(verb.equals("up") ? 2 : 6);
+            assertThat(result.exit()).isEqualTo(6);
         }
         assertThat(file).hasContent("years of work");
     }
@@ -142,10 +141,11 @@ class PlaygroundCommandTest {
         Cli terminal = new Cli().with("RAFTCTL_STDIN_TTY", "1").stdin("no\n");
         Result no = terminal.run("playground", "destroy", "--dir", dir.toString());
         assertThat(no.exit()).isEqualTo(1);
-        assertThat(no.err()).contains("destroy " + dir, "[y/N]", "nothing done");
+        assertThat(no.err())
+                .contains("Destroy the playground in " + dir, "[y/N]", "nothing changed");
         assertThat(dir).exists();
         Result yes = terminal.stdin("y\n").run("playground", "destroy", "--dir", dir.toString());
-        assertThat(yes.out()).isEqualTo("destroyed\n");
+        assertThat(yes.out()).isEqualTo("Deleted the playground in " + dir + "\n");
         assertThat(dir).doesNotExist();
         Files.createDirectory(dir);
     }

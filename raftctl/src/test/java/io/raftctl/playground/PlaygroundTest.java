@@ -70,7 +70,7 @@ class PlaygroundTest {
                 new NodeLauncher.Settings(daemon, Duration.ofMillis(10), progress -> {});
         assertThatThrownBy(() -> Playground.up(home, new RequestedLayout(2, null), settings))
                 .isInstanceOf(PlaygroundException.class)
-                .hasMessage("can't write to " + home + ": " + lock + ": Is a directory");
+                .hasMessage("cannot write to " + home + ": " + lock + ": Is a directory");
     }
 
     @Test
@@ -82,7 +82,16 @@ class PlaygroundTest {
                 new NodeLauncher.Settings(daemon, Duration.ofMillis(10), progress -> {});
         assertThatThrownBy(() -> NodeLauncher.start(playground, List.of(n1), settings))
                 .isInstanceOf(PlaygroundException.class)
-                .hasMessage("can't delete " + playground.running() + ": Directory not empty");
+                .hasMessage("cannot delete " + playground.running() + ": Directory not empty");
+    }
+
+    @Test
+    void discardWorksAfterAnInterruptAndCanKeepTheDirectory() {
+        Thread.currentThread().interrupt();
+        Playground.discard(playground.dir(), true);
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(n1.state()).isEqualTo(State.STOPPED);
+        assertThat(playground.dir()).isEmptyDirectory();
     }
 
     @Test

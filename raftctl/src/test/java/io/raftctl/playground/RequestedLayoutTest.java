@@ -59,7 +59,7 @@ class RequestedLayoutTest {
         assertThat(new RequestedLayout(3, null).allows(layout)).isTrue();
         assertThat(new RequestedLayout(2, 7001).allows(layout)).isFalse();
         assertThat(new RequestedLayout(3, 7002).allows(layout)).isFalse();
-        assertThat(layout).hasToString("3 nodes on ports 7001, 7002, 7003");
+        assertThat(layout).hasToString("7001 to 7003");
     }
 
     @Test

@@ -94,7 +94,7 @@ final class Programs {
                         ValueCompletion.words(Stream.concat(
                                         EventTypes.ELECTIONS.stream(), EventTypes.OTHERS.stream())
                                 .toList());
-                    case "ID", "ID,...", "OLD", "NEW" ->
+                    case "ID", "GROUP", "OLD", "NEW" ->
                         path.startsWith("playground ")
                                 ? ValueCompletion.NODES
                                 : ValueCompletion.MEMBERS;

@@ -12,15 +12,15 @@ import java.util.function.LongConsumer;
  * Wraps {@link Files} and delays each file fsync, to inject the fault of a slow disk. Instances
  * returned by {@link #forAnotherThread} are not delayed.
  *
- * @param delayMs the minimum duration of a file fsync; any thread may change it
+ * @param delayMs the delay added to each file fsync; any thread may change it
  * @param fsynced receives the duration of each file fsync in nanoseconds, including the delay
  */
 public record SlowFiles(Files files, AtomicLong delayMs, LongConsumer fsynced) implements Files {
     @Override
     public void fsync(String file) throws IOException {
         long start = System.nanoTime();
-        long end = start + TimeUnit.MILLISECONDS.toNanos(delayMs.get());
         files.fsync(file);
+        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(delayMs.get());
         for (long left = end - System.nanoTime(); left > 0; left = end - System.nanoTime()) {
             LockSupport.parkNanos(left);
         }

@@ -20,6 +20,19 @@ class SlowFilesTest {
     Path dir;
 
     @Test
+    void delayIsAddedToTheTimeOfASlowDisk() throws IOException {
+        List<Long> fsynced = new ArrayList<>();
+        AtomicLong delay = new AtomicLong(DELAY_MS);
+        Files slowDisk = new SlowFiles(DiskFiles.open(dir, ns -> {}), delay, fsynced::add);
+        try (Files files = new SlowFiles(slowDisk, delay, fsynced::add)) {
+            files.create("f");
+            files.fsync("f");
+        }
+        assertThat(fsynced.get(1) - fsynced.get(0))
+                .isGreaterThanOrEqualTo(TimeUnit.MILLISECONDS.toNanos(DELAY_MS));
+    }
+
+    @Test
     void measuredFsyncTimeIncludesDelay() throws IOException {
         List<Long> fsynced = new ArrayList<>();
         AtomicLong delay = new AtomicLong();

@@ -1,0 +1,159 @@
+package io.raftctl.bench;
+
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftctl.cli.Interrupts;
+import io.raftctl.cli.ProgressReporter;
+import io.raftctl.cli.Syntax;
+import io.raftd.client.ClientOptions;
+import io.raftd.client.ClusterClient;
+import io.raftd.client.ClusterMemory;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Phrases;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a benchmark on the user's cluster and then deletes the keys that the benchmark wrote. The
+ * cleanup also follows an error or Ctrl-C. The option {@code --keep} turns it off.
+ */
+final class BenchSession {
+    private final Supplier<Globals> globals;
+    private final List<LoadRun> runs = new ArrayList<>();
+    private @Nullable UUID cluster;
+    private int keys;
+    private boolean keep;
+
+    BenchSession(Supplier<Globals> globals) {
+        this.globals = globals;
+    }
+
+    void describe(Syntax syntax) {
+        syntax.option("--keep")
+                .about("leave the written keys in the cluster (default: delete them)")
+                .flag(on -> keep = on);
+    }
+
+    /** Creates a run whose keys this session cleans up. Call it from within {@link #run}. */
+    LoadRun newRun(int keyCount, int size) {
+        LoadRun run = new LoadRun(globals.get(), reach(), cluster, keyCount, size, keep);
+        runs.add(run);
+        return run;
+    }
+
+    /**
+     * Runs a benchmark on the first {@code keyCount} keys. Fails before the first write if the
+     * cluster is unavailable, or if one of these keys belongs to the user.
+     */
+    void run(int keyCount, Runnable benchmark) {
+        keys = keyCount;
+        cluster = globals.get().cluster();
+        try (ClusterClient client = client()) {
+            Failure.check(client.barrier());
+            cluster = client.cluster();
+            new StoredKeys(client, keys).checkUnused();
+        }
+        if (keep) {
+            globals.get().changed();
+        }
+        Interrupts interrupts = Interrupts.ofThisThread();
+        try (interrupts) {
+            benchmark.run();
+        } catch (RuntimeException e) {
+            throw cleanUpAfter(Thread.interrupted() ? interrupted(e) : e);
+        }
+        cleanUp(false);
+    }
+
+    private Failure interrupted(RuntimeException cause) {
+        // Only a shell reports an unknown outcome. A process exits as it does on any Ctrl-C.
+        boolean unknown = globals.get().isNested()
+                && cause instanceof Failure failure
+                && failure.code() == ErrorCode.UNKNOWN_OUTCOME;
+        return new Failure(
+                unknown ? ErrorCode.UNKNOWN_OUTCOME : ErrorCode.INTERRUPTED,
+                keep ? "interrupted; writes in flight may still take effect" : "interrupted");
+    }
+
+    /** Cleans up after a failed benchmark, and returns the error to report. */
+    private RuntimeException cleanUpAfter(RuntimeException error) {
+        try {
+            cleanUp(true);
+            return error;
+        } catch (Failure leftovers) {
+            if (!(error instanceof Failure failure)) {
+                return leftovers;
+            }
+            List<String> details = new ArrayList<>(failure.details());
+            details.add(String.valueOf(leftovers.getMessage()));
+            details.addAll(leftovers.details());
+            List<String> next = new ArrayList<>(failure.next());
+            next.addAll(leftovers.next());
+            return failure.withDetails(details).withNext(next.toArray(String[]::new));
+        }
+    }
+
+    private void cleanUp(boolean aborted) {
+        if (keep) {
+            return;
+        }
+        if (runs.stream().anyMatch(LoadRun::sawAnotherRun)) {
+            // The other run would report each deleted key as a lost write.
+            globals.get().say("The keys stay below bench/, because another bench is using them");
+            globals.get().say("  next: " + deleteAdvice());
+            return;
+        }
+        long deleted = delete(aborted);
+        if (!globals.get().format().isJson()) {
+            globals.get().say("Deleted the " + Phrases.count(deleted, "key") + " that bench wrote");
+        }
+    }
+
+    private long delete(boolean aborted) {
+        Interrupts interrupts = Interrupts.ofThisThread();
+        try (interrupts;
+                ClusterClient client = client();
+                ProgressReporter progress = globals.get().progress()) {
+            StoredKeys stored = new StoredKeys(client, keys);
+            if (aborted) {
+                stored.awaitPendingWrites();
+            }
+            return stored.delete(
+                    value -> runs.stream().anyMatch(run -> run.wrote(value)), progress);
+        } catch (Failure e) {
+            String cause = Thread.interrupted() ? "interrupted" : e.getMessage();
+            throw new Failure(
+                            ErrorCode.PARTLY_DONE,
+                            "bench leaves up to " + Phrases.count(keys, "key")
+                                    + " in the cluster, below bench/")
+                    .withDetails(List.of("a cleanup request failed: " + cause))
+                    .withNext(deleteAdvice());
+        }
+    }
+
+    /** Advises a minimal run, which overwrites every leftover key and then deletes it. */
+    private String deleteAdvice() {
+        String endpoints = globals.get().hasEndpoints()
+                ? "-e "
+                        + String.join(
+                                ",",
+                                reach().endpoints().stream()
+                                        .map(Object::toString)
+                                        .toList())
+                        + " "
+                : "";
+        return "to delete them later: raftctl " + endpoints + "bench get --keys " + keys
+                + " --duration 1ms";
+    }
+
+    private ClientOptions reach() {
+        return globals.get().reach(Globals.REQUEST_TIMEOUT);
+    }
+
+    private ClusterClient client() {
+        return new ClusterClient(reach(), cluster, new ClusterMemory());
+    }
+}

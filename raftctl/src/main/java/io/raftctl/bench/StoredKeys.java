@@ -1,0 +1,116 @@
+package io.raftctl.bench;
+
+import com.google.protobuf.ByteString;
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.ProgressReporter;
+import io.raftd.client.ClusterClient;
+import io.raftd.client.Outcome;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.Page;
+import io.raftd.protocol.wire.Scan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Finds and deletes a benchmark's keys in a cluster. The value of a key shows who wrote it, so the
+ * benchmark does not have to remember its keys while it measures.
+ */
+final class StoredKeys {
+    private static final int PAGE_KEYS = 500;
+    private static final int DELETES_IN_FLIGHT = 64;
+
+    private final ClusterClient client;
+    private final int count;
+    private long deleted;
+
+    /** Covers the first {@code count} keys of {@link KeyPicker#key}. */
+    StoredKeys(ClusterClient client, int count) {
+        this.client = client;
+        this.count = count;
+    }
+
+    /** Fails if one of the keys has a value that no benchmark wrote. */
+    void checkUnused() {
+        scan(value -> !ValueGenerator.isFromAnyRun(value), keys -> {
+            String key = keys.get(0).toStringUtf8();
+            throw new Failure(
+                            ErrorCode.REFUSED,
+                            "bench would overwrite your key '" + key + "'; nothing changed")
+                    .withNext("if you do not need it: raftctl kv del " + key);
+        });
+    }
+
+    /** Waits until the leader has applied the writes that it has received so far. */
+    void awaitPendingWrites() {
+        // A read could overtake them. Deleting a key that does not exist goes through the log.
+        Failure.check(client.delete(ByteString.copyFromUtf8("bench/" + UUID.randomUUID())));
+    }
+
+    /** Deletes the keys whose values match, and returns their number. */
+    long delete(Predicate<ByteString> matches, ProgressReporter progress) {
+        ExecutorService threads = Executors.newFixedThreadPool(DELETES_IN_FLIGHT);
+        try {
+            // Scan until nothing is left, because an unanswered write can take effect late.
+            long before;
+            do {
+                before = deleted;
+                scan(matches, keys -> {
+                    if (deleted > 0) {
+                        progress.show(deleted, count, "Deleting keys: " + deleted + " done");
+                    }
+                    deleteAll(keys, threads);
+                });
+            } while (deleted > before);
+            return deleted;
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    private void deleteAll(List<ByteString> keys, ExecutorService threads) {
+        List<Future<Outcome>> outcomes = keys.stream()
+                .map(key -> threads.submit(() -> client.delete(key)))
+                .toList();
+        try {
+            for (Future<Outcome> outcome : outcomes) {
+                deleted +=
+                        Failure.check(outcome.get()).response().getWritten().getExisted() ? 1 : 0;
+            }
+        } catch (InterruptedException e) {
+            throw new Failure(ErrorCode.INTERRUPTED, "interrupted");
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Passes the keys whose values match to {@code action}, one non-empty page at a time. */
+    private void scan(Predicate<ByteString> matches, Consumer<List<ByteString>> action) {
+        Scan.Builder scan =
+                Scan.newBuilder().setPrefix(ByteString.copyFromUtf8("bench/0")).setLimit(PAGE_KEYS);
+        boolean more = true;
+        while (more) {
+            Page page = Failure.check(client.scan(scan.build())).response().getPage();
+            more = page.getMore();
+            List<ByteString> keys = new ArrayList<>();
+            for (var item : page.getItemsList()) {
+                long number = KeyPicker.number(item.getKey());
+                if (number >= count) {
+                    more = false;
+                } else if (number >= 0 && matches.test(item.getValue())) {
+                    keys.add(item.getKey());
+                }
+                scan.setAfter(item.getKey());
+            }
+            if (!keys.isEmpty()) {
+                action.accept(keys);
+            }
+        }
+    }
+}
