@@ -63,6 +63,7 @@ class EventsTranscriptTest {
     @Test
     void mistakes() {
         new GoldenTranscript()
+                .replacing("[0-9-]{10}T", "2027-03-14T")
                 .run(cli, "events", "--type", "snapshot")
                 .run(cli, "events", "--type", "vtoe")
                 .run(cli, "events", "--type", "warning")
