@@ -8,7 +8,6 @@ import io.raftctl.dashboard.model.ActionRunner;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.dashboard.terminal.UiEventQueue;
 import io.raftd.protocol.ErrorCode;
-
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -25,12 +24,15 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Carries out dashboard actions by running the equivalent raftctl commands, one at a time on a
- * background thread. {@link #plan} runs the command with {@code --dry-run}. A command that exceeds
- * the timeout is interrupted and reports how far it got.
+ * Carries out dashboard actions by running the equivalent raftctl commands, on background threads.
+ * {@link #plan} runs the command with {@code --dry-run}. A command that exceeds the timeout is
+ * interrupted and reports how far it got.
  */
 final class VerbActionRunner implements ActionRunner, Closeable {
     private static final int MAX_QUEUED = 8;
+
+    /** The second thread lets {@code doctor} run during a long change. */
+    private static final int THREADS = 2;
 
     /** How long to wait for an interrupted command to exit. */
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
@@ -39,8 +41,8 @@ final class VerbActionRunner implements ActionRunner, Closeable {
     private final UiEventQueue answers;
     private final Duration timeout;
     private final ThreadPoolExecutor executor = new ThreadPoolExecutor(
-            1,
-            1,
+            THREADS,
+            THREADS,
             0,
             TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(MAX_QUEUED),
@@ -77,7 +79,7 @@ final class VerbActionRunner implements ActionRunner, Closeable {
                     action,
                     planned,
                     ErrorCode.BUSY.exit(),
-                    List.of("too much is waiting to be done already; nothing changed"));
+                    List.of("too many requests in progress; nothing changed"));
             answers.offer(new UiEvent.Answered(busy));
         }
     }
@@ -96,19 +98,21 @@ final class VerbActionRunner implements ActionRunner, Closeable {
             int exit = verb.isAlive() ? ErrorCode.UNKNOWN_OUTCOME.exit() : verb.exit();
             answers.put(new UiEvent.Answered(new Answer(action, planned, exit, lines(output))));
         } catch (InterruptedException leaving) {
-            abort(verb, output);
+            abort(verb);
+            if (!planned) {
+                lines(output).forEach(globals::say);
+            }
         }
     }
 
-    /** Interrupts a command and prints its output. Called when the dashboard closes. */
-    private void abort(VerbThread verb, ByteArrayOutputStream output) {
+    /** Interrupts a command and waits for it. Called when the dashboard closes. */
+    private void abort(VerbThread verb) {
         verb.interrupt();
         try {
             verb.join(EXIT_TIMEOUT.toMillis());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        lines(output).forEach(globals::say);
     }
 
     private int run(ByteArrayOutputStream output, String... words) {
@@ -128,6 +132,9 @@ final class VerbActionRunner implements ActionRunner, Closeable {
 
     /** Returns the raftctl arguments for an action. */
     static List<String> words(Action action, boolean planned) {
+        if (action instanceof Action.Doctor) {
+            return List.of("doctor", "-o", "table", "--color", "never");
+        }
         List<String> words = new ArrayList<>();
         List<String> names = new ArrayList<>();
         if (action instanceof Action.TransferLeadership transfer) {
@@ -164,7 +171,7 @@ final class VerbActionRunner implements ActionRunner, Closeable {
             boolean ended =
                     executor.awaitTermination(2 * EXIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             if (!ended) {
-                globals.say("what was being done goes on in the cluster");
+                globals.say("The change may still happen; check with raftctl status");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

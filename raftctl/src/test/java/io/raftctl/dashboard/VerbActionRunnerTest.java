@@ -97,6 +97,14 @@ class VerbActionRunnerTest {
     }
 
     @Test
+    void runsDoctor() throws InterruptedException {
+        try (VerbActionRunner actions = actions(Duration.ofMinutes(1))) {
+            actions.plan(new Action.Doctor());
+            assertThat(answer().lines().get(0)).contains("leader n1");
+        }
+    }
+
+    @Test
     void interruptsActionAfterTimeout() throws InterruptedException {
         holdTransfers();
         try (VerbActionRunner actions = actions(Duration.ofMillis(300))) {

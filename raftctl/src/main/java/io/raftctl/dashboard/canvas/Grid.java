@@ -34,7 +34,7 @@ public final class Grid<T> {
         int column = MARK;
         for (int c = 0; c < shown.size(); c++) {
             GridColumn<T> col = shown.get(c);
-            int width = width(canvas, column, col, widths.get(c));
+            int width = widths.get(c);
             put(canvas, column, 0, width, col.align(), col.header(), CellStyle.FAINT);
             column += width + GAP;
         }
@@ -62,7 +62,7 @@ public final class Grid<T> {
         int column = MARK;
         for (int c = 0; c < shown.size(); c++) {
             GridColumn<T> col = shown.get(c);
-            int width = width(line, column, col, widths.get(c));
+            int width = widths.get(c);
             CellStyle style = selected ? CellStyle.SELECTED : col.style().apply(row);
             put(line, column, 0, width, col.align(), col.text().apply(row), style);
             column += width + GAP;
@@ -94,6 +94,11 @@ public final class Grid<T> {
             widths.remove(shown.indexOf(dropped));
             shown.remove(dropped);
         }
+        for (int c = 0; c < shown.size(); c++) {
+            if (shown.get(c).align() == Align.REST) {
+                widths.set(c, Math.max(0, widths.get(c) + canvas.columns() - sum(widths)));
+            }
+        }
         return widths;
     }
 
@@ -112,10 +117,6 @@ public final class Grid<T> {
             width = Math.max(width, canvas.width(column.text().apply(row)));
         }
         return Math.min(width, maxWidth);
-    }
-
-    private static int width(Canvas canvas, int at, GridColumn<?> column, int measured) {
-        return column.align() == Align.REST ? Math.max(0, canvas.columns() - at) : measured;
     }
 
     private static void put(

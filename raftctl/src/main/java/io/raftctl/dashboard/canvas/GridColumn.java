@@ -19,7 +19,7 @@ public record GridColumn<T>(
     public enum Align {
         LEFT,
         RIGHT,
-        /** Left-aligned, using all the remaining width. Valid only for the last column. */
+        /** Left-aligned, using all the remaining width. A table has at most one such column. */
         REST
     }
 

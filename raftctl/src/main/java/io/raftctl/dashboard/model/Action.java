@@ -3,8 +3,8 @@ package io.raftctl.dashboard.model;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change to the cluster that the operator can request from the dashboard. Each action corresponds
- * to a raftctl command.
+ * A change or a check that the operator can request from the dashboard. Each action corresponds to
+ * a raftctl command.
  */
 public sealed interface Action {
     /** Runs {@code leader transfer}. A null target selects the best-suited follower. */
@@ -12,6 +12,9 @@ public sealed interface Action {
 
     /** Runs {@code snapshot take}. A null node selects every node. */
     record TakeSnapshot(@Nullable String node) implements Action {}
+
+    /** Runs {@code doctor}. It changes nothing, so {@link ActionRunner#plan} runs it. */
+    record Doctor() implements Action {}
 
     /** Runs {@code member add}. */
     record Add(String id, String address, boolean learner) implements Action {}

@@ -8,8 +8,13 @@ import io.raftctl.dashboard.canvas.Glyph;
 import io.raftctl.dashboard.model.Action;
 import io.raftctl.dashboard.model.ActionRunner;
 import io.raftctl.dashboard.model.ActionRunner.Answer;
+import io.raftctl.dashboard.model.DashboardState;
+import io.raftd.client.view.ClusterView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ActionDialog implements Popup {
     private static final int WIDTH = 72;
+
+    /** The rows of the canvas above the first node: the tabs, a blank line and the header. */
+    private static final int ROWS_ABOVE_NODES = 3;
 
     private enum Phase {
         ASKING,
@@ -30,6 +38,12 @@ public final class ActionDialog implements Popup {
 
     private final ActionForm form;
     private final ActionRunner actions;
+    private final Supplier<DashboardState> state;
+    private final PopupWindow window = new PopupWindow(WIDTH);
+
+    /** The field for the typed confirmation, or null if the form needs none. */
+    private final FormControl.@Nullable Input confirmation;
+
     private Phase phase = Phase.ASKING;
     /** The action being planned or run, or null while the dialog waits for input. */
     private @Nullable Action action;
@@ -38,13 +52,16 @@ public final class ActionDialog implements Popup {
     /** The index of the focused element. The controls come first, then the buttons. */
     private int focus;
 
-    private int top;
-    private int maxTop = Integer.MAX_VALUE;
     private String hint = "";
 
-    public ActionDialog(ActionForm form, ActionRunner actions) {
+    /** Opens the dialog. {@code state} supplies the latest state, which must include a poll. */
+    public ActionDialog(ActionForm form, ActionRunner actions, Supplier<DashboardState> state) {
         this.form = form;
         this.actions = actions;
+        this.state = state;
+        this.confirmation = form.confirmation() == null
+                ? null
+                : new FormControl.Input("Type " + form.confirmation() + " to confirm:");
         if (form.action() != null) {
             plan();
             focusFirstButton();
@@ -58,7 +75,7 @@ public final class ActionDialog implements Popup {
         if (wanted && newAnswer.action().equals(action)) {
             answer = newAnswer;
             phase = newAnswer.planned() ? Phase.PLANNED : Phase.DONE;
-            top = 0;
+            window.rewind();
             if (focus >= controls().size()) {
                 focusFirstButton();
             }
@@ -71,6 +88,15 @@ public final class ActionDialog implements Popup {
         if (key.getKeyType() == KeyType.Escape) {
             return false;
         }
+        if (phase == Phase.DONE
+                && answer != null
+                && FailureLines.isHalfDone(answer)
+                && FormControl.isText(key)
+                && key.getCharacter() == form.key) {
+            plan();
+            focusFirstButton();
+            return true;
+        }
         if (pressControl(key)) {
             refresh();
             return true;
@@ -78,19 +104,19 @@ public final class ActionDialog implements Popup {
         switch (key.getKeyType()) {
             case Tab, ArrowRight -> moveFocus(1);
             case ReverseTab, ArrowLeft -> moveFocus(-1);
-            case ArrowDown -> top = Math.min(maxTop, top + 1);
-            case ArrowUp -> top = Math.max(0, top - 1);
+
             case Enter -> {
                 return enter();
             }
-            default -> {}
+            default -> window.press(key);
         }
         return true;
     }
 
     /**
      * Offers a key to the focused control. If a button has the focus, typed text goes to the first
-     * input field. Returns true if the key was consumed.
+     * input field, and Up and Down go to the radio buttons unless the text scrolls. Returns true if
+     * the key was consumed.
      */
     private boolean pressControl(KeyStroke key) {
         List<FormControl> controls = controls();
@@ -101,6 +127,14 @@ public final class ActionDialog implements Popup {
             if (controls.get(i) instanceof FormControl.Input input && FormControl.isText(key)) {
                 focus = i;
                 return input.press(key);
+            }
+            boolean vertical =
+                    key.getKeyType() == KeyType.ArrowUp || key.getKeyType() == KeyType.ArrowDown;
+            if (controls.get(i) instanceof FormControl.Choice choice
+                    && vertical
+                    && !window.scrolls()) {
+                focusFirstButton();
+                return choice.press(key);
             }
         }
         return false;
@@ -128,7 +162,7 @@ public final class ActionDialog implements Popup {
         action = form.action();
         answer = null;
         if (action == null) {
-            hint = "Something has to be filled in first.";
+            hint = "Fill in all fields first.";
             phase = Phase.ASKING;
         } else {
             phase = Phase.PLANNING;
@@ -151,11 +185,11 @@ public final class ActionDialog implements Popup {
             if (phase == Phase.PLANNING) {
                 focusFirstButton();
             }
-        } else if (form.isConfirmed()) {
+        } else if (confirmation == null || confirmation.text().equals(form.confirmation())) {
             perform();
         } else {
-            hint = form.controls().get(0).label() + " first.";
-            focus = 0;
+            hint = "Type " + form.confirmation() + " first.";
+            focus = controls().indexOf(confirmation);
         }
         return true;
     }
@@ -176,14 +210,35 @@ public final class ActionDialog implements Popup {
 
     /** Returns the editable controls. None is editable once the action has started. */
     private List<FormControl> controls() {
-        return phase == Phase.RUNNING || phase == Phase.DONE ? List.of() : form.controls();
+        return hasStarted()
+                ? List.of()
+                : Stream.concat(form.controls().stream(), Stream.ofNullable(confirmation))
+                        .toList();
+    }
+
+    private boolean hasStarted() {
+        return phase == Phase.RUNNING || phase == Phase.DONE;
+    }
+
+    /** Returns true from the confirmation until the result arrives. */
+    public boolean isRunning() {
+        return phase == Phase.RUNNING;
+    }
+
+    /** Returns the progress or the result in one line, for use after the dialog has closed. */
+    public String summary(Canvas canvas) {
+        return body().get(0).shown(canvas);
+    }
+
+    private ClusterView cluster() {
+        return Objects.requireNonNull(state.get().polled());
     }
 
     private List<String> buttons() {
         return switch (phase) {
-            case ASKING -> List.of("Cancel", "Plan");
+            case ASKING -> List.of("Cancel", "Check");
             case PLANNING -> List.of("Cancel");
-            case PLANNED -> List.of("Cancel", isAllowed() ? form.buttonLabel() : "Plan again");
+            case PLANNED -> List.of("Cancel", isAllowed() ? form.button : "Check again");
             case RUNNING, DONE -> List.of("Close");
         };
     }
@@ -199,43 +254,36 @@ public final class ActionDialog implements Popup {
 
     @Override
     public void draw(Canvas canvas) {
-        int width = Math.min(WIDTH, canvas.columns() - 4);
-        List<String> lines = new ArrayList<>();
-        for (String line : lines()) {
-            lines.addAll(canvas.wrap(line, width - 6));
+        int columns = window.columns(canvas);
+        List<PopupLine> head = new ArrayList<>();
+        List<PopupLine> body = PopupLine.wrap(canvas, body(), columns);
+        List<PopupLine> foot = new ArrayList<>();
+        if (!hasStarted()) {
+            head.addAll(form.introduction(cluster()));
         }
-        int fixed = form.controls().size() + 7;
-        int shown = Math.max(1, Math.min(lines.size(), canvas.rows() - 2 - fixed));
-        Canvas box = canvas.middle(width, shown + fixed);
-        Canvas inside = box.box(form.title(), CellStyle.STRONG);
-        int row = drawControls(inside);
-        inside.put(0, row++, heading(), CellStyle.STRONG);
-        maxTop = Math.max(0, lines.size() - shown);
-        top = Math.min(top, maxTop);
-        for (int i = 0; i < shown && top + i < lines.size(); i++) {
-            inside.put(2, row++, lines.get(top + i), CellStyle.PLAIN);
+        List<FormControl> controls = controls();
+        for (int i = 0; i < controls.size(); i++) {
+            (i < form.controls().size() ? head : foot)
+                    .addAll(controls.get(i).lines(canvas, columns, i == focus));
         }
-        if (maxTop > 0) {
-            inside.putRight(0, row, "up and down scroll", CellStyle.FAINT);
+        if (!head.isEmpty()) {
+            head.add(PopupLine.BLANK);
         }
-        inside.put(0, row++, hint, CellStyle.WARNING);
-        drawButtons(inside.below(row + 1));
-    }
+        foot.add(new PopupLine(null, hint, CellStyle.WARNING));
 
-    /** Draws the controls and returns the number of rows used. */
-    private int drawControls(Canvas inside) {
-        int row = 0;
-        for (FormControl control : form.controls()) {
-            boolean focused = focus == row && !controls().isEmpty();
-            String mark = focused ? inside.glyph(Glyph.SELECTED) : " ";
-            inside.put(
-                    0,
-                    row,
-                    mark + " " + control.label() + ": " + control.shown(),
-                    focused ? CellStyle.SELECTED : CellStyle.PLAIN);
-            row++;
+        // The border and the buttons take three rows. Blank lines give way to the nodes.
+        int rows = canvas.rows() - 3;
+        if (head.size() + body.size() + foot.size()
+                > rows - ROWS_ABOVE_NODES - state.get().nodes().size()) {
+            List.of(head, body, foot)
+                    .forEach(part -> part.removeIf(line -> line.text().isEmpty()));
         }
-        return row + 1;
+        List<PopupLine> lines = new ArrayList<>(head);
+        lines.addAll(window.visible(body, rows - head.size() - foot.size()));
+        lines.addAll(foot);
+        Canvas inside = window.draw(canvas, form.title, lines.size() + 1, keys());
+        PopupLine.draw(inside, lines);
+        drawButtons(inside.below(lines.size()));
     }
 
     private void drawButtons(Canvas line) {
@@ -250,21 +298,44 @@ public final class ActionDialog implements Popup {
         }
     }
 
-    private String heading() {
-        String outcome = answer == null ? "" : ExitCodeText.of(answer.exit());
+    private String keys() {
         return switch (phase) {
-            case ASKING -> "Nothing is changed before you have seen the plan.";
-            case PLANNING -> "Finding out what it would change...";
-            case PLANNED -> isAllowed() ? "What it would change:" : "It cannot be done: " + outcome;
-            case RUNNING -> "Being done...";
-            case DONE -> "Outcome: " + outcome;
+            case RUNNING -> "Esc close (the change goes on)";
+            case DONE -> "Enter close";
+            default -> "Tab next   Enter choose   Esc cancel";
         };
     }
 
-    private List<String> lines() {
+    private List<PopupLine> body() {
+        ClusterView cluster = cluster();
         if (answer == null) {
-            return List.of();
+            return List.of(PopupLine.of(
+                    switch (phase) {
+                        case ASKING ->
+                            "Start raftd --join on the new node first. Then enter its id"
+                                    + " and its address (HOST:PORT). Check changes nothing.";
+                        case RUNNING -> form.progress(cluster) + "...";
+                        default -> "Checking...";
+                    }));
         }
-        return answer.lines().isEmpty() ? List.of("(nothing was said)") : answer.lines();
+        if (answer.exit() != 0) {
+            return FailureLines.of(answer, form.key);
+        }
+        if (answer.planned()) {
+            return paragraphs(
+                    form.plan(answer.lines(), cluster),
+                    List.of(PopupLine.of("The same as: raftctl " + form.command())));
+        }
+        return paragraphs(
+                form.result(cluster, state.get().changes()),
+                form.isVisibleIn(cluster) ? form.problems(cluster) : List.of());
+    }
+
+    private static List<PopupLine> paragraphs(List<PopupLine> first, List<PopupLine> second) {
+        return second.isEmpty()
+                ? first
+                : Stream.of(first, List.of(PopupLine.BLANK), second)
+                        .flatMap(List::stream)
+                        .toList();
     }
 }

@@ -1,121 +1,86 @@
 package io.raftctl.dashboard.popup;
 
+import io.raftctl.cluster.ClusterProblem;
+import io.raftctl.cluster.ClusterProblems;
 import io.raftctl.dashboard.model.Action;
-import io.raftctl.dashboard.popup.FormControl.Choice;
-import io.raftctl.dashboard.popup.FormControl.Input;
+import io.raftctl.events.timeline.LeaderChange;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
+import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The content of a dashboard action dialog: its title, its input controls, and how to build the
- * {@link Action} from the inputs.
- */
-public final class ActionForm {
-    private final String title;
-    private final String buttonLabel;
-    private final List<FormControl> controls;
-    private final Supplier<@Nullable Action> action;
-    private final BooleanSupplier confirmed;
+/** The content of an {@link ActionDialog}: its inputs, and the text of its plan and its result. */
+public abstract class ActionForm {
+    /** The key that opens the dialog. */
+    final char key;
 
-    private ActionForm(
-            String title,
-            String buttonLabel,
-            List<? extends FormControl> controls,
-            Supplier<@Nullable Action> action,
-            BooleanSupplier confirmed) {
+    final String title;
+
+    /** The label of the button that runs the action. */
+    final String button;
+
+    ActionForm(char key, String title, String button) {
+        this.key = key;
         this.title = title;
-        this.buttonLabel = buttonLabel;
-        this.controls = List.copyOf(controls);
-        this.action = action;
-        this.confirmed = confirmed;
+        this.button = button;
     }
 
-    /**
-     * Creates the leadership transfer form. The operator chooses the target: the best-suited
-     * follower, or {@code node} if a node is given.
-     */
-    public static ActionForm transfer(@Nullable String node) {
-        Choice target = choice("To", "the one that suits best", node);
-        return new ActionForm(
-                "Transfer leadership",
-                "Transfer",
-                List.of(target),
-                () -> new Action.TransferLeadership(target.chosen() == 0 ? null : node),
-                () -> true);
+    /** Returns the lines above the controls. */
+    List<PopupLine> introduction(ClusterView cluster) {
+        return List.of();
     }
 
-    /**
-     * Creates the snapshot form. The operator chooses where to take a snapshot: on all nodes, or
-     * only on {@code node} if a node is given.
-     */
-    public static ActionForm snapshot(@Nullable String node) {
-        Choice nodes = choice("On", "every node", node);
-        return new ActionForm(
-                "Take a snapshot",
-                "Take",
-                List.of(nodes),
-                () -> new Action.TakeSnapshot(nodes.chosen() == 0 ? null : node),
-                () -> true);
-    }
+    abstract List<FormControl> controls();
 
-    private static Choice choice(String label, String first, @Nullable String second) {
-        List<String> options = new ArrayList<>(List.of(first));
-        if (second != null) {
-            options.add(second);
-        }
-        return new Choice(label, options, options.size() - 1);
-    }
-
-    /** Creates the form that asks for a new member's id, address and role. */
-    public static ActionForm add() {
-        Input id = new Input("Id");
-        Input address = new Input("Address");
-        Choice role = new Choice("As a", List.of("voter", "learner"), 0);
-        return new ActionForm(
-                "Add a member",
-                "Add",
-                List.of(id, address, role),
-                () -> id.text().isEmpty() || address.text().isEmpty()
-                        ? null
-                        : new Action.Add(id.text(), address.text(), role.chosen() == 1),
-                () -> true);
-    }
-
-    /** Creates the form that removes a member. The operator must type the name to confirm. */
-    public static ActionForm remove(String name) {
-        Input typed = new Input("Type " + name + " to agree");
-        return new ActionForm(
-                "Remove " + name,
-                "Remove",
-                List.of(typed),
-                () -> new Action.Remove(name),
-                () -> typed.text().equals(name));
-    }
-
-    String title() {
-        return title;
-    }
-
-    /** Returns the label of the button that runs the action. */
-    String buttonLabel() {
-        return buttonLabel;
-    }
-
-    List<FormControl> controls() {
-        return controls;
+    /** Returns the text that the operator must type to confirm, or null if the button is enough. */
+    @Nullable
+    String confirmation() {
+        return null;
     }
 
     /** Returns the action for the current inputs, or null if a required input is empty. */
-    @Nullable
-    Action action() {
-        return action.get();
+    abstract @Nullable Action action();
+
+    /** Returns the arguments with which raftctl does the same. */
+    abstract String command();
+
+    /** Describes the effect of the action, given the output of its successful dry run. */
+    abstract List<PopupLine> plan(List<String> output, ClusterView cluster);
+
+    /** Describes the running action, such as "Removing n2". */
+    abstract String progress(ClusterView cluster);
+
+    /** Returns true if the cluster was polled after the action took effect. */
+    abstract boolean isVisibleIn(ClusterView cluster);
+
+    /** Says what is true after the action has succeeded. The first line is the summary. */
+    abstract List<PopupLine> result(ClusterView cluster, List<LeaderChange> changes);
+
+    /** Lists the problems that remain after the action, each with its next step. */
+    List<PopupLine> problems(ClusterView cluster) {
+        List<PopupLine> lines = new ArrayList<>();
+        for (ClusterProblem problem : ClusterProblems.forDashboard(cluster, node -> null)) {
+            String text = problem.brief().endsWith(".") ? problem.brief() : problem.brief() + ".";
+            lines.add(problem.critical() ? PopupLine.bad(text) : PopupLine.warning(text));
+            problem.advice().forEach(line -> lines.add(PopupLine.detail(line)));
+        }
+        return lines;
     }
 
-    /** Returns true if the operator has typed the confirmation, or the form needs none. */
-    boolean isConfirmed() {
-        return confirmed.getAsBoolean();
+    static List<PopupLine> lines(List<String> texts) {
+        return new ArrayList<>(texts.stream().map(PopupLine::of).toList());
+    }
+
+    /** Returns a sentence such as "The voters are n3 and n4." */
+    static String voters(ClusterView cluster) {
+        List<String> ids = cluster.nodes().stream()
+                .filter(NodeView::isVoter)
+                .map(NodeView::name)
+                .sorted()
+                .toList();
+        return (ids.size() == 1 ? "The only voter is " : "The voters are ") + Phrases.and(ids)
+                + ".";
     }
 }

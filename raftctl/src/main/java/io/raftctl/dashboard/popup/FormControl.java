@@ -2,16 +2,37 @@ package io.raftctl.dashboard.popup;
 
 import com.googlecode.lanterna.input.KeyStroke;
 import com.googlecode.lanterna.input.KeyType;
-
+import io.raftctl.dashboard.canvas.Canvas;
+import io.raftctl.dashboard.canvas.CellStyle;
+import io.raftctl.dashboard.canvas.Glyph;
 import java.util.ArrayList;
 import java.util.List;
 
 /** An input control in a dashboard dialog: a text field or a group of radio buttons. */
 sealed interface FormControl {
+    int LABEL_WIDTH = 11;
+
     String label();
 
-    /** Returns the current value as it appears on the screen. */
-    String shown();
+    /** Returns the lines that show the current value in this many columns. */
+    List<String> shown(int columns);
+
+    /** Returns the lines of the label and the value. */
+    default List<PopupLine> lines(Canvas canvas, int columns, boolean focused) {
+        String label = padded(canvas.fit(label(), columns * 3 / 4), LABEL_WIDTH);
+        String head = label + (focused ? canvas.glyph(Glyph.SELECTED) : " ");
+        List<PopupLine> lines = new ArrayList<>();
+        for (String value : shown(columns - head.length())) {
+            lines.add(new PopupLine(
+                    null, head + value, focused ? CellStyle.STRONG : CellStyle.PLAIN));
+            head = " ".repeat(head.length());
+        }
+        return lines;
+    }
+
+    static String padded(String text, int width) {
+        return text + " ".repeat(Math.max(0, width - text.length()));
+    }
 
     /** Handles a key while the control has the focus. Returns true if the key was consumed. */
     boolean press(KeyStroke key);
@@ -19,6 +40,7 @@ sealed interface FormControl {
     /** A single-line text field. */
     final class Input implements FormControl {
         private static final int MAX_LENGTH = 200;
+        private static final int MIN_WIDTH = 8;
 
         private final String label;
         private String text = "";
@@ -37,8 +59,9 @@ sealed interface FormControl {
         }
 
         @Override
-        public String shown() {
-            return "[" + text + "_]";
+        public List<String> shown(int columns) {
+            int hidden = Math.max(0, text.length() - Math.max(0, columns - "[_]".length()));
+            return List.of("[" + padded(text.substring(hidden) + "_", MIN_WIDTH) + "]");
         }
 
         @Override
@@ -59,6 +82,8 @@ sealed interface FormControl {
 
     /** A group of radio buttons. Exactly one option is selected at all times. */
     final class Choice implements FormControl {
+        private static final int MAX_VISIBLE = 4;
+
         private final String label;
         private final List<String> options;
         private int chosen;
@@ -79,23 +104,29 @@ sealed interface FormControl {
         }
 
         @Override
-        public String shown() {
+        public List<String> shown(int columns) {
             List<String> shown = new ArrayList<>();
-            for (int i = 0; i < options.size(); i++) {
+            int first = Math.max(0, chosen + 1 - MAX_VISIBLE);
+            for (int i = first; i < Math.min(options.size(), first + MAX_VISIBLE); i++) {
                 shown.add((i == chosen ? "(x) " : "( ) ") + options.get(i));
             }
-            return String.join("  ", shown);
+            if (shown.size() < options.size()) {
+                shown.add("and " + (options.size() - shown.size()) + " more");
+            }
+            return shown;
         }
 
-        /** Selects the next option on Space or Enter. */
+        /** Selects the next option on Down, Space or Enter, and the previous one on Up. */
         @Override
         public boolean press(KeyStroke key) {
-            boolean next = key.getKeyType() == KeyType.Enter
-                    || key.getKeyType() == KeyType.Character && key.getCharacter() == ' ';
-            if (next) {
-                chosen = (chosen + 1) % options.size();
-            }
-            return next;
+            int by = switch (key.getKeyType()) {
+                case ArrowUp -> -1;
+                case ArrowDown, Enter -> 1;
+                case Character -> key.getCharacter() == ' ' ? 1 : 0;
+                default -> 0;
+            };
+            chosen = Math.floorMod(chosen + by, options.size());
+            return by != 0;
         }
     }
 

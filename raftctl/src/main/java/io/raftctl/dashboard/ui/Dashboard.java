@@ -5,7 +5,6 @@ import com.googlecode.lanterna.input.KeyStroke;
 import com.googlecode.lanterna.input.KeyType;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
-import io.raftctl.dashboard.model.Action;
 import io.raftctl.dashboard.model.ActionRunner;
 import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.DashboardState;
@@ -13,19 +12,23 @@ import io.raftctl.dashboard.model.NodeState;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.dashboard.popup.ActionDialog;
 import io.raftctl.dashboard.popup.ActionForm;
+import io.raftctl.dashboard.popup.AddForm;
 import io.raftctl.dashboard.popup.DetailsPopup;
-import io.raftctl.dashboard.popup.ExitCodeText;
+import io.raftctl.dashboard.popup.DoctorPopup;
 import io.raftctl.dashboard.popup.HelpPopup;
 import io.raftctl.dashboard.popup.Popup;
+import io.raftctl.dashboard.popup.RemoveForm;
+import io.raftctl.dashboard.popup.SnapshotForm;
+import io.raftctl.dashboard.popup.TransferForm;
 import io.raftctl.dashboard.view.Details.Field;
 import io.raftctl.dashboard.view.NodeItem;
 import io.raftctl.dashboard.view.NodePage;
 import io.raftctl.dashboard.view.Pane;
 import io.raftctl.dashboard.view.ViewItem;
+import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView.Membership;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,8 +68,10 @@ public final class Dashboard {
     /** The page of one node, which replaces the current view while it is open. */
     private @Nullable NodePage page;
 
-    /** The action in progress, or null if there is none. */
-    private @Nullable Action runningAction;
+    /** The dialog of the latest action. It receives the result even after it has closed. */
+    private @Nullable ActionDialog dialog;
+    /** Whether the last line shows the progress or the result of that action. */
+    private boolean showsAction;
 
     public Dashboard(DashboardOptions options, ActionRunner actions) {
         this.options = options;
@@ -111,27 +116,17 @@ public final class Dashboard {
     }
 
     private void take(ActionRunner.Answer answer) {
-        if (!answer.planned()) {
-            runningAction = null;
+        if (popup instanceof DoctorPopup doctor) {
+            doctor.take(answer);
         }
-        if (popup instanceof ActionDialog dialog) {
+        if (dialog != null) {
             dialog.take(answer);
-        } else if (!answer.planned()) {
-            message = name(answer.action()) + ": " + ExitCodeText.of(answer.exit());
+            showsAction |= !answer.planned() && !(popup instanceof ActionDialog);
         }
     }
 
-    private static String name(Action action) {
-        if (action instanceof Action.TransferLeadership transfer) {
-            return "transfer" + (transfer.target() == null ? "" : " to " + transfer.target());
-        }
-        if (action instanceof Action.TakeSnapshot snapshot) {
-            return "snapshot" + (snapshot.node() == null ? "" : " on " + snapshot.node());
-        }
-        if (action instanceof Action.Add add) {
-            return "add " + add.id();
-        }
-        return "remove " + ((Action.Remove) action).id();
+    private boolean isActionRunning() {
+        return dialog != null && dialog.isRunning();
     }
 
     private Pane<?> pane() {
@@ -155,6 +150,7 @@ public final class Dashboard {
             pressFilter(key);
         } else if (binding != null) {
             message = "";
+            showsAction = false;
             if (binding.changes() && !options.mayChange()) {
                 message = options.replayed()
                         ? "A replay cannot change the cluster"
@@ -174,7 +170,8 @@ public final class Dashboard {
         } else if (!open.press(key)) {
             popup = null;
             detailsItem = null;
-            message = runningAction == null ? "" : name(runningAction) + " is under way";
+            message = "";
+            showsAction |= isActionRunning();
         }
     }
 
@@ -258,47 +255,50 @@ public final class Dashboard {
         quit = true;
     }
 
+    void doctor() {
+        if (options.replayed()) {
+            message = "A replay cannot run doctor";
+        } else {
+            popup = new DoctorPopup(actions);
+        }
+    }
+
     void transfer() {
-        String node = selectedNode();
-        boolean leads =
-                latest.polled() != null && Objects.equals(node, latest.polled().leader());
-        open(ActionForm.transfer(leads ? null : node));
+        ClusterView cluster = latest.polled();
+        if (cluster == null || cluster.leader() == null) {
+            message = "There is no leader; press d to find out why";
+        } else if (TransferForm.successors(cluster).isEmpty()) {
+            message = "No other voter can take over";
+        } else {
+            open(new TransferForm(cluster, selectedNode()));
+        }
     }
 
     void snapshot() {
-        open(ActionForm.snapshot(selectedNode()));
+        open(new SnapshotForm(selectedNode()));
     }
 
     void add() {
-        open(ActionForm.add());
+        open(new AddForm());
     }
 
     void remove() {
         String node = selectedNode();
-        if (node == null) {
-            message = "No member is selected.";
+        ClusterView cluster = latest.polled();
+        if (node == null || cluster == null) {
+            message = "No member is selected";
         } else {
-            open(ActionForm.remove(node));
+            open(new RemoveForm(cluster, node));
         }
     }
 
     private void open(ActionForm form) {
-        if (runningAction != null) {
-            message = name(runningAction) + " is under way still";
-            return;
+        if (isActionRunning()) {
+            message = "Another change is still in progress";
+        } else if (latest.polled() != null) {
+            dialog = new ActionDialog(form, actions, () -> latest);
+            popup = dialog;
         }
-        popup = new ActionDialog(form, new ActionRunner() {
-            @Override
-            public void plan(Action action) {
-                actions.plan(action);
-            }
-
-            @Override
-            public void perform(Action action) {
-                runningAction = action;
-                actions.perform(action);
-            }
-        });
     }
 
     /**
@@ -333,6 +333,9 @@ public final class Dashboard {
         Canvas canvas = Canvas.of(screen, options.ascii(), options.color());
         columns = canvas.columns();
         rows = canvas.rows();
+        if (showsAction && dialog != null) {
+            message = dialog.summary(canvas);
+        }
         canvas.clear();
         new HealthLine(canvas, shown).draw(paused ? latest.nowMs() - shown.nowMs() : null);
         ScreenFrame frame = new ScreenFrame(canvas, shown);

@@ -15,77 +15,61 @@ final class KeyMap {
      * @param strokes the keys that trigger it, in the notation of {@link #name}
      * @param keys the key names for the help popup
      * @param description the text for the help popup
-     * @param hint the text for the bottom line, or empty to omit the binding there
      * @param changes whether the binding can change the cluster
      */
     record Binding(
             List<String> strokes,
             String keys,
             String description,
-            String hint,
+
             boolean changes,
             Consumer<Dashboard> action) {}
 
-    /** The hint for the quit key. */
-    static final String QUIT = "q quit";
-
-    /**
-     * The bindings, in the order in which the help popup lists them. If the bottom line is too
-     * narrow for all hints, the earlier bindings take priority.
-     */
+    /** The bindings, in the order in which the help popup lists them. */
     static final List<Binding> ALL = List.of(
-            view(1, "overview: nodes, health"),
-            view(2, "elections as they happen"),
-            view(3, "matrix: who hears whom"),
+            view(1, "nodes and problems"),
+            view(2, "changes of leader"),
+            view(3, "links between nodes"),
             view(4, "logs side by side"),
             view(5, "all events"),
-            view(6, "performance until now"),
-            bind("Tab, S-Tab", "next view, view before", "", d -> d.cycleView(1), "Tab"),
-            bind("k, Up", "up", "", d -> d.move(-1), "k", "ArrowUp"),
-            bind("j, Down", "down", "", d -> d.move(1), "j", "ArrowDown"),
-            bind("PgUp, ^B", "a page up", "", d -> d.movePages(-1), "PageUp", "^b"),
-            bind("PgDn, ^F", "a page down", "", d -> d.movePages(1), "PageDown", "^f"),
-            bind("g, Home", "first", "", d -> d.move(-Integer.MAX_VALUE), "g", "Home"),
-            bind(
-                    "G, End",
-                    "last, and follow the end",
-                    "",
-                    d -> d.move(Integer.MAX_VALUE),
-                    "G",
-                    "End"),
-            bind("?", "these keys", "? help", Dashboard::help, "?"),
-            bind("/", "only what has a text", "/ filter", Dashboard::editFilter, "/"),
-            bind("Enter", "all about the selected", "Enter more", Dashboard::details, "Enter"),
-            change("T", "hand leadership over", "T transfer", Dashboard::transfer),
-            change("S", "take a snapshot", "S snapshot", Dashboard::snapshot),
-            change("A", "add a member", "A add", Dashboard::add),
-            change("R", "remove the selected", "R remove", Dashboard::remove),
-            bind("Esc", "close; show all again", "", Dashboard::escape, "Escape"),
-            bind("q, ^C", "quit", QUIT, Dashboard::quit, "q", "^c", "EOF"),
-            bind("p", "hold the picture; go on", "p pause", Dashboard::pause, "p"));
+            view(6, "latency and load"),
+            bind("Tab, S-Tab", "next, previous view", d -> d.cycleView(1), "Tab"),
+            bind("k, Up", "up", d -> d.move(-1), "k", "ArrowUp"),
+            bind("j, Down", "down", d -> d.move(1), "j", "ArrowDown"),
+            bind("PgUp, ^B", "page up", d -> d.movePages(-1), "PageUp", "^b"),
+            bind("PgDn, ^F", "page down", d -> d.movePages(1), "PageDown", "^f"),
+            bind("g, Home", "first row", d -> d.move(-Integer.MAX_VALUE), "g", "Home"),
+            bind("G, End", "newest row, and follow", d -> d.move(Integer.MAX_VALUE), "G", "End"),
+            bind("Enter", "open the selected row", Dashboard::details, "Enter"),
+            bind("Esc", "back, or clear the filter", Dashboard::escape, "Escape"),
+            bind("/", "filter the rows", Dashboard::editFilter, "/"),
+            bind("p", "pause or resume", Dashboard::pause, "p"),
+            bind("d", "run raftctl doctor", Dashboard::doctor, "d"),
+            bind("?", "this help", Dashboard::help, "?"),
+            bind("q, ^C", "quit", Dashboard::quit, "q", "^c", "EOF"),
+            change("T", "transfer leadership", Dashboard::transfer),
+            change("S", "take a snapshot", Dashboard::snapshot),
+            change("A", "add a member", Dashboard::add),
+            change("R", "remove the selected node", Dashboard::remove));
 
     private static final Binding BACK =
-            bind("S-Tab", "the view before", "", d -> d.cycleView(-1), "ReverseTab");
+            bind("S-Tab", "previous view", d -> d.cycleView(-1), "ReverseTab");
 
     private KeyMap() {}
 
     private static Binding view(int number, String description) {
         String key = String.valueOf(number);
-        return bind(key, description, "", d -> d.show(number - 1), key);
+        return bind(key, description, d -> d.show(number - 1), key);
     }
 
-    private static Binding change(
-            String key, String description, String hint, Consumer<Dashboard> action) {
-        return new Binding(List.of(key), key, description, hint, true, action);
+    private static Binding change(String key, String description, Consumer<Dashboard> action) {
+        return new Binding(List.of(key), key, description, true, action);
     }
 
     private static Binding bind(
-            String keys,
-            String description,
-            String hint,
-            Consumer<Dashboard> action,
-            String... strokes) {
-        return new Binding(List.of(strokes), keys, description, hint, false, action);
+            String keys, String description, Consumer<Dashboard> action, String... strokes) {
+
+        return new Binding(List.of(strokes), keys, description, false, action);
     }
 
     /** Returns the binding for a key, or null if the key is unbound. */

@@ -2,95 +2,81 @@ package io.raftctl.dashboard.view;
 
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
-import io.raftctl.dashboard.canvas.Glyph;
 import io.raftctl.dashboard.canvas.Grid;
 import io.raftctl.dashboard.canvas.GridColumn;
 import io.raftctl.dashboard.model.DashboardState;
-import io.raftctl.events.timeline.EventTypes;
-import io.raftctl.events.timeline.LeaderChange;
-import io.raftctl.events.timeline.NodeEvent;
-
+import io.raftctl.events.timeline.LeaderChangeText;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 
-/**
- * The dashboard's Elections view. It lists election events, such as timeouts and votes, and adds a
- * sentence that explains each leader change.
- */
-final class ElectionsView implements View<EventLine> {
-    private static final Set<String> TYPES = Set.copyOf(EventTypes.ELECTIONS);
+/** The dashboard's Elections view: the changes of leader, and the steps of the selected one. */
+final class ElectionsView implements View<ElectionRow> {
 
-    /**
-     * The number of screen columns that the explanation must leave free for the rest of its row.
-     */
-    private static final int RESERVED_COLUMNS = 34;
+    private static final int MIN_TABLE_ROWS = 4;
 
-    /**
-     * Lists the election events. An explanation follows the event that announces the new leader.
-     */
+    /** The rows that the steps of an election need, besides two for each node. */
+    private static final int STEP_ROWS = 8;
+
     @Override
-    public List<EventLine> items(DashboardState state, int columns) {
-        Map<Long, LeaderChange> changes = new HashMap<>();
-        state.changes().forEach(change -> changes.put(change.term(), change));
-        Set<Long> elected = new HashSet<>();
-        for (NodeEvent e : state.events()) {
-            if (e.is("leader_elected")) {
-                elected.add(e.term());
-            }
-        }
-        List<EventLine> lines = new ArrayList<>();
-        for (NodeEvent e : state.events()) {
-            if (TYPES.contains(e.type())) {
-                lines.add(EventLine.of(e));
-                LeaderChange change = changes.get(e.term());
-                boolean announces = e.is("leader_elected")
-                        || e.is("leader_changed") && !elected.contains(e.term());
-                if (announces && change != null) {
-                    changes.remove(e.term());
-                    addExplanation(change, columns, lines);
-                }
-            }
-        }
-        return lines;
-    }
-
-    private static void addExplanation(LeaderChange change, int columns, List<EventLine> lines) {
-        List<String> parts = Canvas.lines(change.sentence(), columns - RESERVED_COLUMNS);
-        for (int i = 0; i < parts.size(); i++) {
-            lines.add(EventLine.of(change, i, parts.get(i)));
-        }
+    public List<ElectionRow> items(DashboardState state, int columns) {
+        return state.changes().stream()
+                .map(change -> new ElectionRow(change, state))
+                .toList();
     }
 
     @Override
-    public void draw(Canvas canvas, ViewInput<EventLine> input) {
-        if (input.items().isEmpty()) {
-            canvas.put(2, 1, "No elections have been seen.", CellStyle.FAINT);
+    public void draw(Canvas canvas, ViewInput<ElectionRow> input) {
+        int rows = Math.max(
+                MIN_TABLE_ROWS,
+                canvas.rows() - STEP_ROWS - 2 * input.state().nodes().size());
+        int used =
+                drawTable(canvas.part(0, 0, Math.min(Canvas.WIDE, canvas.columns()), rows), input);
+        if (input.selected() >= 0) {
+            drawSteps(canvas.below(used + 1), input.items().get(input.selected()));
+        }
+    }
+
+    private static int drawTable(Canvas canvas, ViewInput<ElectionRow> input) {
+        long now = input.state().nowMs();
+        List<GridColumn<ElectionRow>> columns = new ArrayList<>(List.of(
+                GridColumn.left(
+                        EventsView.timeHeader(canvas),
+                        0,
+                        row -> ShortText.utc(row.change().timeMs(), now)),
+                GridColumn.right("TERM", 0, row -> String.valueOf(row.change().term())),
+                GridColumn.left("LEADER", 0, row -> LeaderChangeText.leader(row.change())),
+                GridColumn.rest("WHY", row -> row.change().why())));
+        if (canvas.columns() >= Canvas.NORMAL) {
+            columns.add(GridColumn.right(
+                    "NO LEADER FOR", 0, row -> LeaderChangeText.leaderless(row.change())));
+        }
+        return new Grid<>(columns).draw(canvas, input.items(), input.selected());
+    }
+
+    private static void drawSteps(Canvas canvas, ElectionRow row) {
+        List<String> steps = row.steps();
+        List<String> refusals = row.refusals().isEmpty() ? List.of("None") : row.refusals();
+        drawBlock(canvas, "Term " + row.change().term() + ", step by step", steps);
+        if (row.change().hasLeader()) {
+            drawBlock(canvas.below(steps.size() + 2), "Refused votes", refusals);
+        }
+    }
+
+    private static void drawBlock(Canvas canvas, String title, List<String> lines) {
+        if (canvas.rows() < 2) {
             return;
         }
-        long now = input.state().nowMs();
-        List<GridColumn<EventLine>> columns = List.of(
-                GridColumn.<EventLine>left("TIME", 0, line -> ShortText.clock(line, now)),
-                GridColumn.<EventLine>left("NODE", 0, line -> first(line, line.node())),
-                GridColumn.<EventLine>right(
-                        "TERM", 0, line -> first(line, String.valueOf(line.term()))),
-                GridColumn.<EventLine>rest("WHAT", line -> what(canvas, line))
-                        .styled(EventLine::style));
-        new Grid<>(columns).draw(canvas, input.items(), input.selected());
-    }
-
-    /** Returns {@code text}, or an empty string if the line continues a wrapped explanation. */
-    private static String first(EventLine line, String text) {
-        return line.timeMs() == null ? "" : text;
-    }
-
-    private static String what(Canvas canvas, EventLine line) {
-        if (line.type().isEmpty()) {
-            return (line.timeMs() == null ? " " : canvas.glyph(Glyph.WON)) + " " + line.words();
+        canvas.put(0, 0, title, CellStyle.STRONG);
+        int shown = lines.size() < canvas.rows() ? lines.size() : canvas.rows() - 2;
+        for (int i = 0; i < shown; i++) {
+            canvas.put(2, i + 1, lines.get(i), CellStyle.PLAIN);
         }
-        return line.type() + "  " + line.words();
+        if (shown < lines.size()) {
+            canvas.put(
+                    2,
+                    shown + 1,
+                    "and " + (lines.size() - shown) + " more; Enter shows all",
+                    CellStyle.FAINT);
+        }
     }
 }

@@ -1,33 +1,51 @@
 package io.raftctl.dashboard.view;
 
 import io.raftctl.dashboard.canvas.Canvas;
-import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Grid;
 import io.raftctl.dashboard.canvas.GridColumn;
 import io.raftctl.dashboard.model.DashboardState;
-
+import io.raftctl.events.timeline.EventText;
+import io.raftctl.events.timeline.NodeEvent;
+import java.util.Comparator;
 import java.util.List;
 
 /** The dashboard's Events view: a table of the events that the nodes have recently recorded. */
 final class EventsView implements View<EventLine> {
+    /** As wide as the longest type, so that the next column keeps its place. */
+    private static final String TYPE_HEADER = "TYPE              ";
+
+    /**
+     * Returns the header of a column of times. It reserves room for a date unless space is short.
+     */
+    static String timeHeader(Canvas canvas) {
+        return canvas.columns() < Canvas.NORMAL ? "TIME UTC" : "TIME UTC      ";
+    }
+
     @Override
     public List<EventLine> items(DashboardState state, int columns) {
-        return state.events().stream().map(EventLine::of).toList();
+        return state.events().stream()
+                .sorted(Comparator.comparingLong(NodeEvent::timeMs))
+                .map(EventLine::new)
+                .toList();
     }
 
     @Override
     public void draw(Canvas canvas, ViewInput<EventLine> input) {
-        if (input.items().isEmpty()) {
-            canvas.put(2, 1, "No events have been seen.", CellStyle.FAINT);
-            return;
-        }
+
         long now = input.state().nowMs();
         List<GridColumn<EventLine>> columns = List.of(
-                GridColumn.<EventLine>left("TIME", 0, line -> ShortText.clock(line, now)),
+                GridColumn.left(
+                        timeHeader(canvas),
+                        0,
+                        line -> ShortText.clock(line.event().timeMs(), now)),
                 GridColumn.left("NODE", 0, EventLine::node),
-                GridColumn.right("TERM", 0, line -> String.valueOf(line.term())),
-                GridColumn.left("TYPE", 0, EventLine::type).styled(EventLine::style),
-                GridColumn.rest("DETAIL", EventLine::words));
-        new Grid<>(columns).draw(canvas, input.items(), input.selected());
+                GridColumn.<EventLine>left(TYPE_HEADER, 0, line -> line.event().type())
+                        .styled(EventLine::style),
+                GridColumn.rest("DETAIL", line -> EventText.of(line.event())));
+        new Grid<>(columns)
+                .draw(
+                        canvas.part(0, 0, canvas.columns(), canvas.rows() - 1),
+                        input.items(),
+                        input.selected());
     }
 }

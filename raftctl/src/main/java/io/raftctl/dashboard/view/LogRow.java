@@ -7,6 +7,7 @@ import io.raftctl.dashboard.model.NodeState;
 import io.raftctl.log.LogTail;
 import io.raftctl.output.Text;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,13 +87,15 @@ record LogRow(long index, LogTail.Line entry, State state, Map<String, NodeEntry
     }
 
     /**
-     * Returns the fetched part of each node's log, in the order in which the nodes are displayed.
+     * Returns the logs that the latest poll fetched, in the order in which the nodes are displayed.
      */
-    static List<NodeLog> logs(DashboardState dashboard) {
+    private static List<NodeLog> logs(DashboardState dashboard) {
         Map<String, NodeLog> logs = new LinkedHashMap<>();
         for (NodeState node : dashboard.nodes()) {
             NodeLog log = dashboard.logs().get(node.name());
-            if (log != null) {
+            if (log != null
+                    && node.isLive()
+                    && Objects.equals(dashboard.polledMs(), log.seenMs())) {
                 logs.put(node.name(), log);
             }
         }
@@ -190,8 +193,8 @@ record LogRow(long index, LogTail.Line entry, State state, Map<String, NodeEntry
                 .put("type", entry.type())
                 .put("size", entry.sizeBytes() + " bytes")
                 .put("time", Text.time(entry.timeMs()))
-                .put("summary", entry.summary())
-                .put("checksum", "%08x".formatted(entry.crc()));
+                .put("what", entry.summary())
+                .put("checksum", HexFormat.of().toHexDigits(entry.crc()));
         cells.forEach((node, nodeEntry) -> all.put("on " + node, words(nodeEntry)));
         return all.build();
     }
@@ -199,10 +202,10 @@ record LogRow(long index, LogTail.Line entry, State state, Map<String, NodeEntry
     private static String words(NodeEntry nodeEntry) {
         LogTail.Line line = nodeEntry.line();
         return switch (nodeEntry.kind()) {
-            case COMMITTED -> "there, known to be committed";
-            case HELD -> "there, not known to be committed";
-            case NONE -> "not there";
-            case UNKNOWN -> "not looked at";
+            case COMMITTED -> "stored and known as committed";
+            case HELD -> "stored, not yet known as committed";
+            case NONE -> "not there yet";
+            case UNKNOWN -> "not read";
             case DIFFERS ->
                 line == null
                         ? "differs"

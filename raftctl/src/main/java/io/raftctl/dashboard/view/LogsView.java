@@ -6,17 +6,17 @@ import io.raftctl.dashboard.canvas.Glyph;
 import io.raftctl.dashboard.canvas.Grid;
 import io.raftctl.dashboard.canvas.GridColumn;
 import io.raftctl.dashboard.model.DashboardState;
-import io.raftctl.dashboard.model.NodeLog;
+import io.raftctl.dashboard.model.NodeState;
 import io.raftctl.dashboard.view.LogRow.Kind;
 import io.raftctl.dashboard.view.LogRow.NodeEntry;
-import io.raftctl.log.LogTail;
 import io.raftctl.output.Text;
-
 import java.util.ArrayList;
 import java.util.List;
 
 /** The dashboard's Log view. It shows the last entries of all nodes' logs side by side. */
 final class LogsView implements View<LogRow> {
+    private static final int MIN_TABLE_ROWS = 4;
+    private static final int ROWS_FOR_MARGINS = 16;
     private static final NodeEntry EMPTY = new NodeEntry(Kind.UNKNOWN, null);
 
     @Override
@@ -25,71 +25,76 @@ final class LogsView implements View<LogRow> {
     }
 
     @Override
+    public String heading(DashboardState state, String count) {
+        Long committed = state.polled() == null ? null : state.polled().commitIndex();
+        return (committed == null ? count : "Committed up to index " + committed) + "; newest last";
+    }
+
+    @Override
     public void draw(Canvas canvas, ViewInput<LogRow> input) {
-        if (input.items().isEmpty()) {
-            canvas.put(2, 1, "No entries have been seen.", CellStyle.FAINT);
-            return;
-        }
-        int rows = canvas.rows() - 2;
+        int margin = canvas.rows() < ROWS_FOR_MARGINS ? 0 : 1;
+        int rows = Math.max(MIN_TABLE_ROWS, canvas.rows() - 2 - 2 * margin);
         new Grid<>(columns(canvas, input.state()))
                 .draw(canvas.part(0, 0, canvas.columns(), rows), input.items(), input.selected());
+        String committed = canvas.columns() < Canvas.NORMAL
+                ? " committed   "
+                : " stored and known as committed   ";
         canvas.put(
                 2,
-                rows + 1,
-                String.join(
-                        "   ",
-                        canvas.glyph(Glyph.COMMITTED) + " committed, as it knows",
-                        canvas.glyph(Glyph.HELD) + " there",
-                        canvas.glyph(Glyph.DIFFERS) + " differs",
-                        canvas.glyph(Glyph.NONE) + " not there",
-                        canvas.glyph(Glyph.UNKNOWN) + " not looked at"),
+                rows + margin,
+                canvas.glyph(Glyph.COMMITTED) + committed + canvas.glyph(Glyph.HELD)
+                        + " stored   - not there yet",
+                CellStyle.FAINT);
+        canvas.put(
+                2,
+                rows + margin + 1,
+                canvas.glyph(Glyph.DIFFERS) + " differs from the leader   ? not read",
                 CellStyle.FAINT);
     }
 
+    /**
+     * Returns the columns. Blanks in a header reserve width, so that the columns keep their place.
+     */
     private static List<GridColumn<LogRow>> columns(Canvas canvas, DashboardState state) {
         List<GridColumn<LogRow>> columns = new ArrayList<>();
-        columns.add(GridColumn.right("INDEX", 0, row -> String.valueOf(row.index())));
+        columns.add(GridColumn.right("  INDEX", 0, row -> String.valueOf(row.index())));
         columns.add(
                 GridColumn.right("TERM", 0, row -> String.valueOf(row.entry().term())));
-        columns.add(GridColumn.left("TYPE", 1, row -> row.entry().type()));
-        columns.add(GridColumn.right("SIZE", 2, row -> Text.size(row.entry().sizeBytes())));
-        columns.add(GridColumn.<LogRow>left("STATE", 0, row -> row.state().word)
-                .styled(row -> row.state().style));
-        for (NodeLog log : LogRow.logs(state)) {
-            columns.add(GridColumn.<LogRow>left(
-                            header(log, state), 0, row -> cell(canvas, nodeEntry(row, log)))
-                    .styled(row -> style(nodeEntry(row, log))));
+        if (canvas.columns() >= Canvas.NORMAL) {
+            columns.add(GridColumn.left("TYPE   ", 1, row -> row.entry().type()));
+            columns.add(GridColumn.right(
+                    "  SIZE ", 2, row -> Text.size(row.entry().sizeBytes()) + " "));
         }
-        columns.add(GridColumn.<LogRow>rest("SUMMARY", row -> row.entry().summary())
+        for (String node :
+                state.nodes().stream().map(NodeState::name).distinct().toList()) {
+            columns.add(GridColumn.<LogRow>left(
+                            node, 0, row -> canvas.glyph(glyph(nodeEntry(row, node))))
+                    .styled(row -> style(nodeEntry(row, node))));
+        }
+        columns.add(GridColumn.<LogRow>rest(" WHAT", row -> " " + what(row))
                 .styled(row -> row.state().style));
         return columns;
     }
 
-    /**
-     * Returns the header of a node's column, which is the node's name. If the latest poll did not
-     * fetch the node's log, the header also says how old the displayed data is.
-     */
-    private static String header(NodeLog log, DashboardState state) {
-        Long polled = state.polledMs();
-        return polled == null || log.seenMs() >= polled
-                ? log.node()
-                : log.node() + " " + Text.duration(Math.max(0, state.nowMs() - log.seenMs()))
-                        + " ago";
+    private static String what(LogRow row) {
+        String summary = ShortText.orNone(row.entry().summary());
+        return switch (row.state()) {
+            case CONFLICT, DIVERGED -> row.state().word + ": " + summary;
+            case COMMITTED, APPENDED -> summary;
+        };
     }
 
-    private static NodeEntry nodeEntry(LogRow row, NodeLog log) {
-        return row.cells().getOrDefault(log.node(), EMPTY);
+    private static NodeEntry nodeEntry(LogRow row, String node) {
+        return row.cells().getOrDefault(node, EMPTY);
     }
 
-    private static String cell(Canvas canvas, NodeEntry nodeEntry) {
-        LogTail.Line line = nodeEntry.line();
-        String term = line == null ? "" : " " + line.term();
+    private static Glyph glyph(NodeEntry nodeEntry) {
         return switch (nodeEntry.kind()) {
-            case COMMITTED -> canvas.glyph(Glyph.COMMITTED) + term;
-            case HELD -> canvas.glyph(Glyph.HELD) + term;
-            case DIFFERS -> canvas.glyph(Glyph.DIFFERS) + term + " differs";
-            case NONE -> canvas.glyph(Glyph.NONE);
-            case UNKNOWN -> canvas.glyph(Glyph.UNKNOWN);
+            case COMMITTED -> Glyph.COMMITTED;
+            case HELD -> Glyph.HELD;
+            case DIFFERS -> Glyph.DIFFERS;
+            case NONE -> Glyph.NONE;
+            case UNKNOWN -> Glyph.UNKNOWN;
         };
     }
 

@@ -26,14 +26,6 @@ public final class ShortText {
                 : time.substring(Math.max(0, t - 5), t) + " " + clock.substring(0, 8);
     }
 
-    /**
-     * Formats an event's time. If the event spans several lines, returns "" for all but the first.
-     */
-    static String clock(EventLine line, long nowMs) {
-        Long timeMs = line.timeMs();
-        return timeMs == null ? "" : clock((long) timeMs, nowMs);
-    }
-
     private static String day(long epochMs) {
         String time = Text.time(epochMs);
         return time.substring(0, time.indexOf('T'));

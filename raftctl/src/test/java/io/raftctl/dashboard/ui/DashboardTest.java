@@ -57,7 +57,7 @@ class DashboardTest {
             assertThat(screen.text()).contains(binding.keys(), binding.description());
         }
         screen.type("?");
-        assertThat(screen.text()).doesNotContain("hand leadership over");
+        assertThat(screen.text()).doesNotContain("transfer leadership");
     }
 
     @Test
@@ -199,11 +199,11 @@ class DashboardTest {
                 cluster.event("n2", "started", 3, "version", "日本語\u0007é\ttext").poll());
         screen.type("5").press(KeyType.Enter);
         List<String> frame =
-                screen.lines().stream().filter(line -> line.startsWith("  │")).toList();
+                screen.lines().stream().filter(line -> line.startsWith("│")).toList();
         assertThat(frame).hasSizeGreaterThan(4);
         assertThat(frame).anyMatch(line -> line.contains("日本語\\x07é\\x09text")).allSatisfy(line -> {
             String upTo = line.substring(0, line.lastIndexOf('│'));
-            assertThat(TerminalTextUtils.getColumnWidth(upTo)).isEqualTo(77);
+            assertThat(TerminalTextUtils.getColumnWidth(upTo)).isEqualTo(79);
         });
     }
 

@@ -8,6 +8,7 @@ import io.raftctl.dashboard.model.ActionRunner.Answer;
 import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.UiEvent;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -42,10 +43,11 @@ class DialogTest {
         screen.type("jT");
         assertThat(actions.planned).containsExactly(new Action.TransferLeadership("n2"));
         assertThat(screen.text())
-                .contains("Finding out", "▸[ Cancel ]")
+                .contains("Checking...", "▸[ Cancel ]")
                 .doesNotContain("[ Transfer ]");
         screen.on(planned(new Action.TransferLeadership("n2"), 0, "n2 would lead"));
-        assertThat(screen.text()).contains("n2 would lead", "▸[ Cancel ]", " [ Transfer ]");
+        assertThat(screen.text())
+                .contains("n1 stays a voter and follows n2.", "▸[ Cancel ]", " [ Transfer ]");
         screen.press(KeyType.Enter);
         assertThat(screen.text()).doesNotContain("Cancel");
         assertThat(actions.performed).isEmpty();
@@ -69,13 +71,35 @@ class DialogTest {
     }
 
     @Test
-    void showsOutcomeWithExitCode() {
+    void showsOutcomeInWords() {
         Action transfer = new Action.TransferLeadership("n2");
-        for (int[] exit : new int[][] {{0}, {6}, {10}, {11}, {77}}) {
+        String unknown = "? Unknown: the change may still happen.";
+        Map<Integer, String> endings = Map.of(
+                0,
+                "● n2 took over.",
+                6,
+                "✖ Nothing changed: a line  ",
+                10,
+                unknown,
+                11,
+                "▲ Half done: press T again to go on",
+                77,
+                unknown);
+        for (int exit : endings.keySet()) {
             screen.type("gjT").on(planned(transfer, 0)).press(KeyType.ArrowRight, KeyType.Enter);
-            assertThat(screen.text()).contains("Being done", "▸[ Close ]");
-            screen.on(done(transfer, exit[0], "a line"));
-            assertThat(screen.text()).contains("a line", "(" + exit[0] + ")", "▸[ Close ]");
+            assertThat(screen.text()).contains("Handing leadership to n2...", "▸[ Close ]");
+            screen.on(done(
+                    transfer,
+                    exit,
+                    "old progress",
+                    "raftctl: a line; nothing changed",
+                    "  next: a step"));
+            assertThat(screen.text())
+                    .contains(endings.get(exit), "▸[ Close ]")
+                    .doesNotContain("old progress", "(" + exit + ")");
+            if (exit != 0) {
+                assertThat(screen.text()).contains("a line", "next: a step");
+            }
             screen.press(KeyType.Enter);
             assertThat(screen.text()).doesNotContain("Close");
         }
@@ -87,12 +111,12 @@ class DialogTest {
         Action transfer = new Action.TransferLeadership("n2");
         screen.type("jT").on(planned(transfer, 0)).press(KeyType.ArrowRight, KeyType.Enter);
         screen.press(KeyType.Escape);
-        assertThat(bottom()).isEqualTo("transfer to n2 is under way");
+        assertThat(bottom()).isEqualTo("Handing leadership to n2...");
         screen.type("S");
-        assertThat(bottom()).isEqualTo("transfer to n2 is under way still");
+        assertThat(bottom()).isEqualTo("Another change is still in progress");
         assertThat(actions.planned).hasSize(1);
         screen.on(done(transfer, 10));
-        assertThat(bottom()).startsWith("transfer to n2: unknown");
+        assertThat(bottom()).startsWith("? Unknown: the change may still happen");
         screen.type("S");
         assertThat(actions.planned).hasSize(2);
     }
@@ -102,20 +126,20 @@ class DialogTest {
         screen.type("jT").press(KeyType.ReverseTab).type(" ");
         assertThat(actions.planned)
                 .containsExactly(
-                        new Action.TransferLeadership("n2"), new Action.TransferLeadership(null));
-        screen.on(planned(new Action.TransferLeadership("n2"), 0, "old"));
-        assertThat(screen.text()).doesNotContain("old").contains("Finding out");
-        screen.on(planned(new Action.TransferLeadership(null), 0, "n3 suits best"));
-        assertThat(screen.text()).contains("n3 suits best", "(x) the one that suits best");
+                        new Action.TransferLeadership("n2"), new Action.TransferLeadership("n3"));
+        screen.on(planned(new Action.TransferLeadership("n2"), 0));
+        assertThat(screen.text()).doesNotContain("[ Transfer ]").contains("Checking...");
+        screen.on(planned(new Action.TransferLeadership("n3"), 0));
+        assertThat(screen.text()).contains("follows n3", "(x) n3");
         screen.press(KeyType.Tab, KeyType.Tab, KeyType.Enter);
-        assertThat(actions.performed).containsExactly(new Action.TransferLeadership(null));
+        assertThat(actions.performed).containsExactly(new Action.TransferLeadership("n3"));
     }
 
     @Test
     void leaderIsNotOfferedAsTransferTarget() {
         screen.type("T");
-        assertThat(actions.planned).containsExactly(new Action.TransferLeadership(null));
-        assertThat(screen.text()).contains("To: (x) the one that suits best").doesNotContain("( )");
+        assertThat(actions.planned).containsExactly(new Action.TransferLeadership("n2"));
+        assertThat(screen.text()).contains("(x) n2", "( ) n3").doesNotContain(") n1");
     }
 
     @Test
@@ -130,7 +154,7 @@ class DialogTest {
     void removeRequiresTypedId() {
         screen.type("jjR").on(planned(REMOVE, 0, "free"));
         screen.press(KeyType.ArrowRight, KeyType.Enter);
-        assertThat(screen.text()).contains("Type n3 to agree first.", "▸ Type n3");
+        assertThat(screen.text()).contains("Type n3 first.", "Type n3 to confirm:▸[");
         screen.type("n2").press(KeyType.Tab, KeyType.Tab, KeyType.Enter);
         assertThat(actions.performed).isEmpty();
         screen.press(KeyType.Backspace).type("3").press(KeyType.Enter, KeyType.Enter);
@@ -144,7 +168,7 @@ class DialogTest {
     @Test
     void refusedPlanBlocksAction() {
         screen.type("jjR").on(planned(REMOVE, 6, "2 needed"));
-        assertThat(screen.text()).contains("refused by a safety check (6)", "2 needed");
+        assertThat(screen.text()).contains("✖ Not possible: 2 needed");
         screen.type("n3").press(KeyType.Tab, KeyType.Tab, KeyType.Enter);
         assertThat(actions.performed).isEmpty();
         assertThat(actions.planned).containsExactly(REMOVE, REMOVE);
@@ -155,7 +179,7 @@ class DialogTest {
     @Test
     void removeRequiresSelectedMember() {
         screen.type("/nobody").press(KeyType.Enter).type("R");
-        assertThat(bottom()).isEqualTo("No member is selected.");
+        assertThat(bottom()).isEqualTo("No member is selected");
         assertThat(actions.planned).isEmpty();
     }
 
@@ -174,10 +198,10 @@ class DialogTest {
     @Test
     void addRequiresIdAndAddress() {
         screen.type("A");
-        assertThat(screen.text()).contains("▸ Id:", "[ Plan ]");
+        assertThat(screen.text()).contains("Id         ▸[_", "[ Check ]");
         screen.press(KeyType.Enter, KeyType.Enter, KeyType.Tab, KeyType.Tab, KeyType.Enter);
         assertThat(actions.planned).isEmpty();
-        assertThat(screen.text()).contains("Something has to be filled in first.");
+        assertThat(screen.text()).contains("Fill in all fields first.");
         screen.type("n4").press(KeyType.Enter).type("h:7");
         screen.press(KeyType.Tab).type(" ").press(KeyType.Tab, KeyType.Tab, KeyType.Enter);
         Action add = new Action.Add("n4", "h:7", true);
@@ -194,8 +218,101 @@ class DialogTest {
         screen.press(KeyType.Tab, KeyType.Tab, KeyType.Tab, KeyType.Enter);
         screen.on(planned(new Action.Add("n4", "h:7", false), 0, "4 members"));
         screen.type("5");
-        assertThat(screen.text()).contains("Id: [n45_]", "[ Plan ]").doesNotContain("4 members");
+        assertThat(screen.text()).contains("▸[n45_ ", "[ Check ]").doesNotContain("4 members");
         screen.press(KeyType.ReverseTab, KeyType.Enter);
+        assertThat(actions.performed).isEmpty();
+    }
+
+    @Test
+    void transferResultFollowsTheCluster() {
+        Action transfer = new Action.TransferLeadership("n3");
+        assertThat(screen.type("T").text()).contains("(x) n2");
+        screen.press(KeyType.ArrowDown).on(planned(transfer, 0));
+        assertThat(screen.lines().get(9)).contains("┌─ Transfer leadership");
+        assertThat(screen.lines().get(22)).contains("└─ Tab next   Enter choose   Esc cancel ─");
+        screen.press(KeyType.Tab, KeyType.Enter).on(done(transfer, 0));
+        cluster.elect().lead("n3", 4).change("n1", status -> status.setDiskFreeBytes(64 << 20));
+        cluster.event(
+                "n3", "leader_elected", 4, "leader", "n3", "electionMs", 14, "transfer", true);
+        screen.on(cluster.poll());
+        assertThat(screen.text())
+                .contains(
+                        "│ ● n3 leads now, in term 4. n1 follows.",
+                        "│   No leader for 14 ms.",
+                        "│ ▲ n1 has 64 MiB of disk left",
+                        "│   next: free space");
+        assertThat(screen.lines().get(22)).contains("└─ Enter close ─");
+    }
+
+    @Test
+    void transferNeedsLeaderAndSuccessor() {
+        screen.on(cluster.silenceAll().poll()).type("T");
+        assertThat(bottom()).startsWith("There is no leader");
+        screen.on(new PollFixture(1).poll()).type("T");
+        assertThat(bottom()).isEqualTo("No other voter can take over");
+        assertThat(actions.planned).isEmpty();
+    }
+
+    private void removeN3(int exit) {
+        screen.type("jjRn3")
+                .on(planned(REMOVE, 0))
+                .press(KeyType.Tab, KeyType.Tab, KeyType.Enter)
+                .on(done(REMOVE, exit));
+    }
+
+    @Test
+    void removeResultNamesRemainingVoters() {
+        removeN3(0);
+        assertThat(screen.text())
+                .contains("● n3 is no longer a member.")
+                .doesNotContain("The voters");
+        assertThat(screen.on(new PollFixture(2).poll()).text())
+                .contains(
+                        "The voters are n1 and n2.",
+                        "raftd on n3 has stopped",
+                        "▲ One more failure stops all writes.",
+                        "next: press A to add a node");
+    }
+
+    @Test
+    void removedUnreachableNodeMayStillRun() {
+        screen.on(cluster.silence("n3", "no answer").poll());
+        removeN3(0);
+        assertThat(screen.on(new PollFixture(2).poll()).text())
+                .contains("Stop raftd on n3 if it runs");
+    }
+
+    @Test
+    void halfDoneActionIsPlannedAgainByItsKey() {
+        removeN3(11);
+        assertThat(screen.type("R").text()).contains("▸[ Cancel ]");
+        assertThat(actions.planned).containsExactly(REMOVE, REMOVE);
+        assertThat(actions.performed).hasSize(1);
+    }
+
+    @Test
+    void plansFitSmallPane() {
+        TestScreen small = new TestScreen(TestScreen.plain(), actions, 60, 15).on(cluster.poll());
+        for (String keys : List.of("T", "S", "jjR")) {
+            small.type(keys)
+                    .on(planned(
+                            actions.planned.get(actions.planned.size() - 1), 0, "Now", "After"));
+            assertThat(small.text())
+                    .contains("HEALTHY", "The same as", "▸[ Cancel ]", "Esc cancel ─");
+            small.press(KeyType.Escape);
+        }
+    }
+
+    @Test
+    void doctorListsFindingsEvenIfReadonly() {
+        Action doctor = new Action.Doctor();
+        TestScreen readonly = open(new DashboardOptions(true, false, false, false, 500));
+        assertThat(readonly.type("dd").text()).contains("Checking all nodes");
+        readonly.on(planned(doctor, 5, "WARNING NO_SPARE: a risk", "  next: a step"));
+        assertThat(readonly.text()).contains("▲ WARNING NO_SPARE: a risk", "  next: a step");
+        assertThat(readonly.type("d").press(KeyType.Escape).text()).doesNotContain("Doctor");
+        open(new DashboardOptions(false, false, false, true, 500)).type("d");
+        assertThat(actions.planned).containsExactly(doctor, doctor);
         assertThat(actions.performed).isEmpty();
     }
 
@@ -205,14 +322,16 @@ class DialogTest {
         for (int i = 0; i < lines.length; i++) {
             lines[i] = "line " + i + ".";
         }
-        screen.type("jT").on(planned(new Action.TransferLeadership("n2"), 0, lines));
+        screen.type("jjR").on(planned(REMOVE, 0, lines));
         assertThat(screen.text()).contains("line 0.").doesNotContain("line 39.");
         for (int i = 0; i < 60; i++) {
             screen.press(KeyType.ArrowDown);
         }
-        assertThat(screen.text()).contains("line 39.", "▸[ Cancel ]").doesNotContain("line 0.");
+        assertThat(screen.text())
+                .contains("line 39.", "The same as", "▸[ Cancel ]")
+                .doesNotContain("line 0.");
         screen.press(KeyType.ArrowUp);
-        assertThat(screen.text()).contains("line 38.").doesNotContain("line 39.");
+        assertThat(screen.text()).contains("line 39.").doesNotContain("The same as");
     }
 
     @Test
@@ -224,9 +343,10 @@ class DialogTest {
             for (String key : List.of("T", "S", "A", "R")) {
                 other.type(key);
                 assertThat(other.lines().get(23))
-                        .isIn(
-                                "Changes are disabled by --readonly",
-                                "A replay cannot change the cluster");
+                        .isEqualTo(
+                                options.replayed()
+                                        ? "A replay cannot change the cluster"
+                                        : "Changes are disabled by --readonly");
                 other.press(KeyType.Tab, KeyType.Enter, KeyType.Escape);
             }
             assertThat(other.text()).doesNotContain("T transfer");

@@ -1,0 +1,70 @@
+package io.raftctl.dashboard.popup;
+
+import io.raftctl.dashboard.model.Action;
+import io.raftctl.events.timeline.LeaderChange;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
+import io.raftd.text.Phrases;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The dialog that adds a node as a voter or as a learner. */
+public final class AddForm extends ActionForm {
+    private final FormControl.Input id = new FormControl.Input("Id");
+    private final FormControl.Input address = new FormControl.Input("Address");
+    private final FormControl.Choice role = new FormControl.Choice(
+            "Role", List.of("voter", "learner: gets all data, but does not vote"), 0);
+
+    public AddForm() {
+        super('A', "Add a member", "Add");
+    }
+
+    private boolean isLearner() {
+        return role.chosen() == 1;
+    }
+
+    @Override
+    List<FormControl> controls() {
+        return List.of(id, address, role);
+    }
+
+    @Override
+    @Nullable
+    Action action() {
+        return id.text().isEmpty() || address.text().isEmpty()
+                ? null
+                : new Action.Add(id.text(), address.text(), isLearner());
+    }
+
+    @Override
+    String command() {
+        return "member add " + id.text() + " " + address.text() + (isLearner() ? " --learner" : "");
+    }
+
+    @Override
+    List<PopupLine> plan(List<String> output, ClusterView cluster) {
+        return lines(output);
+    }
+
+    @Override
+    String progress(ClusterView cluster) {
+        NodeView node = cluster.member(id.text());
+        NodeView.Transfer transfer = node == null ? null : node.transfer();
+        return transfer == null
+                ? "Adding " + id.text()
+                : id.text() + " receives a snapshot: "
+                        + Phrases.sizeOf(transfer.doneBytes(), transfer.totalBytes());
+    }
+
+    @Override
+    boolean isVisibleIn(ClusterView cluster) {
+        NodeView node = cluster.member(id.text());
+        return node != null && node.isLearner() == isLearner() && !cluster.joint();
+    }
+
+    @Override
+    List<PopupLine> result(ClusterView cluster, List<LeaderChange> changes) {
+        return List.of(PopupLine.good(id.text() + " is a " + (isLearner() ? "learner" : "voter")
+                + " now." + (isVisibleIn(cluster) ? " " + voters(cluster) : "")));
+    }
+}

@@ -1,0 +1,68 @@
+package io.raftctl.dashboard.popup;
+
+import io.raftctl.dashboard.canvas.CellStyle;
+import io.raftctl.dashboard.canvas.Glyph;
+import io.raftctl.dashboard.model.ActionRunner;
+import io.raftd.protocol.ErrorCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Turns the exit code and the error of a failed command into lines for a dialog. */
+final class FailureLines {
+    /** The start of every error message of raftctl. */
+    static final String PREFIX = "raftctl: ";
+
+    private FailureLines() {}
+
+    /**
+     * Returns the outcome, followed by the details. {@code key} is the key that starts the action.
+     */
+    static List<PopupLine> of(ActionRunner.Answer answer, char key) {
+        List<String> error = answer.lines().stream()
+                .dropWhile(line -> !line.startsWith(PREFIX))
+                .toList();
+        if (error.isEmpty()) {
+            error = answer.lines();
+        }
+        String reason = error.isEmpty()
+                ? "no answer"
+                : error.get(0).replace(PREFIX, "").replace("; nothing changed", "");
+        List<PopupLine> lines = new ArrayList<>();
+        if (answer.planned() || changedNothing(answer)) {
+            lines.add(PopupLine.bad(
+                    (answer.planned() ? "Not possible: " : "Nothing changed: ") + reason));
+        } else {
+            lines.add(
+                    isHalfDone(answer)
+                            ? PopupLine.warning("Half done: press " + key + " again to go on")
+                            : new PopupLine(
+                                    Glyph.UNKNOWN,
+                                    "Unknown: the change may still happen."
+                                            + " Look at the nodes before you try again.",
+                                    CellStyle.WARNING));
+            lines.add(PopupLine.detail(reason));
+        }
+        error.stream()
+                .skip(1)
+                .forEach(line -> lines.add(
+                        PopupLine.of(line.replace("run this command again", "try again"))));
+        return lines;
+    }
+
+    static boolean isHalfDone(ActionRunner.Answer answer) {
+        return answer.exit() == ErrorCode.PARTLY_DONE.exit();
+    }
+
+    private static boolean changedNothing(ActionRunner.Answer answer) {
+        return Stream.of(
+                        ErrorCode.FAILED,
+                        ErrorCode.USAGE,
+                        ErrorCode.UNREACHABLE,
+                        ErrorCode.NO_LEADER,
+                        ErrorCode.REFUSED,
+                        ErrorCode.NOT_FOUND,
+                        ErrorCode.DENIED)
+                .anyMatch(code -> code.exit() == answer.exit());
+    }
+}

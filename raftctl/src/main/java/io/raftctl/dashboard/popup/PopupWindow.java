@@ -1,0 +1,76 @@
+package io.raftctl.dashboard.popup;
+
+import com.googlecode.lanterna.input.KeyStroke;
+import com.googlecode.lanterna.input.KeyType;
+import io.raftctl.dashboard.canvas.Canvas;
+import io.raftctl.dashboard.canvas.CellStyle;
+import java.util.List;
+
+/** The border and the scroll position of a popup. The window sits at the bottom of the canvas. */
+final class PopupWindow {
+    private static final int PAGE = 8;
+
+    private final int maxWidth;
+    private int top;
+
+    /** The largest valid scroll position, as of the latest drawing. */
+    private int maxTop = Integer.MAX_VALUE;
+
+    PopupWindow(int maxWidth) {
+        this.maxWidth = maxWidth;
+    }
+
+    /** Returns the number of columns inside the border. */
+    int columns(Canvas canvas) {
+        return Math.max(0, Math.min(maxWidth, canvas.columns()) - 4);
+    }
+
+    /** Returns the lines that are visible in this many rows. */
+    <T> List<T> visible(List<T> lines, int rows) {
+        maxTop = Math.max(0, lines.size() - Math.max(0, rows));
+        top = Math.min(top, maxTop);
+        return lines.subList(top, top + lines.size() - maxTop);
+    }
+
+    boolean scrolls() {
+        return maxTop > 0;
+    }
+
+    void rewind() {
+        top = 0;
+    }
+
+    /** Draws the border around this many rows, and returns the area inside it. */
+    Canvas draw(Canvas canvas, String title, int rows, String keys) {
+        int width = columns(canvas) + 4;
+        Canvas band = canvas.below(Math.max(0, canvas.rows() - rows - 2));
+        band.clear();
+        Canvas box = band.middle(width, band.rows());
+        Canvas inside = box.box(title, CellStyle.STRONG);
+        box.put(
+                2,
+                box.rows() - 1,
+                width - 4,
+                " " + keys + (scrolls() ? "   Up Down scroll " : " "),
+                CellStyle.PLAIN);
+        return inside;
+    }
+
+    /** Scrolls if the key is a movement key. Returns false if the key closes the popup. */
+    boolean press(KeyStroke key) {
+        String name = key.getKeyType() == KeyType.Character
+                ? (key.isCtrlDown() ? "^" : "") + key.getCharacter()
+                : key.getKeyType().name();
+        long by = switch (name) {
+            case "j", "ArrowDown" -> 1;
+            case "k", "ArrowUp" -> -1;
+            case "^f", "PageDown" -> PAGE;
+            case "^b", "PageUp" -> -PAGE;
+            case "G", "End" -> maxTop;
+            case "g", "Home" -> -top;
+            default -> 0;
+        };
+        top = (int) Math.max(0, Math.min(maxTop, top + by));
+        return key.getKeyType() != KeyType.Escape && key.getKeyType() != KeyType.Enter;
+    }
+}

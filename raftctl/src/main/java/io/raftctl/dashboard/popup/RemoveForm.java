@@ -1,0 +1,113 @@
+package io.raftctl.dashboard.popup;
+
+import io.raftctl.dashboard.model.Action;
+import io.raftctl.events.timeline.LeaderChange;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
+import io.raftd.client.view.Quorum;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The dialog that removes a member. The operator must type the member's name to confirm. */
+public final class RemoveForm extends ActionForm {
+    private final String name;
+
+    /** The member as it was when the dialog opened. */
+    private final @Nullable NodeView member;
+
+    public RemoveForm(ClusterView cluster, String name) {
+        super('R', "Remove " + name + " from the cluster", "Remove");
+        this.name = name;
+        this.member = cluster.member(name);
+    }
+
+    private boolean leavesNoSpare(ClusterView cluster) {
+        Quorum now = cluster.quorum();
+        int usable = (int) cluster.usableVoters().stream()
+                .filter(node -> !node.isCalled(name))
+                .count();
+        return now != null
+                && member != null
+                && member.isVoter()
+                && new Quorum(now.voters() - 1, usable).canLose() == 0;
+    }
+
+    /**
+     * A node stops when it learns of its removal, so it must have been in contact with the leader.
+     */
+    private boolean hasStopped(ClusterView cluster) {
+        NodeView.Progress progress = member == null ? null : member.progress();
+        return progress != null
+                && progress.reachable()
+                && cluster.nodes().stream()
+                        .noneMatch(node -> node.isCalled(name) && node.isReachable());
+    }
+
+    @Override
+    List<FormControl> controls() {
+        return List.of();
+    }
+
+    @Override
+    String confirmation() {
+        return name;
+    }
+
+    @Override
+    Action action() {
+        return new Action.Remove(name);
+    }
+
+    @Override
+    String command() {
+        return "member remove " + name;
+    }
+
+    @Override
+    List<PopupLine> plan(List<String> output, ClusterView cluster) {
+        List<PopupLine> lines = lines(output);
+        lines.add(PopupLine.BLANK);
+        if (leavesNoSpare(cluster)) {
+            lines.add(PopupLine.warning("After this, one failure stops all writes."));
+            lines.add(PopupLine.detail("To exchange " + name + " instead: raftctl member replace "
+                    + name + " NEW ADDR"));
+        }
+        lines.add(PopupLine.warning("The data directory of " + name + " can never join again. "
+                + name + " itself can come back with an empty one."));
+        return lines;
+    }
+
+    @Override
+    String progress(ClusterView cluster) {
+        return "Removing " + name;
+    }
+
+    @Override
+    boolean isVisibleIn(ClusterView cluster) {
+        return cluster.quorum() != null && cluster.member(name) == null;
+    }
+
+    @Override
+    List<PopupLine> result(ClusterView cluster, List<LeaderChange> changes) {
+        String removed = name + " is no longer a member.";
+        if (!isVisibleIn(cluster)) {
+            return List.of(PopupLine.good(removed));
+        }
+        String process = hasStopped(cluster)
+                ? "raftd on " + name + " has stopped"
+                : "Stop raftd on " + name + " if it runs";
+        return List.of(
+                PopupLine.good(removed + " " + voters(cluster)),
+                PopupLine.detail(process + "; its data directory can be deleted."));
+    }
+
+    @Override
+    List<PopupLine> problems(ClusterView cluster) {
+        List<PopupLine> problems = super.problems(cluster);
+        return problems.isEmpty() && cluster.canLose() == 0
+                ? List.of(
+                        PopupLine.warning("One more failure stops all writes."),
+                        PopupLine.detail("next: press A to add a node"))
+                : problems;
+    }
+}

@@ -1,0 +1,67 @@
+package io.raftctl.dashboard.popup;
+
+import io.raftctl.dashboard.model.Action;
+import io.raftctl.events.timeline.LeaderChange;
+import io.raftd.client.view.ClusterView;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The dialog that takes a snapshot on the selected node or on every node. */
+public final class SnapshotForm extends ActionForm {
+    private static final String ALL = "every node";
+
+    private final @Nullable String selected;
+    private final FormControl.Choice choice;
+
+    public SnapshotForm(@Nullable String selected) {
+        super('S', "Take a snapshot", "Take");
+        this.selected = selected;
+        choice = new FormControl.Choice(
+                "On", selected == null ? List.of(ALL) : List.of(selected, ALL), 0);
+    }
+
+    private @Nullable String node() {
+        return choice.chosen() == 0 ? selected : null;
+    }
+
+    @Override
+    List<FormControl> controls() {
+        return List.of(choice);
+    }
+
+    @Override
+    Action action() {
+        return new Action.TakeSnapshot(node());
+    }
+
+    @Override
+    String command() {
+        return "snapshot take " + (node() == null ? "--all" : "--node " + node());
+    }
+
+    @Override
+    List<PopupLine> plan(List<String> output, ClusterView cluster) {
+        List<PopupLine> lines = lines(output);
+        lines.add(PopupLine.of("Reads and writes go on meanwhile."));
+        return lines;
+    }
+
+    @Override
+    String progress(ClusterView cluster) {
+        return "Taking a snapshot on " + Objects.requireNonNullElse(node(), ALL);
+    }
+
+    @Override
+    boolean isVisibleIn(ClusterView cluster) {
+        return true;
+    }
+
+    @Override
+    List<PopupLine> result(ClusterView cluster, List<LeaderChange> changes) {
+        return List.of(
+                PopupLine.good(Objects.requireNonNullElse(node(), "Every node")
+                        + " has a current snapshot."),
+                PopupLine.detail("For a backup: raftctl snapshot save FILE"));
+    }
+}

@@ -1,0 +1,126 @@
+package io.raftctl.dashboard.popup;
+
+import io.raftctl.dashboard.model.Action;
+import io.raftctl.events.timeline.LeaderChange;
+import io.raftctl.events.timeline.LeaderChangeText;
+import io.raftctl.output.Text;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The dialog that hands leadership to another voter. */
+public final class TransferForm extends ActionForm {
+    private final List<String> targets;
+    private final FormControl.Choice choice;
+
+    /**
+     * Creates the form for a cluster that has {@link #successors}. It proposes the selected node.
+     */
+    public TransferForm(ClusterView cluster, @Nullable String selected) {
+        super('T', "Transfer leadership", "Transfer");
+        List<NodeView> nodes = successors(cluster);
+        targets = nodes.stream().map(NodeView::name).toList();
+        int width = targets.stream().mapToInt(String::length).max().orElse(0);
+        List<String> options = nodes.stream()
+                .map(node -> FormControl.padded(node.name(), width) + "   lag "
+                        + Objects.toString(lag(node), "-") + ", " + disk(node))
+                .toList();
+        choice = new FormControl.Choice(
+                "To", options, selected == null ? 0 : Math.max(0, targets.indexOf(selected)));
+    }
+
+    /** Returns the voters that can take over, with the smallest lag first. */
+    public static List<NodeView> successors(ClusterView cluster) {
+        return cluster.usableVoters().stream()
+                .filter(node -> !node.name().equals(cluster.leader()))
+                .sorted(Comparator.<NodeView>comparingLong(
+                                node -> Objects.requireNonNullElse(lag(node), Long.MAX_VALUE))
+                        .thenComparing(NodeView::name))
+                .toList();
+    }
+
+    private static @Nullable Long lag(NodeView node) {
+        NodeView.Progress progress = node.progress();
+        return progress == null || !progress.reachable() ? null : progress.lag();
+    }
+
+    private static String disk(NodeView node) {
+        var status = node.status();
+        return (status == null ? "-" : Text.size(status.getDiskFreeBytes())) + " of disk free";
+    }
+
+    private String target() {
+        return targets.get(choice.chosen());
+    }
+
+    @Override
+    List<PopupLine> introduction(ClusterView cluster) {
+        NodeView leader = cluster.leaderNode();
+        String now = leader == null
+                ? "none"
+                : FormControl.padded(leader.name(), 10) + "  " + disk(leader);
+        return List.of(PopupLine.of("Leader now  " + now), PopupLine.BLANK);
+    }
+
+    @Override
+    List<FormControl> controls() {
+        return List.of(choice);
+    }
+
+    @Override
+    Action action() {
+        return new Action.TransferLeadership(target());
+    }
+
+    @Override
+    String command() {
+        return "leader transfer " + target();
+    }
+
+    @Override
+    List<PopupLine> plan(List<String> output, ClusterView cluster) {
+        if (isVisibleIn(cluster)) {
+            return List.of(PopupLine.of(target() + " leads already."));
+        }
+        String leader = Objects.requireNonNullElse(cluster.leader(), "the leader");
+        return lines(List.of(
+                "Writes wait meanwhile: usually milliseconds, at worst seconds.",
+                leader + " stays a voter and follows " + target() + ".",
+                "If " + target() + " does not take over, " + leader + " goes on leading."));
+    }
+
+    @Override
+    String progress(ClusterView cluster) {
+        return "Handing leadership to " + target();
+    }
+
+    @Override
+    boolean isVisibleIn(ClusterView cluster) {
+        return target().equals(cluster.leader());
+    }
+
+    @Override
+    List<PopupLine> result(ClusterView cluster, List<LeaderChange> changes) {
+        if (!isVisibleIn(cluster)) {
+            return List.of(PopupLine.good(target() + " took over."));
+        }
+        String leads = target() + " leads now, in term " + cluster.term() + ".";
+        LeaderChange change = changes.isEmpty() ? null : changes.get(changes.size() - 1);
+        if (change == null || !Objects.equals(cluster.term(), change.term())) {
+            return List.of(PopupLine.good(leads));
+        }
+        boolean follows =
+                successors(cluster).stream().anyMatch(node -> node.name().equals(change.former()));
+        PopupLine summary =
+                PopupLine.good(leads + (follows ? " " + change.former() + " follows." : ""));
+        return change.leaderlessMs() == null
+                ? List.of(summary)
+                : List.of(
+                        summary,
+                        PopupLine.detail(
+                                "No leader for " + LeaderChangeText.leaderless(change) + "."));
+    }
+}
