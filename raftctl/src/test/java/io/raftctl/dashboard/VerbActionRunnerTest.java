@@ -64,7 +64,7 @@ class VerbActionRunnerTest {
             actions.plan(transfer);
             assertThat(answer())
                     .isEqualTo(new ActionRunner.Answer(
-                            transfer, true, 0, List.of("would go from n1 to n2")));
+                            transfer, true, 0, List.of("Now    n1 leads", "After  n2 leads")));
             actions.plan(new Action.TakeSnapshot(null));
             assertThat(answer().lines()).hasSize(4);
             actions.plan(new Action.Remove("n3"));
@@ -73,7 +73,8 @@ class VerbActionRunnerTest {
             actions.plan(new Action.Remove("n9"));
             ActionRunner.Answer unknown = answer();
             assertThat(unknown.exit()).isEqualTo(7);
-            assertThat(unknown.lines()).hasSize(1);
+            assertThat(unknown.lines())
+                    .containsExactly("raftctl: no member 'n9'", "  next: raftctl member list");
         }
         assertThat(cluster.changes()).isEmpty();
     }
@@ -88,7 +89,7 @@ class VerbActionRunnerTest {
             actions.perform(new Action.TransferLeadership(null));
             ActionRunner.Answer answer = answer();
             assertThat(answer.planned()).isFalse();
-            assertThat(answer.lines()).containsExactly("n2");
+            assertThat(answer.lines()).containsExactly("n2", "n2 leads now, in term 8");
             actions.perform(new Action.Remove("n3"));
             assertThat(answer().exit()).isZero();
             assertThat(cluster.members(true)).containsExactly("n1", "n2");

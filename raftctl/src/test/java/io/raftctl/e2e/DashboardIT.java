@@ -111,13 +111,13 @@ class DashboardIT {
     /** Transfers leadership through the dialog and returns the new leader. */
     private static String transferLeadership(Tmux tmux, String leader) {
         tmux.press("T");
-        tmux.await(screen -> screen.contains("would go from " + leader));
+        tmux.await(screen -> screen.contains(leader + " stays a voter"));
         tmux.press("Right");
         tmux.await(screen -> screen.contains("\u25b8[ Transfer ]"));
         tmux.press("Enter");
         List<String> others = RealCluster.othersThan(leader);
-        String next = leader(tmux.await(
-                screen -> screen.contains("done (0)") && others.contains(leader(screen))));
+        String next = leader(tmux.await(screen ->
+                screen.contains(" leads now, in term ") && others.contains(leader(screen))));
         tmux.press("Escape");
         tmux.await(screen -> !screen.contains("[ Close ]"));
         return next;

@@ -95,11 +95,6 @@ public final class Canvas {
         return TextWidth.wrap(TextWidth.clean(text, ascii), columns);
     }
 
-    /** Wraps the text like {@link #wrap}, for callers that have no canvas yet. */
-    public static List<String> lines(String text, int columns) {
-        return TextWidth.wrap(TextWidth.clean(text, false), columns);
-    }
-
     /** Draws text, truncated at the right edge. */
     public void put(int column, int row, String text, CellStyle style) {
         put(column, row, area.columns - column, text, style);

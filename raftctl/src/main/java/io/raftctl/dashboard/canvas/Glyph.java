@@ -19,7 +19,7 @@ public enum Glyph {
     NONE("-", "-"),
     /** The ellipsis after truncated text. */
     DOTS("…", "..."),
-    WON("═", "="),
+
     HORIZONTAL("─", "-"),
     VERTICAL("│", "|"),
     TOP_LEFT("┌", "+"),

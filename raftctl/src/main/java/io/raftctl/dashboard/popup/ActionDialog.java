@@ -313,7 +313,8 @@ public final class ActionDialog implements Popup {
                     switch (phase) {
                         case ASKING ->
                             "Start raftd --join on the new node first. Then enter its id"
-                                    + " and its address (HOST:PORT). Check changes nothing.";
+                                    + " and its address (HOST:PORT). You see the plan before"
+                                    + " anything changes.";
                         case RUNNING -> form.progress(cluster) + "...";
                         default -> "Checking...";
                     }));

@@ -15,13 +15,18 @@ final class ElectionsView implements View<ElectionRow> {
     private static final int MIN_TABLE_ROWS = 4;
 
     /** The rows that the steps of an election need, besides two for each node. */
-    private static final int STEP_ROWS = 8;
+    private static final int STEP_ROWS = 7;
 
     @Override
     public List<ElectionRow> items(DashboardState state, int columns) {
         return state.changes().stream()
                 .map(change -> new ElectionRow(change, state))
                 .toList();
+    }
+
+    @Override
+    public boolean saysFollowing() {
+        return false;
     }
 
     @Override

@@ -39,13 +39,12 @@ final class EventsView implements View<EventLine> {
                         0,
                         line -> ShortText.clock(line.event().timeMs(), now)),
                 GridColumn.left("NODE", 0, EventLine::node),
-                GridColumn.<EventLine>left(TYPE_HEADER, 0, line -> line.event().type())
+                GridColumn.<EventLine>left(
+                                canvas.columns() < Canvas.NORMAL ? "TYPE" : TYPE_HEADER,
+                                0,
+                                line -> line.event().type())
                         .styled(EventLine::style),
                 GridColumn.rest("DETAIL", line -> EventText.of(line.event())));
-        new Grid<>(columns)
-                .draw(
-                        canvas.part(0, 0, canvas.columns(), canvas.rows() - 1),
-                        input.items(),
-                        input.selected());
+        new Grid<>(columns).draw(canvas, input.items(), input.selected());
     }
 }

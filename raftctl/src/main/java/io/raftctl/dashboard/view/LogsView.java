@@ -16,7 +16,7 @@ import java.util.List;
 /** The dashboard's Log view. It shows the last entries of all nodes' logs side by side. */
 final class LogsView implements View<LogRow> {
     private static final int MIN_TABLE_ROWS = 4;
-    private static final int ROWS_FOR_MARGINS = 16;
+    private static final int ROWS_FOR_MARGIN = 16;
     private static final NodeEntry EMPTY = new NodeEntry(Kind.UNKNOWN, null);
 
     @Override
@@ -32,8 +32,8 @@ final class LogsView implements View<LogRow> {
 
     @Override
     public void draw(Canvas canvas, ViewInput<LogRow> input) {
-        int margin = canvas.rows() < ROWS_FOR_MARGINS ? 0 : 1;
-        int rows = Math.max(MIN_TABLE_ROWS, canvas.rows() - 2 - 2 * margin);
+        int margin = canvas.rows() < ROWS_FOR_MARGIN ? 0 : 1;
+        int rows = Math.max(MIN_TABLE_ROWS, canvas.rows() - 2 - margin);
         new Grid<>(columns(canvas, input.state()))
                 .draw(canvas.part(0, 0, canvas.columns(), rows), input.items(), input.selected());
         String committed = canvas.columns() < Canvas.NORMAL

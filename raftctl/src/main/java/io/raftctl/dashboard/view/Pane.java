@@ -121,7 +121,7 @@ public final class Pane<T extends ViewItem> {
         if (!followsEnd) {
             return filter.isEmpty() ? "" : count.apply(size) + filtered;
         }
-        boolean follows = selectedKey == null && size > 0;
+        boolean follows = selectedKey == null && size > 0 && view.saysFollowing();
         return view.heading(state, count.apply(size)) + (follows ? ", following" : "") + filtered;
     }
 

@@ -55,9 +55,4 @@ public final class ShortText {
                 ? String.format(Locale.ROOT, "%.1f", perSecond)
                 : Long.toString(Math.round(perSecond));
     }
-
-    /** Formats an enum constant as lower-case words, such as {@code leader silent}. */
-    static String name(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-    }
 }

@@ -22,5 +22,10 @@ interface View<T extends ViewItem> {
         return count + ", newest last";
     }
 
+    /** Returns false if new items are so rare that the heading need not say "following". */
+    default boolean saysFollowing() {
+        return true;
+    }
+
     void draw(Canvas canvas, ViewInput<T> input);
 }

@@ -210,7 +210,7 @@ class DashboardTest {
     @Test
     void enterOpensNothingWithoutSelection() {
         screen.type("/nothing").press(KeyType.Enter, KeyType.Enter);
-        assertThat(screen.text()).doesNotContain("Esc closes");
+        assertThat(screen.text()).doesNotContain("Esc close");
     }
 
     @Test
