@@ -114,9 +114,12 @@ final class JoinProcedure implements Closeable {
         List<String> details = new ArrayList<>(cause.details());
         // Only the failed step changed nothing. The command as a whole has added a learner.
         details.add(0, String.valueOf(cause.getMessage()).replace("; nothing changed", ""));
+        List<String> next =
+                new ArrayList<>(cause.code() == ErrorCode.REFUSED ? cause.next() : List.of());
+        next.add("run this command again");
         return new Failure(ErrorCode.PARTLY_DONE, names + state, cause.endpoints())
                 .withDetails(details)
-                .withNext("run this command again");
+                .withNext(next.toArray(String[]::new));
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
+import io.raftd.client.Outcome;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.ErrorCode;
@@ -46,15 +47,21 @@ final class LeadershipTransfer {
                         from,
                         view.term());
             } else {
-                Transferred done = Failure.check(probe.client().transfer(target))
-                        .response()
-                        .getTransferred();
+                Transferred done = check(probe.client().transfer(target));
                 globals.changed();
                 print(List.of(done.getLeader()), true, done.getLeader(), done.getTerm());
                 explain(done.getLeader() + " leads now, in term " + done.getTerm());
             }
             return 0;
         }
+    }
+
+    private static Transferred check(Outcome outcome) {
+        if (outcome.ok()) {
+            return outcome.response().getTransferred();
+        }
+        Failure failure = Failure.of(outcome);
+        throw failure.next().isEmpty() ? failure.withNext("raftctl status") : failure;
     }
 
     private static String voter(ClusterView view, String name) {

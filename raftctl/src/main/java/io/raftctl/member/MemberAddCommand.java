@@ -120,6 +120,7 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
         }
         if (!member.isReachable()) {
             globals().say(member.id() + " is a member, but does not answer: " + member.error());
+            globals().say("  next: raftctl doctor");
         }
         if (member.isVoter() || noWait) {
             return changes.unchanged();

@@ -108,6 +108,6 @@ class LeaderCommandTest {
                 (node, request, body) -> Answer.failed(ErrorCode.REFUSED, "n2 lags"));
         Result result = cluster.cli().run("leader", "transfer", "n2");
         assertThat(result.exit()).isEqualTo(6);
-        assertThat(result.err()).contains("n2 lags");
+        assertThat(result.err()).contains("n2 lags", "next: raftctl status");
     }
 }

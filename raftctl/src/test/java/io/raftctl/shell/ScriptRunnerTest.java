@@ -268,4 +268,11 @@ class ScriptRunnerTest {
         assertThat(new Cli().run("shell", "-f", "a", "b").err())
                 .contains("two scripts are given: a and b");
     }
+
+    @Test
+    void namesNoBreakSpacesBetweenWordsButKeepsThemInValues() {
+        assertThat(stdin("kv\u00a0get\u00a0a\n").err())
+                .contains("stdin:1: the line has no-break spaces");
+        assertThat(stdin("kv put a 1\u00a0kg\nkv get a\n").out()).isEqualTo("1\n1\u00a0kg\n");
+    }
 }
