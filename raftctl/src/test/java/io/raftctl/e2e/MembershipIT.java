@@ -81,7 +81,7 @@ class MembershipIT {
         leader.awaitEnd(REMOVED);
         leader.launch();
         leader.awaitEnd(REMOVED);
-        assertThat(leader.stderr()).contains("identity: offset 0: ", "raftctl member add");
+        assertThat(leader.stderr()).contains("was removed from cluster ", "raftctl member add");
     }
 
     /**
