@@ -224,7 +224,7 @@ class ElectionsCommandTest {
         assertThat(result.error().getAsJsonArray("endpoints")).hasSize(3);
         Result stored = run("events", "--data-dir", temp.resolve("none").toString());
         assertThat(stored.exit()).isEqualTo(3);
-        assertThat(stored.err()).contains("none holds no journal of events");
+        assertThat(stored.err()).contains("none has no event journal");
     }
 
     /** Runs a streaming command, and stops it by closing its output after this many lines. */
@@ -305,7 +305,7 @@ class ElectionsCommandTest {
                     .containsExactly("leader_elected", "leader_changed", "snapshot_taken");
             assertThat(result.err().lines())
                     .containsExactly("the events of " + temp + " are missing: " + temp
-                            + " holds no journal of events");
+                            + " has no event journal");
         }
     }
 
