@@ -1,6 +1,6 @@
 package io.raftctl.cli;
 
-import io.raftctl.output.Text;
+import io.raftd.text.ShellWord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -178,7 +178,7 @@ final class TypedLine {
     public String toString() {
         StringBuilder line = new StringBuilder("raftctl");
         for (String arg : args) {
-            line.append(' ').append(Text.shellWord(arg));
+            line.append(' ').append(ShellWord.of(arg));
         }
         return line.toString();
     }

@@ -5,6 +5,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.output.Text;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.text.ShellWord;
 import java.util.List;
 
 /** Explains why a request for a key failed, and what to do next. */
@@ -101,7 +102,7 @@ final class KvFailures {
 
     /** Quotes a key for a command line. */
     private static String argument(String key) {
-        String word = key.matches("[\\w/.:@%+,-]+") ? key : "'" + key.replace("'", "'\\''") + "'";
+        String word = ShellWord.of(key);
         return key.startsWith("-") ? "-- " + word : word;
     }
 }

@@ -2,11 +2,11 @@ package io.raftctl.playground;
 
 import static io.raftctl.playground.PlaygroundException.refused;
 
-import io.raftctl.output.Text;
 import io.raftctl.playground.LocalNode.State;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
+import io.raftd.text.ShellWord;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -143,7 +143,7 @@ public final class Playground {
 
     /** Returns {@code raftctl playground WORDS --dir DIR}, quoted for a shell. */
     public static String command(Path dir, String words) {
-        return "raftctl playground " + words + " --dir " + Text.shellWord(dir.toString());
+        return "raftctl playground " + words + " --dir " + ShellWord.of(dir.toString());
     }
 
     public Path dir() {
@@ -305,7 +305,7 @@ public final class Playground {
             throw new PlaygroundException(
                     ErrorCode.PARTLY_DONE,
                     "the playground is deleted, but " + dir + " stays: " + FileProblem.reason(e),
-                    "ls -la " + Text.shellWord(dir.toString()));
+                    "ls -la " + ShellWord.of(dir.toString()));
         }
     }
 

@@ -457,8 +457,8 @@ class RecoverCommandTest {
         Files.move(n1, fresh);
         Files.delete(fresh.resolve("identity"));
         Files.move(old, n1);
-        Result anew = apply(plan, n1, "--yes");
-        assertThat(anew.exit()).as("%s", anew).isZero();
+        Result restarted = apply(plan, n1, "--yes");
+        assertThat(restarted.exit()).as("%s", restarted).isZero();
         assertThat(fresh).doesNotExist();
         assertNewCluster(plan, 40);
         assertThat(apply(plan, n1, "--yes").out()).isEqualTo("unchanged\n");

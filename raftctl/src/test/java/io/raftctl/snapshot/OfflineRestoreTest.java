@@ -65,7 +65,7 @@ class OfflineRestoreTest {
     }
 
     @Test
-    void aNewClusterHasTheStateOfTheFile() throws IOException {
+    void newClusterHasTheStateOfTheFile() throws IOException {
         Result result = restore("--yes", "-o", "json");
         assertThat(result.exit()).as("%s", result).isZero();
         JsonObject json = result.json();

@@ -139,7 +139,7 @@ class SnapshotSaveCommandTest {
         Files.delete(file());
         Result none = cli().run("snapshot", "save", dir + "/none/x.snap");
         assertThat(none.exit()).isEqualTo(7);
-        assertThat(none.err()).contains("no directory " + dir + "/none");
+        assertThat(none.err()).contains("directory " + dir + "/none does not exist");
         assertThat(cli().run("snapshot", "save").exit()).isEqualTo(2);
         assertThat(snapshots.asked).isEmpty();
     }
