@@ -152,7 +152,7 @@ final class ConfigFile {
             return setting.key() + " = " + value.matches("(?i)true|yes|on|1");
         }
         boolean bare = "NUMBER".equals(setting.parameter()) && value.matches("[1-9]\\d{0,17}");
-        return setting.key() + " = " + (bare ? value : '"' + value.replace("\\", "\\\\") + '"');
+        return setting.key() + " = " + (bare ? value : '"' + value + '"');
     }
 
     /** Explains a line that is not TOML. The parser's own message rarely names the cause. */
@@ -179,13 +179,21 @@ final class ConfigFile {
                     "write each setting as key = \"value\" or key = [\"a\", \"b\"]");
         }
         String value = parts.group(3);
+        if (value.matches("0\\d+|\\d{19,}")) {
+            return new InvalidInputException(
+                    "the number " + value
+                            + (value.startsWith("0") ? " starts with 0" : " is too large"),
+                    example(setting));
+        }
         String unquoted = (setting.isList() ? value.replaceAll("^\\[|]$", "") : value)
                 .replaceAll(CURLY_QUOTES + "|[\"']|[,;]$", "");
         return new InvalidInputException(
                 parts.group(2).equals(":")
                         ? "TOML needs = after a key, not a colon"
                         : syntaxProblem(setting, value, line),
-                unquoted.isEmpty() ? example(setting) : assignment(setting, unquoted));
+                unquoted.isEmpty() || value.contains("\\")
+                        ? example(setting)
+                        : assignment(setting, unquoted));
     }
 
     private static String syntaxProblem(Setting setting, String value, String line) {
@@ -202,7 +210,7 @@ final class ConfigFile {
             return "the value " + value + " needs quotes";
         }
         return value.contains("\\")
-                ? "each backslash in " + value + " must be doubled"
+                ? "the value " + value + " has a backslash"
                 : "invalid TOML: " + line;
     }
 }

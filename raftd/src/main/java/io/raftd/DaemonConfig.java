@@ -243,7 +243,7 @@ record DaemonConfig(
             int equals = part.indexOf('=');
             if (equals < 0) {
                 throw new InvalidInputException(
-                        part.isEmpty()
+                        part.isEmpty() && !text.isBlank()
                                 ? "'" + text + "' has an empty item"
                                 : "'" + part + "' is not ID=HOST:PORT",
                         "a list such as n1=10.0.0.1:7001,n2=10.0.0.2:7001,n3=10.0.0.3:7001");

@@ -178,7 +178,12 @@ final class Flags {
         String similar = setting != null
                 ? setting.flag()
                 : Spelling.closest(word, List.of(CHECK, CONFIG, "--help", "--version"));
-        return ExitException.usage(problem, similar == null ? "raftd --help" : similar);
+        if (similar != null && !similar.equals(word)) {
+            return ExitException.usage(problem, similar);
+        }
+        return ExitException.usage(
+                problem,
+                isOption ? "raftd --help" : "raftd --help, or raftctl --help to manage a cluster");
     }
 
     private static Path file(String name) {

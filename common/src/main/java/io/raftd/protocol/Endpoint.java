@@ -107,7 +107,7 @@ public record Endpoint(String host, int port) {
     public static List<Endpoint> parseList(String text) {
         List<Endpoint> endpoints = new ArrayList<>();
         for (String item : TypedText.items(text)) {
-            if (item.isEmpty()) {
+            if (item.isEmpty() && !text.isBlank()) {
                 throw bad(text, "has an empty item instead of HOST:PORT", EXAMPLE);
             }
             Endpoint endpoint = parse(item);

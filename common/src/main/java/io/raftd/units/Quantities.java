@@ -38,7 +38,9 @@ public final class Quantities {
         do {
             Term term = Term.first(rest);
             if (term.isNumber() && term.number.equals(normalize(text))) {
-                throw invalid(text, "has no unit", term.number + "s");
+                String millis =
+                        term.fits(1) && term.number.length() > 2 ? term.number + "ms or " : "";
+                throw invalid(text, "has no unit", millis + term.number + "s");
             }
             long unit = timeUnit(term.unit);
             if (!term.fits(unit) || unit >= previousUnit) {

@@ -203,7 +203,7 @@ class ClusterClientTest {
                 client(SHORT, n1.endpoint(), n2.endpoint(), n3.endpoint()).put(KEY, VALUE);
         assertThat(asked).hasValueGreaterThan(3);
         assertThat(outcome.code()).isEqualTo(ErrorCode.NO_LEADER);
-        assertThat(outcome.message()).isEqualTo("not done within 1s: no quorum");
+        assertThat(outcome.message()).isEqualTo("no quorum; nothing changed");
     }
 
     @Test
@@ -252,7 +252,7 @@ class ClusterClientTest {
         assertThat(client.put(KEY, VALUE).code()).isEqualTo(ErrorCode.UNKNOWN_OUTCOME);
         Outcome read = client.get(KEY, false);
         assertThat(read.code()).isEqualTo(ErrorCode.UNREACHABLE);
-        assertThat(read.message()).isEqualTo("no answer within 1s");
+        assertThat(read.message()).isEqualTo("no answer within 1 s");
         assertThat(read.causes()).contains(new EndpointCause(n1.endpoint(), "no answer"));
     }
 
@@ -400,7 +400,7 @@ class ClusterClientTest {
         n1.welcome(welcome(n1).setMaxRequestBytes(1000));
         Outcome outcome = client(LONG, n1.endpoint()).put(KEY, ByteString.copyFrom(new byte[1001]));
         assertThat(outcome.code()).isEqualTo(ErrorCode.TOO_LARGE);
-        assertThat(outcome.message()).contains("1000 bytes");
+        assertThat(outcome.message()).contains("larger than 1000 B");
         assertThat(n1.requests).isEmpty();
     }
 

@@ -170,7 +170,7 @@ class RetryingRequestTest {
         answer(A, ErrorCode.NO_LEADER, null);
         now = TIMEOUT;
         expectEnd(ErrorCode.NO_LEADER);
-        assertThat(request.outcome().message()).contains("within 5s");
+        assertThat(request.outcome().message()).contains("; nothing changed");
     }
 
     @Test
@@ -271,7 +271,7 @@ class RetryingRequestTest {
         send(A);
         now = TIMEOUT;
         expectEnd(ErrorCode.UNREACHABLE);
-        assertThat(request.outcome().message()).isEqualTo("no answer within 5s");
+        assertThat(request.outcome().message()).isEqualTo("no answer within 5 s");
     }
 
     @Test
@@ -492,6 +492,9 @@ class RetryingRequestTest {
         routes.failed(C, ErrorCode.UNREACHABLE, "connection refused", now);
         dials();
         expectEnd(ErrorCode.NOT_FOUND);
+        assertThat(request.outcome().message()).isEqualTo("no node 'x'; next: a, b or c");
+        assertThat(request.outcome().causes())
+                .containsExactly(new EndpointCause(C, "connection refused"));
     }
 
     @Test

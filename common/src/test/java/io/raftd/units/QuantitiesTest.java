@@ -30,10 +30,18 @@ class QuantitiesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "5,has no unit,5s", "'',is not a duration,1.5s", "'1,5s',is not a duration,1.5s",
-        "1h30,is not a duration,1h30m", "1m1m,is not a duration,2m", "-1s,is not a duration,2m",
-        "1.000ms,is not a duration,500ms", "1.2.3s,is not a duration,2m", "0s,is too short,1ms",
-        "1000000000s,is too long,999999999s", "99999999999999999999d,is too long,999999999s"
+        "5,has no unit,5s",
+        "2000,has no unit,2000ms or 2000s",
+        "'',is not a duration,1.5s",
+        "'1,5s',is not a duration,1.5s",
+        "1h30,is not a duration,1h30m",
+        "1m1m,is not a duration,2m",
+        "-1s,is not a duration,2m",
+        "1.000ms,is not a duration,500ms",
+        "1.2.3s,is not a duration,2m",
+        "0s,is too short,1ms",
+        "1000000000s,is too long,999999999s",
+        "99999999999999999999d,is too long,999999999s"
     })
     void explainsInvalidTimeouts(String text, String problem, String next) {
         assertRejected(Quantities::positiveDuration, text, problem, next);

@@ -149,7 +149,7 @@ class CommandCodecTest {
                 "18 80 first incomplete 258 is not within 1 to the sequence -9223372036854775547",
                 "24 09 sequence 2309 is not within 1024 of the first incomplete 258",
                 "34 80 cluster time -9223372032559808505 ms < 0",
-                "42 11 key of 4353 bytes is not within 1 to 4096",
+                "42 11 the key has 4353 bytes; it must have 1 to 4096",
                 "45 03 expectation 3 is not known to this version",
                 "46 ff length -16777213 < 0",
             })
@@ -172,7 +172,7 @@ class CommandCodecTest {
         b[43] = 0;
         assertThatThrownBy(() -> CommandCodec.decode(b, 0, b.length - 1))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("key of 0 bytes is not within 1 to 4096");
+                .hasMessage("the key has 0 bytes; it must have 1 to 4096");
     }
 
     @Test

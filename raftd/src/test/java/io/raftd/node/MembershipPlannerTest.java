@@ -239,7 +239,7 @@ class MembershipPlannerTest {
                 inPlace("n3+3"),
                 "is waiting to replace n3/",
                 "raftctl member remove " + replica("n3+2"));
-        refused(Reason.NOT_FOUND, inPlace("n5"), "n5 is not a member");
+        refused(Reason.NOT_FOUND, inPlace("n5"), "no member 'n5'");
         refused(
                 Reason.UNSAFE,
                 new AddLearner(new Member(replica("n2+2"), "n1:1"), true),
@@ -259,7 +259,7 @@ class MembershipPlannerTest {
         IntStream.rangeClosed(1, 254).forEach(i -> voters("n" + i));
         expect(add("m1"), text(voters), "m1");
         learners("m1");
-        refused(Reason.UNSAFE, add("m2"), "there are 255 members");
+        refused(Reason.UNSAFE, add("m2"), "maximum of 255 members");
     }
 
     @Test
@@ -274,7 +274,7 @@ class MembershipPlannerTest {
                         "n4 is 0 entries behind the leader (limit: 1000)",
                         "the change leaves 4 of 4 voters up, 3 needed");
         unchanged(new Promote(name("n2")));
-        refused(Reason.NOT_FOUND, new Promote(name("n9")), "n9 is not a member");
+        refused(Reason.NOT_FOUND, new Promote(name("n9")), "no member 'n9'");
         gone("n8").refused(Reason.NOT_FOUND, new Promote(name("n8")), "n8 was removed");
     }
 
@@ -289,7 +289,7 @@ class MembershipPlannerTest {
                 Reason.UNSAFE,
                 new Promote(name("n4")),
                 "n4 is 1001 entries behind the leader",
-                "at most 1000",
+                "limit: 1000",
                 "raftctl wait caught-up=n4");
         silent("n4");
         refused(Reason.UNSAFE, new Promote(name("n4")), "n4 has not answered the leader");
@@ -323,7 +323,7 @@ class MembershipPlannerTest {
         expect(new Demote(name("n2")), "n1 n3", "n4 n2");
         expect(new Demote(name("n1")), "n2 n3", "n4 n1");
         unchanged(new Demote(name("n4")));
-        refused(Reason.NOT_FOUND, new Demote(name("n9")), "n9 is not a member");
+        refused(Reason.NOT_FOUND, new Demote(name("n9")), "no member 'n9'");
     }
 
     @Test
@@ -369,7 +369,7 @@ class MembershipPlannerTest {
         unchanged(new Remove(name("n4")));
         unchanged(new Remove(exactly("n4")));
         refused(Reason.NOT_FOUND, new Remove(name("n9")), "no member 'n9'");
-        refused(Reason.NOT_FOUND, new Remove(exactly("n4+2")), "is not a member");
+        refused(Reason.NOT_FOUND, new Remove(exactly("n4+2")), "no member 'n4/");
         voters("n4+2").expect(new Remove(name("n4")), "n1 n2", "");
     }
 
@@ -379,8 +379,8 @@ class MembershipPlannerTest {
         refused(
                 Reason.UNSAFE,
                 new Remove(name("n3")),
-                replica("n3") + ", a voter",
-                replica("n3+2") + ", a learner");
+                replica("n3") + " (voter)",
+                replica("n3+2") + " (learner)");
         expect(new Remove(exactly("n3+2")), "n1 n2 n3", "");
         expect(new Remove(exactly("n3")), "n1 n2", "n3+2");
         refused(Reason.UNSAFE, new Update(name("n3"), "x:1", true), "two members");
@@ -421,9 +421,9 @@ class MembershipPlannerTest {
     @Test
     void replacementNeedsVoterAndDifferentSuccessor() {
         voters("n1", "n2").learners("n4", "n5");
-        refused(Reason.NOT_FOUND, new Replace(name("n2"), name("n9")), "n9 is not a member");
-        refused(Reason.NOT_FOUND, new Replace(name("n9"), name("n4")), "n9 is not a member");
-        refused(Reason.NOT_FOUND, new Replace(name("n9"), name("n8")), "n9 is not a member");
+        refused(Reason.NOT_FOUND, new Replace(name("n2"), name("n9")), "no member 'n9'");
+        refused(Reason.NOT_FOUND, new Replace(name("n9"), name("n4")), "no member 'n9'");
+        refused(Reason.NOT_FOUND, new Replace(name("n9"), name("n8")), "no member 'n9'");
         refused(Reason.UNSAFE, new Replace(name("n2"), name("n2")), "n2 cannot replace itself");
         refused(Reason.UNSAFE, new Replace(name("n5"), name("n4")), "n5 is a learner");
     }
@@ -434,7 +434,7 @@ class MembershipPlannerTest {
         expect(new Update(name("n2"), "x:1", false), "n1 n2@x:1 n3", "n4");
         expect(new Update(name("n4"), "x:1", false), "n1 n2 n3", "n4@x:1");
         unchanged(new Update(name("n2"), "n2:1", false));
-        refused(Reason.NOT_FOUND, new Update(name("n9"), "x:1", true), "n9 is not a member");
+        refused(Reason.NOT_FOUND, new Update(name("n9"), "x:1", true), "no member 'n9'");
         refused(
                 Reason.UNSAFE,
                 new Update(name("n2"), "n3:1", true),
@@ -468,7 +468,7 @@ class MembershipPlannerTest {
         refused(
                 Reason.NOT_FOUND,
                 new Reconfigure(List.of(seat("n1", "n1:1"), seat("n9", "n9:1"))),
-                "n9 is not a member");
+                "no member 'n9'");
         matches.put(replica("n4"), 1L);
         refused(
                 Reason.UNSAFE,

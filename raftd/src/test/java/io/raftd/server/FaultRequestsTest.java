@@ -74,7 +74,7 @@ class FaultRequestsTest {
         assertThat(put(server, cutOff("n1"), ErrorCode.INVALID).getMessage())
                 .isEqualTo("n1 has no link to itself");
         assertThat(put(server, cutOff("a b"), ErrorCode.INVALID).getMessage())
-                .contains("node id 'a b'");
+                .contains("'a b' is not a valid node id");
         Faults.Builder twice = cutOff("n2");
         twice.addLinksBuilder().setNode("n2").setDelayMs(1);
         assertThat(put(server, twice, ErrorCode.INVALID).getMessage())

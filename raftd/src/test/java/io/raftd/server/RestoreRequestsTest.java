@@ -66,7 +66,7 @@ class RestoreRequestsTest {
         Restore wire = step().setBegin(begin).build();
         assertThat(RestoreRequests.excess(wire, size(100, 300, 200))).isNull();
         assertThat(RestoreRequests.excess(wire, size(101, 300, 200)))
-                .contains("needs 314572800 bytes", "room for 313524224;", "-Xmx825m");
+                .contains("needs 300 MiB", "only 299 MiB is free;", "-Xmx825m");
         assertThat(RestoreRequests.excess(wire, size(0, 299, 400))).contains("--max-state");
         assertThat(RestoreRequests.excess(wire, size(500, 300, 200))).contains("room for 0;");
         ask(step().setBegin(begin.setBytes(Long.MAX_VALUE)), Frame.EMPTY);

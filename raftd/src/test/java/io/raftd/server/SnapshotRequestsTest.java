@@ -114,7 +114,7 @@ class SnapshotRequestsTest {
     void timeoutAnswersBusySoClientCanRetry() {
         taken(7);
         server.service.sweep(System.nanoTime() + TimeUnit.SECONDS.toNanos(6));
-        assertThat(expect(client, 1, ErrorCode.BUSY).getMessage()).contains("at work");
+        assertThat(expect(client, 1, ErrorCode.BUSY).getMessage()).contains("in progress");
         read(SnapshotRead.newBuilder());
         server.service.sweep(System.nanoTime() + TimeUnit.SECONDS.toNanos(6));
         expect(client, 1, ErrorCode.BUSY);

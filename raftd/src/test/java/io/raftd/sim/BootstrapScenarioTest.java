@@ -32,7 +32,7 @@ class BootstrapScenarioTest {
         world.nodes().get(0).stallDisk(5 * SECOND, () -> {});
         world.run(3 * SECOND);
         assertThat(status(world.nodes().get(1)).alarms().hint())
-                .startsWith("waits for n1=")
+                .startsWith("waiting for n1=")
                 .endsWith(" to form the cluster");
         world.settle();
     }

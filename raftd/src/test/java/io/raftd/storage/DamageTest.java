@@ -362,7 +362,7 @@ class DamageTest {
         assertThat(failure.kind()).isEqualTo(Kind.FOREIGN);
         assertThat(failure)
                 .hasMessageStartingWith(
-                        "log/00000000000000000017.log: offset 0: of cluster 00000000-");
+                        "log/00000000000000000017.log: offset 0: belongs to cluster 00000000-");
     }
 
     @Test

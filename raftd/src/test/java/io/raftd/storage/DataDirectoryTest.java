@@ -63,8 +63,8 @@ class DataDirectoryTest {
                 () -> DataDirectory.open(d.files, "n2", TestDirectory.SMALL, TestRecords.ids(1)));
         assertThat(failure.kind()).isEqualTo(Kind.FOREIGN);
         assertThat(failure)
-                .hasMessageStartingWith(
-                        "identity: offset 0: of node n1, not n2; start the node on its own");
+                .hasMessageStartingWith("identity: offset 0: belongs to node n1, not n2;"
+                        + " next: start the node on its own");
     }
 
     @Test

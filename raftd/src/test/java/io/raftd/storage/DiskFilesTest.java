@@ -218,12 +218,12 @@ class DiskFilesTest {
                 StorageFailure failure =
                         catchThrowableOfType(StorageFailure.class, () -> open(path));
                 assertThat(failure.kind()).isEqualTo(Kind.IN_USE);
-                assertThat(failure).hasMessageContaining("in use by this process");
+                assertThat(failure).hasMessageContaining("this process uses ");
             }
             assertThatThrownBy(() -> DiskFiles.openToRead(temp)).isInstanceOf(StorageFailure.class);
             assertThat(fromAnotherProcess())
                     .contains("IN_USE")
-                    .contains("in use by process " + pid());
+                    .contains("raftd (process " + pid() + ") uses ");
         }
         assertThat(fromAnotherProcess()).isEqualTo("opened");
         open(temp).close();
@@ -236,7 +236,7 @@ class DiskFilesTest {
             files.delete(DiskFiles.LOCK);
             assertThat(fromAnotherProcess())
                     .contains("IN_USE")
-                    .contains("in use by process " + pid());
+                    .contains("raftd (process " + pid() + ") uses ");
             java.nio.file.Files.delete(temp.resolve(DiskFiles.LOCK));
             assertThat(fromAnotherProcess()).contains("IN_USE");
         }

@@ -151,7 +151,7 @@ class FullDiskTest {
                 assertThat(failure.kind()).isEqualTo(Kind.FAILED);
                 assertThat(failure)
                         .hasMessageContaining(
-                                "Input/output error; check the disk, then start again");
+                                "Input/output error; next: check the disk, then start again");
                 assertThat(failure(() -> t.storage().idle())).isSameAs(failure);
                 assertThat(failure(() -> t.append(1, 1))).isSameAs(failure);
                 assertThat(t.files.operations()).isEqualTo(at);

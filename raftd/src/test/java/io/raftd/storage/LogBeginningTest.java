@@ -285,7 +285,8 @@ class LogBeginningTest {
             System.arraycopy(header.encode(), 0, bytes, 0, SegmentHeader.BYTES);
         }));
         assertThat(failure.kind()).isEqualTo(Kind.FOREIGN);
-        assertThat(failure).hasMessageStartingWith(SEVENTH + ": offset 0: of cluster 00000000-");
+        assertThat(failure)
+                .hasMessageStartingWith(SEVENTH + ": offset 0: belongs to cluster 00000000-");
     }
 
     @Case("S38")

@@ -211,7 +211,11 @@ class LogRebuildTest {
         d.storage().persist(TestRecords.write(entries(last(d.log), 2, 4, 25_000)));
         CrashableFiles image = damaged(d.idle().files.powerLost());
         image.put(HardStateFile.NAME, old);
-        verdict(image, Verdict.TOO_MUCH_LOST, "hardstate: term 1 < 2", "member replace");
+        verdict(
+                image,
+                Verdict.TOO_MUCH_LOST,
+                "hardstate: term 1 is older than term 2",
+                "member replace");
     }
 
     @Test

@@ -105,7 +105,7 @@ class OlderCopyTest {
 
         assertThat(failure.kind()).isEqualTo(Kind.CORRUPT);
         assertThat(failure)
-                .hasMessageStartingWith("hardstate: offset 0: term 1 < 2")
+                .hasMessageStartingWith("hardstate: offset 0: term 1 is older than term 2")
                 .hasMessageContaining("raftctl member replace");
     }
 

@@ -472,7 +472,7 @@ class SnapshotDirectoryTest {
         StorageFailure failure = refusedWith(image -> image.put(foreign.file(), foreign.bytes()));
         assertThat(failure.kind()).isEqualTo(Kind.FOREIGN);
         assertThat(failure)
-                .hasMessageStartingWith(foreign.file() + ": offset 0: of cluster 00000000-")
+                .hasMessageStartingWith(foreign.file() + ": offset 0: belongs to cluster 00000000-")
                 .hasMessageContaining("not " + CLUSTER);
         assertThat(refusedWith(image -> image.put(taken(8).file(), taken(9).bytes())))
                 .hasMessageStartingWith(

@@ -208,17 +208,18 @@ class SnapshotFormatTest {
         byte[] swapped = taken.bytes().clone();
         System.arraycopy(taken.bytes(), header, swapped, header + block, block);
         System.arraycopy(taken.bytes(), header + block, swapped, header, block);
-        assertThat(damage(swapped)).hasMessageStartingWith("offset " + header + ": block checksum");
+        assertThat(damage(swapped))
+                .hasMessageStartingWith("offset " + header + ": wrong block checksum");
         byte[] mixed = taken.bytes().clone();
         System.arraycopy(other.bytes(), header + block, mixed, header + block, block);
         assertThat(damage(mixed))
-                .hasMessageStartingWith("offset " + (header + block) + ": block checksum");
+                .hasMessageStartingWith("offset " + (header + block) + ": wrong block checksum");
         byte[] shorter = new byte[taken.bytes().length - block];
         System.arraycopy(taken.bytes(), 0, shorter, 0, header + block);
         int rest = header + 2 * block;
         System.arraycopy(taken.bytes(), rest, shorter, rest - block, taken.bytes().length - rest);
         assertThat(damage(shorter))
-                .hasMessageStartingWith("offset " + (header + block) + ": block checksum");
+                .hasMessageStartingWith("offset " + (header + block) + ": wrong block checksum");
     }
 
     /** Every remaining block is valid, so only the trailer reveals the missing block. */

@@ -147,7 +147,7 @@ class TornWriteTest {
                 .singleElement()
                 .asString()
                 .startsWith(d.newest() + ": offset " + at
-                        + ": torn write from index 8: record checksum")
+                        + ": torn write from index 8: wrong record checksum")
                 .endsWith("; removed");
     }
 

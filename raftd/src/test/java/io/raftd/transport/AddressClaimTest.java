@@ -35,7 +35,8 @@ class AddressClaimTest {
         assertThat(claim.heard(claimingHello(), alone, AddressClaim.MIN_DURATION))
                 .isTrue();
         assertThat(claim.refusal())
-                .contains("n1 is a member of cluster " + OTHER, "--join 127.0.0.1:7002")
+                .contains(
+                        "n1 lost its disk as a member of cluster " + OTHER, "--join 127.0.0.1:7002")
                 .contains("--cluster " + SampleMessages.CLUSTER);
     }
 

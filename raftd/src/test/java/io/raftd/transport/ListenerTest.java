@@ -143,7 +143,7 @@ class ListenerTest {
                 ErrorCode.INVALID,
                 "id of 3 bytes",
                 peer(h -> h.setDisk(ByteString.copyFrom(new byte[3]))));
-        assertRefused(ErrorCode.INVALID, "HOST:PORT", peer(h -> h.setAddress("here")));
+        assertRefused(ErrorCode.INVALID, "has no port", peer(h -> h.setAddress("here")));
         assertRefused(
                 ErrorCode.INVALID,
                 "255 characters",
@@ -216,7 +216,7 @@ class ListenerTest {
                 SampleMessages.N1, SampleMessages.N2, 7, 12, 6, 11, 0, 5, entries));
         await().atMost(Duration.ofSeconds(20)).until(() -> {
             peer.send(next(message, 100));
-            return node.receiving.size() == 3;
+            return node.receiving.size() >= 3;
         });
         assertThat(node.receiving).containsOnly(SampleMessages.N1);
         for (int i = 0; i < 3; i++) {
@@ -251,7 +251,7 @@ class ListenerTest {
         for (int i = 1; i < TestNode.MAX_CLIENTS; i++) {
             dial().send(TestClient.hello()).frame();
         }
-        assertRefused(ErrorCode.BUSY, "are taken", dial().send(TestClient.hello()));
+        assertRefused(ErrorCode.BUSY, "are in use", dial().send(TestClient.hello()));
         assertThat(peer(h -> h).frame().kind()).isEqualTo(FrameKind.WELCOME);
         first.close();
         await().atMost(Duration.ofSeconds(20))

@@ -167,7 +167,9 @@ class JournalTest {
                     .last()
                     .asString()
                     .endsWith(" event 003");
-            assertThat(journal.complaint()).contains((size - 53) + " bytes").contains("cut off");
+            assertThat(journal.complaint())
+                    .contains((size - 53) + " bytes")
+                    .contains("incomplete event; removed");
             assertThat(journal.complaint()).isEmpty();
         }
     }
