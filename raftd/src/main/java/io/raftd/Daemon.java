@@ -19,6 +19,7 @@ import io.raftd.protocol.FrameLimits;
 import io.raftd.raft.ReplicaId;
 import io.raftd.raft.Settings;
 import io.raftd.server.ClientService;
+import io.raftd.server.DiskWarnings;
 import io.raftd.server.EventJournal;
 import io.raftd.server.EventLog;
 import io.raftd.server.RequestDispatcher;

@@ -179,7 +179,7 @@ class ClusterClientTest {
             if (asked.incrementAndGet() == 7) {
                 lead(n2);
             }
-            exchange.answer(ErrorCode.NO_LEADER, "an election is under way");
+            exchange.answer(ErrorCode.NO_LEADER, "an election is in progress");
         };
         for (ScriptedNode node : List.of(n1, n2, n3)) {
             node.script(electing).welcome(Welcome.newBuilder());

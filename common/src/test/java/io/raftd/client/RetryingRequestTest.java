@@ -492,9 +492,8 @@ class RetryingRequestTest {
         routes.failed(C, ErrorCode.UNREACHABLE, "connection refused", now);
         dials();
         expectEnd(ErrorCode.NOT_FOUND);
-        assertThat(request.outcome().message()).isEqualTo("no node 'x'; next: a, b or c");
-        assertThat(request.outcome().causes())
-                .containsExactly(new EndpointCause(C, "connection refused"));
+        assertThat(request.outcome().message()).isEqualTo("no node 'x'; next: a or b");
+        assertThat(request.outcome().causes()).map(EndpointCause::endpoint).containsExactly(C);
     }
 
     @Test

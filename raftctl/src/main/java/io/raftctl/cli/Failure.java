@@ -6,6 +6,7 @@ import io.raftctl.output.TextPage;
 import io.raftd.client.Outcome;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Advice;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.TerminalText;
 import java.io.IOException;
@@ -66,14 +67,15 @@ public final class Failure extends CodedException {
 
     /** Converts the outcome of a failed request, and adds general advice for its error code. */
     public static Failure of(Outcome outcome) {
+        Advice reported = Advice.split(outcome.message());
         return new Failure(
                 outcome.code(),
-                outcome.message(),
+                reported.problem(),
                 outcome.causes().stream()
                         .map(c -> new Endpoint(c.endpoint().toString(), c.cause()))
                         .toList(),
                 List.of(),
-                advice(outcome.code()));
+                reported.steps().isEmpty() ? advice(outcome.code()) : reported.steps());
     }
 
     private static List<String> advice(ErrorCode code) {

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -63,12 +64,17 @@ final class JournalCheck implements DoctorCheck {
         Map<String, NodeEvent> last = new TreeMap<>();
         for (NodeEvent event : facts.journals().events()) {
             if (event.is(FAULT) && ageMs(facts, event) <= HOUR_MS) {
-                last.merge(event.node(), event, (a, b) -> a.seq() > b.seq() ? a : b);
+                last.merge(
+                        event.node() + " " + event.text("kind"),
+                        event,
+                        (a, b) -> a.seq() > b.seq() ? a : b);
             }
         }
-        last.forEach((node, fault) -> {
+        last.values().forEach(fault -> {
+            String node = fault.node();
             boolean recovered = facts.journals().events().stream()
                     .anyMatch(event -> event.is(RECOVERED)
+                            && Objects.equals(event.text("kind"), fault.text("kind"))
                             && event.node().equals(node)
                             && event.seq() > fault.seq());
             findings.add(Finding.of(

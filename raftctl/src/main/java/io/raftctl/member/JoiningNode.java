@@ -14,6 +14,7 @@ import io.raftd.protocol.wire.ChangeMembers.Name;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
+import io.raftd.text.Advice;
 import java.time.Duration;
 import java.util.List;
 
@@ -94,7 +95,7 @@ record JoiningNode(Endpoint address, Status status) {
             throw new Failure(
                             ErrorCode.REFUSED,
                             id() + " at " + address + " is forming a cluster of its own")
-                    .withDetails(List.of(status.getHint()))
+                    .withDetails(List.of(Advice.split(status.getHint()).problem()))
                     .withNext(advice);
         }
         if (changes.view().removed().stream().anyMatch(r -> r.diskId().equals(diskId()))) {

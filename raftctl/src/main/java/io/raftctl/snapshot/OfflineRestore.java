@@ -67,7 +67,7 @@ final class OfflineRestore {
 
     private static String checked(Arguments args) {
         NodeId.parse(args.id);
-        Endpoint address = Endpoint.parse(args.listen);
+        Endpoint address = Endpoint.parseStored(Endpoint.parse(args.listen).toString());
         if (WILDCARDS.contains(address.host())) {
             throw Failure.usage("other nodes cannot connect to --listen " + address)
                     .withNext("use the name or IP address of this host");

@@ -77,6 +77,16 @@ class JournalCheckTest {
     }
 
     @Test
+    void recoveryFromOneFaultDoesNotHideAnother() {
+        FactsFixture fixture = new FactsFixture()
+                .event("n2", 3 * MINUTE_MS, 7, "storage_fault", Map.of("kind", "snapshot"))
+                .event("n2", 2 * MINUTE_MS, 7, "storage_fault", Map.of("kind", "no_space"))
+                .event("n2", MINUTE_MS, 7, "storage_recovered", Map.of("kind", "no_space"));
+        assertThat(fixture.finding(FindingCode.STORAGE_FAULT).evidence())
+                .containsEntry("kind", "snapshot");
+    }
+
+    @Test
     void correctsEventAgeForClockOffset() {
         FactsFixture fixture = new FactsFixture()
                 .clock("n1", -600_000, 1)

@@ -96,7 +96,7 @@ class RestoreTest {
         put("c", "old");
         stage();
         assertThat(all().items()).hasSize(2);
-        put("e", "while it is under way");
+        put("e", "while it is in progress");
         assertThat(apply(new Commit(ID))).isEqualTo(new Written(4, false, 0));
         Page all = all();
         assertThat(all.keys()).isEqualTo(3);

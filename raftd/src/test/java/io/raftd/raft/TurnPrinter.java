@@ -97,7 +97,7 @@ final class TurnPrinter implements Message.Handler<String> {
         } else if (event instanceof Event.SnapshotSent e) {
             return "has sent " + name(e.peer()) + " snapshot" + at(e.index(), e.snapshotTerm());
         } else if (event instanceof Event.SnapshotInstalled e) {
-            return "begins anew behind snapshot" + at(e.index(), e.snapshotTerm());
+            return "starts a new log after snapshot" + at(e.index(), e.snapshotTerm());
         } else if (event instanceof Event.ConfigurationChanged e) {
             return "is in the configuration of " + e.index();
         } else if (event instanceof Event.Rebuilt e) {

@@ -449,7 +449,7 @@ class SnapshotCrashTest {
         CrashableFiles whole = image.killed();
         boolean all;
         try {
-            all = TestDirectory.open(whole).notes().stream().anyMatch(s -> s.contains("anew"));
+            all = TestDirectory.open(whole).notes().stream().anyMatch(s -> s.contains("new log"));
         } catch (StorageFailure removed) {
             assertThat(scenario.retiring).isTrue();
             return;

@@ -1,4 +1,4 @@
-package io.raftd;
+package io.raftd.server;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -12,20 +12,20 @@ import org.slf4j.LoggerFactory;
  * and the end of each problem go to the log and to the event journal, where {@code raftctl doctor}
  * finds them.
  */
-final class DiskWarnings {
-    private static final Logger log = LoggerFactory.getLogger(Daemon.class);
+public final class DiskWarnings {
+    private static final Logger log = LoggerFactory.getLogger(DiskWarnings.class);
 
     private final BiConsumer<String, Map<String, @Nullable Object>> journal;
     private boolean wasFull;
     private boolean snapshotFailed;
 
     /** Creates the reporter. {@code journal} records an event, given its type and its fields. */
-    DiskWarnings(BiConsumer<String, Map<String, @Nullable Object>> journal) {
+    public DiskWarnings(BiConsumer<String, Map<String, @Nullable Object>> journal) {
         this.journal = journal;
     }
 
     /** Reports what has changed since the last call. */
-    void observe(boolean full, @Nullable String snapshotProblem) {
+    public void observe(boolean full, @Nullable String snapshotProblem) {
         if (snapshotProblem != null && !snapshotFailed) {
             log.warn("{}; next: check the disk, then: raftctl snapshot take", snapshotProblem);
             recordFault("snapshot", snapshotProblem);
@@ -45,7 +45,7 @@ final class DiskWarnings {
     }
 
     /** Records a storage fault in the event journal. Any thread may call this method. */
-    void recordFault(String kind, @Nullable String message) {
+    public void recordFault(String kind, @Nullable String message) {
         Map<String, @Nullable Object> values = new LinkedHashMap<>();
         values.put("kind", kind);
         values.put("message", message);

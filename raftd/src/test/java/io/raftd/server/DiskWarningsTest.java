@@ -1,4 +1,4 @@
-package io.raftd;
+package io.raftd.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
