@@ -56,13 +56,6 @@ public final class Text {
         return start.length() == line.length() ? line : start + "...";
     }
 
-    /** Quotes a word if a shell would otherwise split or expand it. */
-    public static String shellWord(String word) {
-        return word.matches("[\\p{L}\\w%+,./:=@-]+")
-                ? word
-                : "'" + word.replace("'", "'\\''") + "'";
-    }
-
     /** Formats a size for a table cell, such as {@code 1.5MiB}. */
     public static String size(long bytes) {
         return Phrases.cell(Phrases.size(bytes));
