@@ -104,7 +104,7 @@ class LayeringTest {
     private static final Map<String, Set<String>> LAYERS = Map.ofEntries(
             Map.entry(RAFT, Set.of()),
             Map.entry(METRICS, Set.of()),
-            Map.entry(NODE, Set.of(RAFT, METRICS)),
+            Map.entry(NODE, Set.of(RAFT, METRICS, FILES)),
             Map.entry(STORAGE, Set.of(RAFT, NODE, METRICS, FILES)),
             Map.entry(TRANSPORT, Set.of(RAFT, NODE, METRICS, PROTOCOL)),
             Map.entry(KV, Set.of(RAFT, NODE)),

@@ -1,5 +1,6 @@
 package io.raftd.node;
 
+import io.raftd.files.FileProblem;
 import io.raftd.node.Input.ReadSnapshot;
 import io.raftd.node.Input.TakeSnapshot;
 import io.raftd.node.Refusal.Reason;
@@ -176,7 +177,7 @@ final class SnapshotCoordinator {
                     refuse(
                             request.reply(),
                             Reason.FAILED,
-                            "cannot read " + snapshot + ": " + failure.getMessage());
+                            "cannot read " + snapshot + ": " + FileProblem.reason(failure));
                 });
     }
 
@@ -334,7 +335,7 @@ final class SnapshotCoordinator {
     }
 
     private void failed(String what, IOException failure) {
-        problem = what + ": " + failure.getMessage();
+        problem = what + ": " + FileProblem.reason(failure);
     }
 
     private interface Work<T> {
