@@ -40,6 +40,7 @@ final class RecoveryGuide implements Document {
                     "A quorum is lost for good",
                     "perhaps the last writes",
                     List.of(
+                            "stop the remaining nodes",
                             "raftctl recover survey --data-dir DIR >SURVEY",
                             "raftctl recover plan SURVEY --plan PLAN",
                             "raftctl recover apply PLAN --data-dir DIR")),
@@ -66,7 +67,7 @@ final class RecoveryGuide implements Document {
                 rows.add(new Row(i == 0 ? remedy.symptom : " ", remedy.steps.get(i)));
             }
             if (!remedy.loses.equals(NOTHING)) {
-                rows.add(new Row(" ", "YOU LOSE " + remedy.loses));
+                rows.add(new Row(" ", "YOU LOSE: " + remedy.loses));
             }
         }
         page.table(

@@ -53,12 +53,11 @@ final class ForeignCommands {
         --version, -V               => version
         -v, --verbose               ?> -o wide shows more | for the version: raftctl version
         kv get --prefix, kv get --recurse, kv scan --prefix, kv scan --recurse => kv scan
-        kv del --recurse            ?> raftctl kv del --prefix PREFIX
+        kv del --prefix, kv del --recurse ?> raftctl kv scan PREFIX, then kv del for each key
         kv get --print-value-only, kv get --consistency=l => kv get
         member add --peer-urls      => member add
         member update --peer-urls   => member update
         leader transfer --id        => leader transfer
-        kv incr --by                ?> raftctl kv incr KEY N
         --keys-only, kv get --keys  ?> raftctl kv scan PREFIX -o jsonl, and read the field "key"
         --consistency=s             => --stale
         --endpoint, --server, --http-addr => --endpoints
@@ -113,6 +112,12 @@ final class ForeignCommands {
     static List<String> advice(TypedLine line, String option) {
         Habit habit = find(line, withTwoDashes(option));
         return habit == null || habit.runs ? List.of() : List.of(habit.answer.split(" \\| "));
+    }
+
+    /** Returns the foreign verbs with which the line starts, such as "get nodes". */
+    static String verbs(TypedLine line) {
+        Habit habit = find(line, "");
+        return habit == null ? "" : String.join(" ", habit.typed.verbs);
     }
 
     private static @Nullable TypedLine translateVerb(TypedLine line, String verb) {

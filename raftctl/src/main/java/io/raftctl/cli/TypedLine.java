@@ -23,6 +23,7 @@ final class TypedLine {
     private int verbCount;
     private int unknownOptionAt = -1;
     private @Nullable String optionWithoutValue;
+    private @Nullable String flagWithValue;
 
     TypedLine(CommandSpec root, List<String> args) {
         this.args = args;
@@ -59,6 +60,9 @@ final class TypedLine {
                 unknownOptionAt = at;
             }
             return false;
+        }
+        if (option.arity().max() == 0 && word.contains("=")) {
+            flagWithValue = word;
         }
         boolean endsWithName = word.startsWith("--")
                 ? !word.contains("=")
@@ -128,6 +132,11 @@ final class TypedLine {
     @Nullable
     String optionWithoutValue() {
         return optionWithoutValue;
+    }
+
+    @Nullable
+    String flagWithValue() {
+        return flagWithValue;
     }
 
     List<String> args() {

@@ -42,6 +42,11 @@ final class UsageErrors {
         if (withoutValue != null) {
             return missingValue(withoutValue);
         }
+        String flag = line.flagWithValue();
+        if (flag != null) {
+            return Failure.usage("'" + flag + "' has a value, but the option takes none")
+                    .withNext(TypedLine.name(flag));
+        }
         if (e instanceof OverwrittenOptionException twice) {
             return Failure.usage(name(twice.getOverwritten()) + " is given more than once")
                     .withNext("give it only once");
@@ -58,7 +63,7 @@ final class UsageErrors {
         }
         if (e instanceof MutuallyExclusiveArgsException
                 || e instanceof MaxValuesExceededException) {
-            return Failure.usage("only one of these options is allowed: " + alternatives())
+            return Failure.usage("give only one of these options: " + alternatives())
                     .withNext(help());
         }
         return verb.userObject() instanceof VerbGroup group
@@ -97,11 +102,12 @@ final class UsageErrors {
 
     Failure unknownVerb(String word) {
         List<String> next = new ArrayList<>(ForeignCommands.advice(line, ""));
-        if (next.isEmpty()) {
-            for (Map.Entry<String, CommandLine> group : verb.subcommands().entrySet()) {
-                if (group.getValue().getSubcommands().containsKey(word)) {
-                    next.add((next.isEmpty() ? "" : "or: ") + line.withVerb(group.getKey(), word));
-                }
+        if (!next.isEmpty()) {
+            return failure("no verb '" + ForeignCommands.verbs(line) + "'", next);
+        }
+        for (Map.Entry<String, CommandLine> group : verb.subcommands().entrySet()) {
+            if (group.getValue().getSubcommands().containsKey(word)) {
+                next.add((next.isEmpty() ? "" : "or: ") + line.withVerb(group.getKey(), word));
             }
         }
         if (next.isEmpty()) {
@@ -143,11 +149,8 @@ final class UsageErrors {
         if (e.getCause() instanceof InvalidPathException || e.getCause() instanceof Failure) {
             return Failure.of((Exception) e.getCause());
         }
-        return arg.arity().max() == 0
-                ? Failure.usage(name(arg) + " takes no value, but got '" + e.getValue() + "'")
-                        .withNext(name(arg))
-                : Failure.usage(name(arg) + ": '" + e.getValue() + "' is not valid")
-                        .withNext(help());
+        return Failure.usage(name(arg) + ": '" + e.getValue() + "' is not valid")
+                .withNext(help());
     }
 
     private Failure missing(List<ArgSpec> args) {

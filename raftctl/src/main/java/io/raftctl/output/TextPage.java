@@ -21,7 +21,8 @@ public final class TextPage {
 
     /** Adds a line that starts with a coloured word. */
     public TextPage line(Tone tone, String word, String rest) {
-        text.append(toned(tone, TerminalText.escape(word)));
+        String safe = TerminalText.escape(word);
+        text.append(style.color() ? tone.of(safe) : safe);
         return line(rest);
     }
 
@@ -48,11 +49,6 @@ public final class TextPage {
     public <T> TextPage table(List<Column<T>> columns, List<T> rows) {
         text.append(new Table<>(columns, style).render(rows));
         return this;
-    }
-
-    /** Returns the word in colour, or unchanged if colours are disabled. */
-    public String toned(Tone tone, String word) {
-        return style.color() ? tone.of(word) : word;
     }
 
     public TextStyle style() {

@@ -7,6 +7,7 @@ import com.google.protobuf.Message;
 import io.raftctl.cli.FakeNode.Answer;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
 import org.assertj.core.api.SoftAssertions;
@@ -79,6 +80,8 @@ class ControlCharactersTest {
 
     private static FakeCluster cluster() {
         ByteString bytes = ByteString.copyFromUtf8(CONTROLS);
+        // kv get keeps the line ends of a value, because the value is all that it prints.
+        byte[] value = CONTROLS.replace("\n", "").getBytes(StandardCharsets.UTF_8);
         return new FakeCluster()
                 .on(
                         OpCase.STATUS,
@@ -87,10 +90,7 @@ class ControlCharactersTest {
                                         .addAlarms("alarm")
                                         .addProblems("problem")
                                         .setHint("hint"))))
-                .on(
-                        OpCase.GET,
-                        (node, request, body) ->
-                                new Answer(Response.newBuilder(), bytes.toByteArray()))
+                .on(OpCase.GET, (node, request, body) -> new Answer(Response.newBuilder(), value))
                 .on(
                         OpCase.SCAN,
                         answer(response -> response.getPageBuilder()

@@ -57,7 +57,7 @@ class JsonFieldsTest {
         for (Consumer<JsonFields> getter : wrong) {
             assertThatThrownBy(() -> getter.accept(parsed))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("member '");
+                    .hasMessageContaining("field '");
         }
         for (String text : List.of("", "[]", "1", "{", "null", "{\"a\":1} x")) {
             assertThatThrownBy(() -> JsonFields.of(text))

@@ -90,7 +90,7 @@ final class Programs {
             case "member demote ID", "leader transfer ID" -> ValueCompletion.VOTERS;
             default ->
                 switch (label) {
-                    case "T,..." ->
+                    case "TYPE,..." ->
                         ValueCompletion.words(Stream.concat(
                                         EventTypes.ELECTIONS.stream(), EventTypes.OTHERS.stream())
                                 .toList());
