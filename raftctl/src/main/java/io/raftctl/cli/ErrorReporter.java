@@ -3,6 +3,7 @@ package io.raftctl.cli;
 import io.raftctl.output.OutputException;
 import io.raftd.protocol.ErrorCode;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
@@ -25,7 +26,7 @@ record ErrorReporter(Globals globals) {
         if (failure.code() == ErrorCode.USAGE && failure.next().isEmpty()) {
             failure = failure.withNext(verb.qualifiedName() + " --help");
         } else if (failure.next().equals(List.of(Failure.CHECK_ENDPOINTS))) {
-            failure = failure.withNext(endpointAdvice());
+            failure = withSourceOfEndpoints(failure);
         }
         return report(failure);
     }
@@ -44,20 +45,19 @@ record ErrorReporter(Globals globals) {
                 message.replace("nothing changed", "the earlier steps have taken effect"));
     }
 
-    /** Returns the advice for unreachable nodes. It names the source of their addresses. */
-    private String[] endpointAdvice() {
+    /** Adjusts the advice for unreachable nodes to the source of their addresses. */
+    private Failure withSourceOfEndpoints(Failure failure) {
         if (globals.hasEndpoints()) {
-            return new String[] {"check the network, and the addresses in --endpoints"};
+            return failure.withNext("check the network, and the addresses in --endpoints");
         }
-        return globals.console()
-                        .environment()
-                        .getOrDefault("RAFTCTL_ENDPOINTS", "")
-                        .isEmpty()
-                ? new String[] {
-                    "name your nodes with -e HOST:PORT or RAFTCTL_ENDPOINTS",
-                    "to start a test cluster: raftctl playground --detach"
-                }
-                : new String[] {Failure.CHECK_ENDPOINTS};
+        Map<String, String> environment = globals.console().environment();
+        if (!environment.getOrDefault("RAFTCTL_ENDPOINTS", "").isEmpty()) {
+            return failure;
+        }
+        return failure.withMessage("no node answers at the default addresses")
+                .withNext(
+                        "name your nodes with -e HOST:PORT or RAFTCTL_ENDPOINTS",
+                        "or start a test cluster: raftctl playground --detach");
     }
 
     int report(Failure failure) {

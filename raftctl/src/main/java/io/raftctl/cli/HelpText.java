@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.ArgGroupSpec;
@@ -85,6 +86,13 @@ public final class HelpText {
         return lines;
     }
 
+    /** Returns the options of a verb, except those that every verb has. */
+    public static Stream<OptionSpec> ownOptions(CommandSpec spec) {
+        Set<String> global = spec.root().optionsMap().keySet();
+        return spec.options().stream()
+                .filter(option -> !option.inherited() || !global.contains(option.longestName()));
+    }
+
     /** Returns the example command lines. */
     public static List<String> examples(CommandSpec spec) {
         return Stream.of(spec.usageMessage().footer()).map(HelpText::unescape).toList();
@@ -113,9 +121,7 @@ public final class HelpText {
         }
         options(
                 "Options:",
-                spec.options().stream()
-                        .filter(option -> !option.inherited() && option.group() == null)
-                        .toList());
+                ownOptions(spec).filter(option -> option.group() == null).toList());
         paragraph(List.of("For the options of every verb, see raftctl --help."));
         paragraph(List.of("Examples:"));
         examples(spec).forEach(example -> text.append("  ").append(example).append('\n'));

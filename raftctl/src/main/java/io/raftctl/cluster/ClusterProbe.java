@@ -34,11 +34,9 @@ public final class ClusterProbe implements Closeable {
     private static final Request BARRIER =
             Request.newBuilder().setBarrier(Barrier.getDefaultInstance()).build();
 
-    private final Globals globals;
     private final ClusterClient client;
 
     public ClusterProbe(Globals globals, Duration timeout) {
-        this.globals = globals;
         client = globals.client(timeout);
     }
 
@@ -57,25 +55,14 @@ public final class ClusterProbe implements Closeable {
 
     /** Returns the failure for a view in which no node answered. */
     Failure noAnswer(ClusterView view, ErrorCode code) {
-        Failure failure = new Failure(
-                code,
-                "no node answers this machine; the cluster may still serve others",
-                view.nodes().stream()
-                        .map(n -> new Failure.Endpoint(n.address(), String.valueOf(n.error())))
-                        .toList());
-        if (globals.hasEndpoints()) {
-            return failure.withNext("check the network, and the addresses in --endpoints");
-        }
-        if (!globals.console()
-                .environment()
-                .getOrDefault("RAFTCTL_ENDPOINTS", "")
-                .isEmpty()) {
-            return failure.withNext("check the network, and the addresses in RAFTCTL_ENDPOINTS");
-        }
-        return failure.withMessage("no node answers at the default addresses")
-                .withNext(
-                        "name your nodes with -e HOST:PORT or RAFTCTL_ENDPOINTS",
-                        "or start a test cluster: raftctl playground --detach");
+        return new Failure(
+                        code,
+                        "no node answers this machine; the cluster may still serve others",
+                        view.nodes().stream()
+                                .map(n -> new Failure.Endpoint(
+                                        n.address(), String.valueOf(n.error())))
+                                .toList())
+                .withNext(Failure.CHECK_ENDPOINTS);
     }
 
     /** Returns the current view of the cluster, even if no node answers. */

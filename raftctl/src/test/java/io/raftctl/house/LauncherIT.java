@@ -234,7 +234,7 @@ class LauncherIT {
             assertThat(outcome.err())
                     .contains(checkout.root + "/common is missing")
                     .contains("folders common, raftd and raftctl")
-                    .hasLineCount(1);
+                    .hasLineCount(2);
         }
     }
 

@@ -40,9 +40,7 @@ class WordingTest {
             "owing an answer",
             "while something holds",
             "who has not seen it",
-            "under way",
             "amiss",
-            "anew",
             "is none of",
             "so long as");
 

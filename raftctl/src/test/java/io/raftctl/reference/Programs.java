@@ -21,14 +21,12 @@ final class Programs {
     /** The placeholders for which a shell can suggest nothing, such as numbers and new names. */
     private static final Set<String> OPAQUE = Set.of(
             "ADDR",
-            "B",
             "CLUSTER-ID",
             "DURATION",
             "HOST:PORT",
             "HOST:PORT,...",
-            "I",
             "ID=ADDR,...",
-            "J",
+            "INDEX",
             "KEY",
             "N",
             "NAME",
@@ -122,7 +120,8 @@ final class Programs {
         if (label.equals("DIR")) {
             return ValueCompletion.DIRECTORIES;
         }
-        if (Stream.of("FILE", "FILE.toml", "PLAN").anyMatch(label::equals)) {
+        if (Stream.of("FILE", "FILE.toml", "PLAN", "FORMAT|PLAN", "SURVEY")
+                .anyMatch(label::equals)) {
             return ValueCompletion.FILES;
         }
         if (!OPAQUE.contains(label)) {

@@ -1,13 +1,10 @@
 package io.raftctl.reference;
 
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.joining;
-import static java.util.stream.Collectors.toList;
-
 import io.raftctl.cli.CommandSpecs;
 import io.raftctl.cli.HelpText;
 import io.raftd.protocol.ErrorCode;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -96,7 +93,7 @@ final class RaftctlPage {
         page.subsection(spec.qualifiedName()).synopsis(HelpText.usage(spec) + " [OPTIONS]");
         page.paragraph(HelpText.summary(spec) + ".").description(HelpText.details(spec));
         CommandPage.arguments(page, spec);
-        CommandPage.options(page, spec.options().stream().filter(option -> !option.inherited()));
+        CommandPage.options(page, HelpText.ownOptions(spec));
         List<String> examples = HelpText.examples(spec);
         if (line.getSubcommands().isEmpty() && !examples.isEmpty()) {
             page.paragraph("Examples:").commands(examples);
@@ -106,13 +103,11 @@ final class RaftctlPage {
 
     private static void exits(Roff page) {
         page.section("EXIT STATUS");
-        Map<Integer, List<ErrorCode>> byExit = Arrays.stream(ErrorCode.values())
-                .collect(groupingBy(ErrorCode::exit, TreeMap::new, toList()));
-        byExit.forEach((exit, codes) -> page.item(
-                Roff.bold(String.valueOf(exit)),
-                codes.stream()
-                        .map(code -> code.meaning() + " (" + code.name() + ")")
-                        .collect(joining("; or ", "", "."))));
+        Arrays.stream(ErrorCode.values())
+                .sorted(Comparator.comparingInt(ErrorCode::exit))
+                .forEach(code -> page.item(
+                        Roff.bold(String.valueOf(code.exit())),
+                        code.meaning() + " (" + code.name() + ")."));
         page.item(Roff.bold("143"), "terminated by SIGTERM.");
         page.paragraph("The names in parentheses appear in the `error` field of a JSON "
                 + "error. A command also exits with 10 if it made its change but "
