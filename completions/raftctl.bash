@@ -23,7 +23,32 @@ _raftctl_takes() {
     'status:--interval') values='' ;;
     'health:--max-lag') values='' ;;
     'doctor:--max-lag') values='' ;;
-    'wait:--node') values='@members' ;;
+    'dashboard:--refresh') values='' ;;
+    'dashboard:--view') values='' ;;
+    'dashboard:--record') values='@files' ;;
+    'dashboard:--replay') values='@files' ;;
+    'events:--data-dir') values='@directories' ;;
+    'events:--since') values='' ;;
+    'events:--until') values='' ;;
+    'events:--type') values='election_timeout prevote_requested prevote vote_requested vote role_changed leader_elected leader_changed stepped_down quorum_lost quorum_regained transfer_started transfer_failed started stopping removed events_dropped election_learned config_changed log_truncated entries_lost diverged log_rebuilt snapshot_taken snapshot_sent snapshot_installed storage_fault storage_recovered fault_injected' ;;
+    'elections history:--data-dir') values='@directories' ;;
+    'elections history:--since') values='' ;;
+    'elections history:--until') values='' ;;
+    'elections watch:--data-dir') values='@directories' ;;
+    'elections watch:--since') values='' ;;
+    'elections watch:--until') values='' ;;
+    'log show:--node') values='@members' ;;
+    'log show:--data-dir') values='@directories' ;;
+    'log show:--from') values='' ;;
+    'log show:--to') values='' ;;
+    'log show:--last') values='' ;;
+    'log stats:--node') values='@members' ;;
+    'log stats:--data-dir') values='@directories' ;;
+    'log compare:--data-dir') values='@directories' ;;
+    'log verify:--node') values='@members' ;;
+    'log verify:--data-dir') values='@directories' ;;
+    'log repair:--data-dir') values='@directories' ;;
+    'log rebuild:--data-dir') values='@directories' ;;
     'member add:--stall-timeout') values='' ;;
     'member add:--if-config') values='' ;;
     'member promote:--if-config') values='' ;;
@@ -38,33 +63,13 @@ _raftctl_takes() {
     'read-lease on:--max-drift') values='' ;;
     'read-lease on:--if-config') values='' ;;
     'read-lease off:--if-config') values='' ;;
-    'elections watch:--data-dir') values='@directories' ;;
-    'elections watch:--since') values='' ;;
-    'elections watch:--until') values='' ;;
-    'elections history:--data-dir') values='@directories' ;;
-    'elections history:--since') values='' ;;
-    'elections history:--until') values='' ;;
-    'events:--data-dir') values='@directories' ;;
-    'events:--since') values='' ;;
-    'events:--until') values='' ;;
-    'events:--type') values='election_timeout prevote_requested prevote vote_requested vote role_changed leader_elected leader_changed stepped_down quorum_lost quorum_regained transfer_started transfer_failed started stopping removed events_dropped election_learned config_changed log_truncated entries_lost diverged log_rebuilt snapshot_taken snapshot_sent snapshot_installed storage_fault storage_recovered fault_injected' ;;
+    'wait:--node') values='@members' ;;
     'kv put:--file') values='@files' ;;
     'kv cas:--expect') values='' ;;
     'kv cas:--expect-revision') values='' ;;
     'kv cas:--file') values='@files' ;;
     'kv scan:--limit') values='' ;;
-    'log show:--node') values='@members' ;;
-    'log show:--data-dir') values='@directories' ;;
-    'log show:--from') values='' ;;
-    'log show:--to') values='' ;;
-    'log show:--last') values='' ;;
-    'log stats:--node') values='@members' ;;
-    'log stats:--data-dir') values='@directories' ;;
-    'log compare:--data-dir') values='@directories' ;;
-    'log verify:--node') values='@members' ;;
-    'log verify:--data-dir') values='@directories' ;;
-    'log repair:--data-dir') values='@directories' ;;
-    'log rebuild:--data-dir') values='@directories' ;;
+    'kv incr:--by') values='' ;;
     'snapshot take:--node') values='@members' ;;
     'snapshot take:--stall-timeout') values='' ;;
     'snapshot list:--node') values='@members' ;;
@@ -77,9 +82,41 @@ _raftctl_takes() {
     'snapshot restore:--stall-timeout') values='' ;;
     'snapshot install:--stall-timeout') values='' ;;
     'recover survey:--data-dir') values='@directories' ;;
+    'recover plan:--plan') values='@files' ;;
     'recover plan:--output') values='table wide json jsonl' ;;
-    'recover plan:-o' | 'recover plan:--plan') values='@files' ;;
+    'recover plan:-o') values='@files' ;;
     'recover apply:--data-dir') values='@directories' ;;
+    'playground:--dir') values='@directories' ;;
+    'playground:--nodes') values='' ;;
+    'playground:--base-port') values='' ;;
+    'playground up:--nodes') values='' ;;
+    'playground up:--base-port') values='' ;;
+    'playground up:--dir') values='@directories' ;;
+    'playground down:--dir') values='@directories' ;;
+    'playground status:--dir') values='@directories' ;;
+    'playground env:--dir') values='@directories' ;;
+    'playground kill:--dir') values='@directories' ;;
+    'playground start:--dir') values='@directories' ;;
+    'playground pause:--dir') values='@directories' ;;
+    'playground resume:--dir') values='@directories' ;;
+    'playground partition:--dir') values='@directories' ;;
+    'playground slow:--link') values='' ;;
+    'playground slow:--disk') values='' ;;
+    'playground slow:--dir') values='@directories' ;;
+    'playground heal:--dir') values='@directories' ;;
+    'playground destroy:--dir') values='@directories' ;;
+    'drill split-brain:--base-port') values='' ;;
+    'drill split-brain:--dir') values='@directories' ;;
+    'drill leader-loss:--base-port') values='' ;;
+    'drill leader-loss:--dir') values='@directories' ;;
+    'drill lagging-follower:--base-port') values='' ;;
+    'drill lagging-follower:--dir') values='@directories' ;;
+    'drill rolling-restart:--base-port') values='' ;;
+    'drill rolling-restart:--dir') values='@directories' ;;
+    'drill membership:--base-port') values='' ;;
+    'drill membership:--dir') values='@directories' ;;
+    'drill quorum-loss:--base-port') values='' ;;
+    'drill quorum-loss:--dir') values='@directories' ;;
     'bench put:--clients') values='' ;;
     'bench put:--inflight') values='' ;;
     'bench put:--rate') values='' ;;
@@ -135,59 +172,24 @@ _raftctl_takes() {
     'bench W9:--duration') values='' ;;
     'bench W9:--dir') values='@directories' ;;
     'bench W10:--trials') values='' ;;
-    'playground:--dir') values='@directories' ;;
-    'playground:--nodes') values='' ;;
-    'playground:--base-port') values='' ;;
-    'playground up:--nodes') values='' ;;
-    'playground up:--base-port') values='' ;;
-    'playground up:--dir') values='@directories' ;;
-    'playground down:--dir') values='@directories' ;;
-    'playground status:--dir') values='@directories' ;;
-    'playground env:--dir') values='@directories' ;;
-    'playground kill:--dir') values='@directories' ;;
-    'playground start:--dir') values='@directories' ;;
-    'playground pause:--dir') values='@directories' ;;
-    'playground resume:--dir') values='@directories' ;;
-    'playground partition:--dir') values='@directories' ;;
-    'playground slow:--link') values='' ;;
-    'playground slow:--disk') values='' ;;
-    'playground slow:--dir') values='@directories' ;;
-    'playground heal:--dir') values='@directories' ;;
-    'playground destroy:--dir') values='@directories' ;;
-    'drill split-brain:--base-port') values='' ;;
-    'drill split-brain:--dir') values='@directories' ;;
-    'drill leader-loss:--base-port') values='' ;;
-    'drill leader-loss:--dir') values='@directories' ;;
-    'drill lagging-follower:--base-port') values='' ;;
-    'drill lagging-follower:--dir') values='@directories' ;;
-    'drill rolling-restart:--base-port') values='' ;;
-    'drill rolling-restart:--dir') values='@directories' ;;
-    'drill membership:--base-port') values='' ;;
-    'drill membership:--dir') values='@directories' ;;
-    'drill quorum-loss:--base-port') values='' ;;
-    'drill quorum-loss:--dir') values='@directories' ;;
-    'dashboard:--refresh') values='' ;;
-    'dashboard:--view') values='' ;;
-    'dashboard:--record') values='@files' ;;
-    'dashboard:--replay') values='@files' ;;
     'shell:-f' | 'shell:--file') values='@files' ;;
     *:-e | *:--endpoints) values='' ;;
-    *:--cluster) values='' ;;
     *:-o | *:--output) values='table wide json jsonl' ;;
+    *:-w | *:--write-out) values='table wide json jsonl' ;;
     *:--timeout) values='' ;;
     *:--dial-timeout) values='' ;;
     *:--color) values='auto always never' ;;
-    *:-w | *:--write-out) values='table wide json jsonl' ;;
+    *:--cluster) values='' ;;
     *) return 1 ;;
     esac
 }
 
 # Sets $verbs, $options and $arguments for verb $1. $rest holds the values of any further arguments.
 _raftctl_place() {
-    verbs='' options='-e --endpoints --cluster -o --output --timeout --dial-timeout --no-headers --color -q --quiet -y --yes -h --help -w --write-out' arguments=() rest=''
+    verbs='' options='-e --endpoints -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster -h --help' arguments=() rest=''
     case $1 in
     '')
-        verbs='status health doctor wait member leader read-lease elections events kv log snapshot recover bench playground drill dashboard shell completion version help'
+        verbs='status health doctor dashboard events elections log member leader read-lease wait kv snapshot recover playground drill bench shell completion version help'
         ;;
     'status')
         options+=' --watch --interval'
@@ -198,9 +200,45 @@ _raftctl_place() {
     'doctor')
         options+=' --max-lag'
         ;;
-    'wait')
-        options+=' --node --all'
-        rest='@conditions'
+    'dashboard')
+        options+=' --readonly --refresh --ascii --once --view --record --replay'
+        ;;
+    'events')
+        options+=' --data-dir --since --until --type --follow'
+        ;;
+    'elections')
+        verbs='history watch'
+        ;;
+    'elections history')
+        options+=' --data-dir --since --until'
+        ;;
+    'elections watch')
+        options+=' --data-dir --since --until'
+        ;;
+    'log')
+        verbs='show stats compare verify repair rebuild'
+        ;;
+    'log show')
+        options+=' --node --data-dir --from --to --last --follow'
+        arguments=('@members')
+        ;;
+    'log stats')
+        options+=' --node --data-dir'
+        arguments=('@members')
+        ;;
+    'log compare')
+        options+=' --data-dir'
+        rest='@members'
+        ;;
+    'log verify')
+        options+=' --node --data-dir'
+        arguments=('@members')
+        ;;
+    'log repair')
+        options+=' --data-dir --dry-run'
+        ;;
+    'log rebuild')
+        options+=' --data-dir --dry-run'
         ;;
     'member')
         verbs='list add promote demote remove replace update reconfigure can-stop'
@@ -253,17 +291,9 @@ _raftctl_place() {
     'read-lease off')
         options+=' --if-config --dry-run --force'
         ;;
-    'elections')
-        verbs='watch history'
-        ;;
-    'elections watch')
-        options+=' --data-dir --since --until'
-        ;;
-    'elections history')
-        options+=' --data-dir --since --until'
-        ;;
-    'events')
-        options+=' --data-dir --since --until --type --follow'
+    'wait')
+        options+=' --node --all'
+        rest='@conditions'
         ;;
     'kv')
         verbs='put get del cas scan incr'
@@ -280,36 +310,19 @@ _raftctl_place() {
     'kv scan')
         options+=' --limit --stale'
         ;;
-    'log')
-        verbs='show stats compare verify repair rebuild'
-        ;;
-    'log show')
-        options+=' --node --data-dir --from --to --last --follow'
-        ;;
-    'log stats')
-        options+=' --node --data-dir'
-        ;;
-    'log compare')
-        options+=' --data-dir'
-        rest='@members'
-        ;;
-    'log verify')
-        options+=' --node --data-dir'
-        ;;
-    'log repair')
-        options+=' --data-dir --dry-run'
-        ;;
-    'log rebuild')
-        options+=' --data-dir --dry-run'
+    'kv incr')
+        options+=' --by'
         ;;
     'snapshot')
         verbs='take list save inspect verify restore install'
         ;;
     'snapshot take')
         options+=' --node --all --dry-run --stall-timeout'
+        arguments=('@members')
         ;;
     'snapshot list')
         options+=' --node --data-dir'
+        arguments=('@members')
         ;;
     'snapshot save')
         options+=' --node --overwrite --stall-timeout'
@@ -336,54 +349,12 @@ _raftctl_place() {
         options+=' --data-dir'
         ;;
     'recover plan')
-        options='--overwrite -e --endpoints --cluster --timeout --dial-timeout --no-headers --color -q --quiet -y --yes -h --help -w --write-out --output -o --plan'
+        options='--plan --overwrite -e --endpoints -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster -h --help --output -o'
         rest='@files'
         ;;
     'recover apply')
         options+=' --data-dir --dry-run'
         arguments=('@files')
-        ;;
-    'bench')
-        verbs='put get mixed W1 W2 W3 W4 W5 W6 W7 W8 W9 W10'
-        ;;
-    'bench put')
-        options+=' --clients --inflight --rate --size --keys --distribution --warmup --duration --every'
-        ;;
-    'bench get')
-        options+=' --clients --inflight --rate --size --keys --distribution --warmup --duration --every --stale'
-        ;;
-    'bench mixed')
-        options+=' --clients --inflight --rate --size --keys --distribution --warmup --duration --every --reads'
-        ;;
-    'bench W1')
-        options+=' --warmup --duration --every'
-        ;;
-    'bench W2')
-        options+=' --warmup --duration --every'
-        ;;
-    'bench W3')
-        options+=' --warmup --duration --every'
-        ;;
-    'bench W4')
-        options+=' --warmup --duration --every'
-        ;;
-    'bench W5')
-        options+=' --warmup --duration --every'
-        ;;
-    'bench W6')
-        options+=' --warmup --duration --every'
-        ;;
-    'bench W7')
-        options+=' --trials --stop --dir'
-        ;;
-    'bench W8')
-        options+=' --entries --trials --dir'
-        ;;
-    'bench W9')
-        options+=' --warmup --duration --dir'
-        ;;
-    'bench W10')
-        options+=' --trials'
         ;;
     'playground')
         verbs='up down status env kill start pause resume partition slow heal destroy'
@@ -453,17 +424,63 @@ _raftctl_place() {
     'drill quorum-loss')
         options+=' --base-port --dir --keep'
         ;;
-    'dashboard')
-        options+=' --readonly --refresh --ascii --once --view --record --replay'
+    'bench')
+        verbs='put get mixed W1 W2 W3 W4 W5 W6 W7 W8 W9 W10'
+        ;;
+    'bench put')
+        options+=' --clients --inflight --rate --size --keys --distribution --warmup --duration --every --keep'
+        ;;
+    'bench get')
+        options+=' --clients --inflight --rate --size --keys --distribution --warmup --duration --every --keep --stale'
+        ;;
+    'bench mixed')
+        options+=' --clients --inflight --rate --size --keys --distribution --warmup --duration --every --keep --reads'
+        ;;
+    'bench W1')
+        options+=' --warmup --duration --every --keep'
+        ;;
+    'bench W2')
+        options+=' --warmup --duration --every --keep'
+        ;;
+    'bench W3')
+        options+=' --warmup --duration --every --keep'
+        ;;
+    'bench W4')
+        options+=' --warmup --duration --every --keep'
+        ;;
+    'bench W5')
+        options+=' --warmup --duration --every --keep'
+        ;;
+    'bench W6')
+        options+=' --warmup --duration --every --keep'
+        ;;
+    'bench W7')
+        options+=' --trials --stop --dir'
+        ;;
+    'bench W8')
+        options+=' --entries --trials --dir'
+        ;;
+    'bench W9')
+        options+=' --warmup --duration --dir'
+        ;;
+    'bench W10')
+        options+=' --trials --keep'
         ;;
     'shell')
         options+=' -f --file --no-history'
+        arguments=('@files')
         ;;
     'completion')
         arguments=('bash zsh fish')
         ;;
     'help')
-        verbs='status health doctor wait member leader read-lease elections events kv log snapshot recover bench playground drill dashboard shell completion version help exit-codes'
+        verbs='status health doctor dashboard events elections log member leader read-lease wait kv snapshot recover playground drill bench shell completion version help exit-codes recovery'
+        ;;
+    'help elections')
+        verbs='history watch'
+        ;;
+    'help log')
+        verbs='show stats compare verify repair rebuild'
         ;;
     'help member')
         verbs='list add promote demote remove replace update reconfigure can-stop'
@@ -474,14 +491,8 @@ _raftctl_place() {
     'help read-lease')
         verbs='show on off'
         ;;
-    'help elections')
-        verbs='watch history'
-        ;;
     'help kv')
         verbs='put get del cas scan incr'
-        ;;
-    'help log')
-        verbs='show stats compare verify repair rebuild'
         ;;
     'help snapshot')
         verbs='take list save inspect verify restore install'
@@ -489,14 +500,14 @@ _raftctl_place() {
     'help recover')
         verbs='survey plan apply'
         ;;
-    'help bench')
-        verbs='put get mixed W1 W2 W3 W4 W5 W6 W7 W8 W9 W10'
-        ;;
     'help playground')
         verbs='up down status env kill start pause resume partition slow heal destroy'
         ;;
     'help drill')
         verbs='list split-brain leader-loss lagging-follower rolling-restart membership quorum-loss'
+        ;;
+    'help bench')
+        verbs='put get mixed W1 W2 W3 W4 W5 W6 W7 W8 W9 W10'
         ;;
     esac
 }

@@ -48,7 +48,7 @@ end
 function __raftd_verbs
     switch "$argv[1]"
         case ''
-            printf '%s\t%s\n' check 'Checks configuration, directory, port, clock and disk'
+            printf '%s\t%s\n' check 'Check the configuration, directory, port, clock and disk'
     end
 end
 
@@ -56,30 +56,30 @@ end
 function __raftd_options
     switch "$argv[1]"
     end
-    printf '%s\t%s\n' -h 'Show this help message and exit'
-    printf '%s\t%s\n' --help 'Show this help message and exit'
-    printf '%s\t%s\n' -V 'Print version information and exit'
-    printf '%s\t%s\n' --version 'Print version information and exit'
-    printf '%s\t%s\n' --config 'Read settings from a file; flags and environment go first'
-    printf '%s\t%s\n' --id 'The node\'s name in the cluster'
-    printf '%s\t%s\n' --listen 'The address that peers, clients and operators come to'
-    printf '%s\t%s\n' --advertise 'Where the others reach it, if not at --listen'
-    printf '%s\t%s\n' --data 'The node\'s own data directory; created when it is missing'
-    printf '%s\t%s\n' --bootstrap 'All nodes of a new cluster, this one among them'
-    printf '%s\t%s\n' --join 'Nodes of a living cluster; waits until `raftctl member add` admits this one'
-    printf '%s\t%s\n' --insecure 'Listen beyond the loopback interface although nothing is encrypted'
-    printf '%s\t%s\n' --election-timeout 'Without a leader for 1 to 2 times as long, a node campaigns'
-    printf '%s\t%s\n' --heartbeat 'How often a leader shows itself; at most a third of the election timeout'
-    printf '%s\t%s\n' --segment-size 'The log goes on in a new file at this size'
-    printf '%s\t%s\n' --snapshot-log-size 'A snapshot is taken after so many bytes of entries'
-    printf '%s\t%s\n' --snapshot-entries 'A snapshot is taken after so many entries'
-    printf '%s\t%s\n' --max-request 'Of a key and its value together'
-    printf '%s\t%s\n' --max-state 'How much of the heap keys, values and sessions may take; the smallest limit of all members counts'
-    printf '%s\t%s\n' --log-level 'error, warn, info, debug or trace; reloaded on SIGHUP'
-    printf '%s\t%s\n' --log-format 'text or json, on stderr'
-    printf '%s\t%s\n' --pid-file 'Holds the process id while the node runs'
-    printf '%s\t%s\n' --ready-file 'Holds the ready line while the node runs'
-    printf '%s\t%s\n' --enable-fault-injection 'Let faults be put into this node, for playgrounds and drills; on the loopback interface only'
+    printf '%s\t%s\n' -h 'Show this help'
+    printf '%s\t%s\n' --help 'Show this help'
+    printf '%s\t%s\n' -V 'Print the version'
+    printf '%s\t%s\n' --version 'Print the version'
+    printf '%s\t%s\n' --config 'Read settings from a TOML file, or from stdin for -'
+    printf '%s\t%s\n' --id 'The name of this node in the cluster'
+    printf '%s\t%s\n' --listen 'The address to listen on for other nodes and for clients'
+    printf '%s\t%s\n' --advertise 'The address that others connect to, if it is not --listen'
+    printf '%s\t%s\n' --data 'The data directory of this node'
+    printf '%s\t%s\n' --bootstrap 'All nodes of a new cluster, including this one'
+    printf '%s\t%s\n' --join 'Nodes of an existing cluster'
+    printf '%s\t%s\n' --insecure 'Allow unencrypted connections on an address other than loopback'
+    printf '%s\t%s\n' --election-timeout 'A node starts an election after 1 to 2 times this long without a leader'
+    printf '%s\t%s\n' --heartbeat 'The time between heartbeats of a leader, at most a third of the election timeout'
+    printf '%s\t%s\n' --segment-size 'The size of each file of the Raft log'
+    printf '%s\t%s\n' --snapshot-log-size 'Take a snapshot after the log has grown by this size'
+    printf '%s\t%s\n' --snapshot-entries 'Take a snapshot after this many entries'
+    printf '%s\t%s\n' --max-request 'The size limit for a key plus its value'
+    printf '%s\t%s\n' --max-state 'The memory limit for keys, values and sessions'
+    printf '%s\t%s\n' --log-level 'One of error, warn, info, debug or trace'
+    printf '%s\t%s\n' --log-format 'The format of the messages on stderr: text or json'
+    printf '%s\t%s\n' --pid-file 'Write the process id to this file, and remove it on exit'
+    printf '%s\t%s\n' --ready-file 'Write the ready line to this file, and remove it on exit'
+    printf '%s\t%s\n' --enable-fault-injection 'Let clients inject faults, for playgrounds and drills'
 end
 
 # Prints the values of argument number $argv[2], counted from 0, of verb $argv[1].
