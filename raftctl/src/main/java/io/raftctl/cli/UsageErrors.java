@@ -154,6 +154,11 @@ final class UsageErrors {
     }
 
     private Failure missing(List<ArgSpec> args) {
+        if (args.get(0) instanceof OptionSpec option
+                && line.args().stream().anyMatch(word -> option.equals(line.find(word)))) {
+            return Failure.usage(name(option) + " needs a value; '--' ends the options")
+                    .withNext(help());
+        }
         if (args.get(0).group() != null) {
             return Failure.usage("one of these options is needed: " + alternatives())
                     .withNext(help());

@@ -39,6 +39,7 @@ class UsageTranscriptTest {
             kv cas owner alice
             kv cas owner --absent --expect bob alice
             kv cas owner --expect --absent alice
+            kv cas owner --expect -- alice
             kv scan --limit 1,000
             kv scan --limit 1 --limit 2
             kv get greeting --stale=yes
