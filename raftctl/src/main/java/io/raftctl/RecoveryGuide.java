@@ -27,7 +27,7 @@ final class RecoveryGuide implements Document {
                     "raftctl member replace n3 n4 HOST:PORT"),
             safe("n3 has a new address", "raftctl member update n3 HOST:PORT"),
             safe("n3 does not catch up", "raftctl snapshot install n3"),
-            safe("A crash left a torn write", "start raftd; it repairs the log itself"),
+            safe("A crash interrupted a write", "start raftd; it repairs the log itself"),
             safe("raftd exits 65: damaged log", "raftctl log rebuild --data-dir DIR"),
             safe(
                     "raftd exits 68: n3 was removed",
@@ -38,7 +38,7 @@ final class RecoveryGuide implements Document {
             safe("The leader is stuck or slow", "raftctl leader transfer"),
             new Remedy(
                     "A quorum is lost for good",
-                    "perhaps the last writes",
+                    "maybe the last writes",
                     List.of(
                             "stop the remaining nodes",
                             "raftctl recover survey --data-dir DIR >SURVEY",
