@@ -1,0 +1,54 @@
+package io.raftctl.docs;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Runs the console blocks of the README and of all documentation pages on real clusters.
+ * {@code -Dpage=REGEX} selects pages by their path.
+ */
+class ConsoleExamplesIT {
+    /** Holds the playground for all pages that start no nodes of their own. */
+    private static ExampleSandbox shared;
+
+    @BeforeAll
+    static void startPlayground(@TempDir Path home) throws Exception {
+        shared = new ExampleSandbox(home);
+        shared.verify(List.of(
+                new ConsoleExample("raftctl playground --detach", "..."),
+                new ConsoleExample("raftctl wait healthy", "")));
+    }
+
+    @AfterAll
+    static void stopPlayground() throws IOException {
+        shared.close();
+    }
+
+    static Stream<MarkdownPage> pages() throws IOException {
+        Pattern selected = Pattern.compile(System.getProperty("page", ""));
+        return MarkdownPage.all().stream()
+                .filter(page -> selected.matcher(page.toString()).find())
+                .filter(page -> !ConsoleExample.parse(page.lines()).isEmpty());
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("pages")
+    void commandsWorkAsDocumented(MarkdownPage page, @TempDir Path home) throws Exception {
+        List<ConsoleExample> examples = ConsoleExample.parse(page.lines());
+        if (examples.stream().anyMatch(ExampleSandbox::startsNodes)) {
+            try (ExampleSandbox own = new ExampleSandbox(home)) {
+                own.verify(examples);
+            }
+        } else {
+            shared.verify(examples);
+        }
+    }
+}

@@ -1,0 +1,147 @@
+package io.raftctl.docs;
+
+import static org.assertj.core.api.Assertions.fail;
+
+import io.raftctl.house.Sources;
+import io.raftctl.playground.LoopbackPorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
+
+/**
+ * Runs documented commands in bash, with a temporary home directory and free ports. Closing the
+ * sandbox kills every process that the commands started.
+ */
+final class ExampleSandbox implements AutoCloseable {
+    private static final String PLAYGROUND_UP = "raftctl\\b.* playground( up)?(?= -|$)";
+    private static final Pattern STARTS_NODES = Pattern.compile("(?m)\\braftd -|" + PLAYGROUND_UP);
+
+    private final Path home;
+
+    /** Replaces the 700 in the ports 7000 to 7009. */
+    private final String portPrefix = String.valueOf(LoopbackPorts.free(19).get(9) / 10);
+
+    ExampleSandbox(Path home) throws IOException {
+        this.home = home.toRealPath();
+    }
+
+    static boolean startsNodes(ConsoleExample example) {
+        return STARTS_NODES.matcher(example.command()).find();
+    }
+
+    /** Runs the commands in one shell and a new directory. Fails if any result is not as shown. */
+    void verify(List<ConsoleExample> examples) throws IOException, InterruptedException {
+        Path results = Files.createTempDirectory(home, "results");
+        Process shell = start(Files.writeString(results.resolve("script"), script(examples)));
+        if (!shell.waitFor(4, TimeUnit.MINUTES)) {
+            shell.destroyForcibly().waitFor();
+        }
+        List<String> differences = new ArrayList<>();
+        for (int i = 0; i < examples.size(); i++) {
+            ConsoleExample example = examples.get(i);
+            String output = read(results.resolve(i + ".out"));
+            String exit = read(results.resolve(i + ".exit")).strip();
+            boolean wrongExit = !exit.equals(String.valueOf(example.exit()));
+            if (wrongExit || !DocumentedOutput.matches(example.output(), output)) {
+                differences.add("$ %s%n%s%n-- but got exit code %s and:%n%s"
+                        .formatted(example.command(), example.output().strip(), exit, output));
+            }
+            if (wrongExit) {
+                break;
+            }
+        }
+        if (!differences.isEmpty()) {
+            fail(String.join("\n", differences) + read(results.resolve("shell.out")));
+        }
+    }
+
+    /** The script saves each result in its own directory, and stops at a wrong exit code. */
+    private String script(List<ConsoleExample> examples) {
+        StringBuilder script = new StringBuilder("set -o pipefail\n");
+        for (int i = 0; i < examples.size(); i++) {
+            ConsoleExample example = examples.get(i);
+            script.append("""
+                    { %1$s
+                    } >"${0%%/*}/%2$s.out" 2>&1
+                    code=$?
+                    echo $code >"${0%%/*}/%2$s.exit"
+                    [ $code = %3$s ] || exit
+                    disown -a
+                    """.formatted(withFreePorts(example.command()), i, example.exit()));
+        }
+        return script.toString();
+    }
+
+    private String withFreePorts(String text) {
+        return text.replaceAll("(?m)" + PLAYGROUND_UP + "(?!.*--base-port)", "$0 --base-port 7001")
+                .replaceAll("\\b700(?=\\d\\b|\\$)", portPrefix);
+    }
+
+    private Process start(Path script) throws IOException {
+        Path directory = Files.createTempDirectory(home, "work");
+        for (String name : List.of("raftctl", "raftd", "completions", "man")) {
+            Files.createSymbolicLink(directory.resolve(name), Sources.ROOT.resolve(name));
+        }
+        ProcessBuilder builder = new ProcessBuilder("bash", script.toString())
+                .directory(directory.toFile())
+                .redirectInput(Path.of("/dev/null").toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(script.resolveSibling("shell.out").toFile());
+        Map<String, String> variables = builder.environment();
+        variables.keySet().retainAll(List.of("JAVA_HOME", "RAFTD_JAVA_OPTS"));
+        variables.put("HOME", home.toString());
+        variables.put("XDG_STATE_HOME", home.resolve("state").toString());
+        variables.put("LC_ALL", "C.UTF-8");
+        variables.put(
+                "PATH",
+                "%1$s/raftctl/bin:%1$s/raftd/bin:%2$s".formatted(directory, System.getenv("PATH")));
+        variables.put(
+                "RAFTCTL_ENDPOINTS", withFreePorts("127.0.0.1:7001,127.0.0.1:7002,127.0.0.1:7003"));
+        // On a busy machine, a node can need more than the default 5 s to start.
+        variables.put("RAFTCTL_TIMEOUT", "60s");
+        return builder.start();
+    }
+
+    private static String read(Path file) throws IOException {
+        return Files.exists(file) ? Files.readString(file) : "(none)";
+    }
+
+    @Override
+    public void close() throws IOException {
+        long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
+        for (var left = processes(); !left.isEmpty(); left = processes()) {
+            if (System.nanoTime() - deadline > 0) {
+                fail("cannot kill the processes " + left);
+            }
+            left.forEach(ProcessHandle::destroyForcibly);
+            LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+        }
+        // JUnit would print a warning for each link that leads out of its temporary directory.
+        try (var tree = Files.walk(home, 2)) {
+            for (Path link : tree.filter(Files::isSymbolicLink).toList()) {
+                Files.delete(link);
+            }
+        }
+    }
+
+    private List<ProcessHandle> processes() {
+        return ProcessHandle.allProcesses().filter(this::startedHere).toList();
+    }
+
+    /** Checks the working directory, because a detached node is no longer our descendant. */
+    private boolean startedHere(ProcessHandle process) {
+        try {
+            return Files.readSymbolicLink(Path.of("/proc/" + process.pid() + "/cwd"))
+                    .startsWith(home);
+        } catch (IOException exitedOrForeign) {
+            return false;
+        }
+    }
+}
