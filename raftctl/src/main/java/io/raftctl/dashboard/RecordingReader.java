@@ -44,6 +44,10 @@ final class RecordingReader implements Closeable {
 
     /** Opens a file. Fails if it is missing or is not a recording in a supported format. */
     static RecordingReader open(Path file) {
+        if (Files.isDirectory(file)) {
+            throw new Failure(ErrorCode.FAILED, file + " is a directory, not a recording")
+                    .withNext(CHECK_FILE);
+        }
         try {
             return open(Files.newInputStream(file), file.toString());
         } catch (NoSuchFileException e) {

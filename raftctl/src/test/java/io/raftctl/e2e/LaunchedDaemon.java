@@ -113,7 +113,7 @@ public final class LaunchedDaemon {
     }
 
     /** Sends a signal such as {@code STOP} or {@code CONT}. */
-    void signal(String name) {
+    public void signal(String name) {
         if (process == null) {
             throw new IllegalStateException(id + " does not run");
         }

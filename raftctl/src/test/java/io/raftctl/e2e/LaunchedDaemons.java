@@ -72,7 +72,7 @@ public final class LaunchedDaemons
     }
 
     /** Starts a joining node, which waits to be added to the cluster. */
-    LaunchedDaemon join(String id) {
+    public LaunchedDaemon join(String id) {
         return join(id, checkout);
     }
 
@@ -94,14 +94,19 @@ public final class LaunchedDaemons
         return moved;
     }
 
-    private LaunchedDaemon add(String id, String... clusterOptions) {
+    /** Returns the directory for a daemon's files. It need not exist before the daemon starts. */
+    public Path directory(String id) {
         if (directory == null) {
             throw new IllegalStateException("no test runs");
         }
+        return directory.resolve(id);
+    }
+
+    private LaunchedDaemon add(String id, String... clusterOptions) {
         String address = "127.0.0.1:" + ports.get(Integer.parseInt(id.substring(1)) - 1);
         List<String> arguments = new ArrayList<>(List.of(clusterOptions));
         arguments.addAll(options);
-        LaunchedDaemon daemon = new LaunchedDaemon(id, address, directory.resolve(id), arguments);
+        LaunchedDaemon daemon = new LaunchedDaemon(id, address, directory(id), arguments);
         daemon.use(checkout);
         all.put(id, daemon);
         return daemon;

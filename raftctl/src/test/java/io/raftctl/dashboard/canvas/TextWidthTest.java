@@ -55,11 +55,11 @@ class TextWidthTest {
     }
 
     @Test
-    void sparklineScalesToLargestValue() {
+    void sparklineScalesToGivenMaximum() {
         String ramp = "▁▂▃▄▅▆▇█";
-        assertThat(Sparkline.of(Arrays.asList(0.0, 1.0, 50.0, 100.0, null), 9, ramp))
+        assertThat(Sparkline.of(Arrays.asList(0.0, 1.0, 50.0, 100.0, null), 100, ramp))
                 .isEqualTo("▁▂▅█ ");
-        assertThat(Sparkline.of(List.of(1.0, 2.0, 4.0), 2, " .:-=+*#")).isEqualTo("=#");
+        assertThat(Sparkline.of(List.of(2.0, 4.0), 4, " .:-=+*#")).isEqualTo("=#");
         assertThat(Sparkline.of(List.of(Double.NaN, Double.POSITIVE_INFINITY, 3.0), 3, ramp))
                 .isEqualTo("▁██");
         assertThat(Sparkline.of(List.of(), 3, ramp)).isEmpty();

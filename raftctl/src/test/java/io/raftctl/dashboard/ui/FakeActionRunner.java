@@ -2,16 +2,15 @@ package io.raftctl.dashboard.ui;
 
 import io.raftctl.dashboard.model.Action;
 import io.raftctl.dashboard.model.ActionRunner;
-
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * An {@link ActionRunner} for dashboard tests. It records the requested actions and runs nothing.
  */
-final class FakeActionRunner implements ActionRunner {
+public final class FakeActionRunner implements ActionRunner {
     final List<Action> planned = new ArrayList<>();
-    final List<Action> performed = new ArrayList<>();
+    public final List<Action> performed = new ArrayList<>();
 
     @Override
     public void plan(Action action) {
