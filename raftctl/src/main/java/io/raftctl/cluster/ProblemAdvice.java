@@ -163,6 +163,7 @@ record ProblemAdvice(
     private @Nullable String successor() {
         return view.usableVoters().stream()
                 .filter(node -> NodeStateText.tone(view, node) == Tone.PLAIN)
+                .sorted(Comparator.comparing(NodeView::name))
                 .min(Comparator.comparingLong(node ->
                         Objects.requireNonNullElse(NodeStateText.lag(node), Long.MAX_VALUE)))
                 .map(NodeView::name)

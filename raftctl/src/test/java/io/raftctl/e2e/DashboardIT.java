@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.raftctl.e2e.Launchers.Ended;
+import io.raftctl.playground.LoopbackPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,8 @@ class DashboardIT {
     private static final Pattern LEADER = Pattern.compile("leader (n[123])\\b");
 
     private static final String NODE_PAGE = "Esc back";
+
+    private final String unusedAddress = "127.0.0.1:" + LoopbackPorts.free(1).get(0);
 
     @TempDir
     private Path dir;
@@ -126,9 +129,9 @@ class DashboardIT {
     @ParameterizedTest
     @CsvSource({"q, , 0", "C-c, , 130", ", INT, 130", ", TERM, 143", ", HUP, 129"})
     void restoresTerminalOnEveryKindOfExit(String key, String signal, int exit) throws Exception {
-        try (Tmux tmux = tmux("127.0.0.1:1")) {
+        try (Tmux tmux = tmux(unusedAddress)) {
             dashboard(tmux, "--refresh 200ms");
-            tmux.await(screen -> screen.contains("127.0.0.1:1  connection refused"));
+            tmux.await(screen -> screen.contains(unusedAddress + "  connection refused"));
             if (key != null) {
                 tmux.press(key);
             } else {
@@ -143,9 +146,9 @@ class DashboardIT {
     @Test
     void exitsWhenTerminalCloses() throws Exception {
         ProcessHandle program;
-        try (Tmux tmux = tmux("127.0.0.1:1")) {
+        try (Tmux tmux = tmux(unusedAddress)) {
             dashboard(tmux, "--refresh 200ms");
-            tmux.await(screen -> screen.contains("127.0.0.1:1  connection refused"));
+            tmux.await(screen -> screen.contains(unusedAddress + "  connection refused"));
             program = tmux.program();
         }
         await().atMost(ProcessCluster.BOUND).until(() -> !program.isAlive());

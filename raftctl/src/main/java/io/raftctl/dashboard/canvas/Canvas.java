@@ -142,11 +142,6 @@ public final class Canvas {
         }
     }
 
-    /** Draws a horizontal line across the canvas. */
-    public void rule(int row, CellStyle style) {
-        put(0, row, glyph(Glyph.HORIZONTAL).repeat(area.columns), style);
-    }
-
     /** Clears the canvas, draws a border with a title, and returns the area inside the border. */
     public Canvas box(String title, CellStyle style) {
         int last = area.rows - 1;

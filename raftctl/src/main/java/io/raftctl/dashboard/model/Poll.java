@@ -4,7 +4,10 @@ import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.log.LogTail;
 import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
+import io.raftd.client.view.Reason;
 import io.raftd.client.view.Sighting;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -16,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param timeMs the time of the poll, in ms since the epoch
  * @param sightings each node's status as received. When a poll is saved for replay, the sightings
  *     are stored and {@code cluster} is not.
- * @param cluster the cluster's leader, quorum and health, derived from {@code sightings} and
- *     {@code readError}
+ * @param cluster the cluster's leader, quorum and health, derived from {@code sightings},
+ *     {@code logs} and {@code readError}
  * @param events the events that the nodes have recorded since the previous poll, in order. The
  *     first poll has each node's most recent events.
  * @param logs the last log entries of each node that answered, by node id
@@ -53,6 +56,30 @@ public record Poll(
             @Nullable String readError) {
         ClusterView view = ClusterView.of(clusterId, sightings, ClusterProbe.MAX_LAG);
         ClusterView cluster = readError == null ? view : ClusterProbe.unserved(view, readError);
-        return new Poll(timeMs, sightings, cluster, events, logs, readUs, readError);
+        return new Poll(
+                timeMs, sightings, checkLogs(cluster, logs), events, logs, readUs, readError);
+    }
+
+    /** Returns the view, marked as diverged if two members have committed different entries. */
+    private static ClusterView checkLogs(ClusterView view, Map<String, LogTail> logs) {
+        Map<Long, LogTail.Line> committed = new HashMap<>();
+        for (NodeView member : view.members()) {
+            LogTail tail = logs.get(member.name());
+            if (tail == null || !member.isReachable()) {
+                continue;
+            }
+            for (LogTail.Line line : tail.lines()) {
+                LogTail.Line other = line.index() > tail.commitIndex()
+                        ? null
+                        : committed.putIfAbsent(line.index(), line);
+                if (other != null && (other.term() != line.term() || other.crc() != line.crc())) {
+                    return view.with(new Reason(
+                            Reason.Code.DIVERGED,
+                            null,
+                            "the nodes committed different entries at index " + line.index()));
+                }
+            }
+        }
+        return view;
     }
 }

@@ -1,9 +1,11 @@
 package io.raftctl.dashboard.popup;
 
+import io.raftctl.cluster.NodeStateText;
 import io.raftctl.dashboard.model.Action;
 import io.raftctl.events.timeline.LeaderChange;
 import io.raftctl.events.timeline.LeaderChangeText;
 import io.raftctl.output.Text;
+import io.raftctl.output.Tone;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import java.util.Comparator;
@@ -32,11 +34,13 @@ public final class TransferForm extends ActionForm {
                 "To", options, selected == null ? 0 : Math.max(0, targets.indexOf(selected)));
     }
 
-    /** Returns the voters that can take over, with the smallest lag first. */
+    /** Returns the voters that can take over, best first: without a problem, then by lag. */
     public static List<NodeView> successors(ClusterView cluster) {
         return cluster.usableVoters().stream()
                 .filter(node -> !node.name().equals(cluster.leader()))
-                .sorted(Comparator.<NodeView>comparingLong(
+                .sorted(Comparator.comparing(
+                                (NodeView node) -> NodeStateText.tone(cluster, node) != Tone.PLAIN)
+                        .thenComparingLong(
                                 node -> Objects.requireNonNullElse(lag(node), Long.MAX_VALUE))
                         .thenComparing(NodeView::name))
                 .toList();

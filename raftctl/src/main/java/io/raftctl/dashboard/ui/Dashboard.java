@@ -105,12 +105,12 @@ public final class Dashboard {
         latest = state;
         if (!paused) {
             shown = state;
-            panes.forEach(pane -> pane.pinSelection(state, columns));
+            panes.forEach(pane -> pane.pinSelection(state));
             if (page != null && !page.update(state)) {
                 page = null;
             }
             if (detailsItem != null && popup instanceof DetailsPopup detailsPopup) {
-                detailsPopup.show(pane().updated(detailsItem, shown, columns).details());
+                detailsPopup.show(pane().updated(detailsItem, shown).details());
             }
         }
     }
@@ -206,7 +206,7 @@ public final class Dashboard {
         if (page != null) {
             page.scroll(by);
         } else {
-            pane().move(shown, columns, by);
+            pane().move(shown, by);
         }
     }
 
@@ -235,7 +235,7 @@ public final class Dashboard {
     }
 
     void details() {
-        ViewItem item = pane().selected(shown, columns);
+        ViewItem item = pane().selected(shown);
         if (item instanceof NodeItem node) {
             page = page == null ? new NodePage(node) : null;
         } else if (item != null) {
@@ -307,7 +307,7 @@ public final class Dashboard {
      * characters of the disk id are appended.
      */
     private @Nullable String selectedNode() {
-        ViewItem selection = page != null ? page.node() : pane().selected(shown, columns);
+        ViewItem selection = page != null ? page.node() : pane().selected(shown);
         if (selection == null || selection.node() == null) {
             return null;
         }
@@ -343,7 +343,7 @@ public final class Dashboard {
         if (page != null) {
             page.draw(frame.body());
         } else if (shown.polled() != null) {
-            pane().draw(frame.drawHeading(pane().heading(shown, columns)), shown, options);
+            pane().draw(frame.drawHeading(pane().heading(shown)), shown, options);
         }
         drawBottom(frame, keys(canvas));
         if (popup != null) {

@@ -28,12 +28,6 @@ public record Details(String title, List<Field> fields) {
             return this;
         }
 
-        /** Adds one field for each value, all with the same name. */
-        Builder putAll(String name, List<String> values) {
-            values.forEach(value -> put(name, value));
-            return this;
-        }
-
         Details build() {
             return new Details(title, fields);
         }

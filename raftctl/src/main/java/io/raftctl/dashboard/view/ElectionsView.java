@@ -18,7 +18,7 @@ final class ElectionsView implements View<ElectionRow> {
     private static final int STEP_ROWS = 7;
 
     @Override
-    public List<ElectionRow> items(DashboardState state, int columns) {
+    public List<ElectionRow> items(DashboardState state) {
         return state.changes().stream()
                 .map(change -> new ElectionRow(change, state))
                 .toList();

@@ -22,7 +22,7 @@ final class EventsView implements View<EventLine> {
     }
 
     @Override
-    public List<EventLine> items(DashboardState state, int columns) {
+    public List<EventLine> items(DashboardState state) {
         return state.events().stream()
                 .sorted(Comparator.comparingLong(NodeEvent::timeMs))
                 .map(EventLine::new)

@@ -20,7 +20,7 @@ final class LogsView implements View<LogRow> {
     private static final NodeEntry EMPTY = new NodeEntry(Kind.UNKNOWN, null);
 
     @Override
-    public List<LogRow> items(DashboardState state, int columns) {
+    public List<LogRow> items(DashboardState state) {
         return LogRow.all(state);
     }
 

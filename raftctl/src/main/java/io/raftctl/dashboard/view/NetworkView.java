@@ -37,7 +37,7 @@ final class NetworkView implements View<NodeItem> {
     }
 
     @Override
-    public List<NodeItem> items(DashboardState state, int columns) {
+    public List<NodeItem> items(DashboardState state) {
         return NodeItem.all(state);
     }
 

@@ -83,10 +83,13 @@ final class NodeTable {
         return input.items().stream().map(text).mapToInt(canvas::width).max().orElse(0);
     }
 
-    /** Draws the header and at most {@code maxNodes} nodes, and returns the area that is left. */
+    /** Draws the table, which scrolls beyond {@code maxNodes}. Returns the area that is left. */
     Canvas draw(int maxNodes) {
         List<NodeItem> nodes = input.items();
-        int count = Math.min(nodes.size(), maxNodes);
+        // A single further node takes no more room than the line that would count it.
+        int count = nodes.size() <= Math.min(maxNodes + 1, canvas.rows() - 1)
+                ? nodes.size()
+                : Math.min(nodes.size(), maxNodes);
         int first = Grid.first(nodes.size(), input.selected(), count);
         drawRow(0, GridColumn::header, column -> CellStyle.FAINT);
         for (int i = 0; i < count; i++) {
@@ -104,7 +107,7 @@ final class NodeTable {
         if (count < nodes.size()) {
             canvas.put(4, 1 + count, "and " + (nodes.size() - count) + " more", CellStyle.FAINT);
         }
-        return canvas.below(count + 2);
+        return canvas.below(Math.min(count, maxNodes) + 2);
     }
 
     private void drawRow(

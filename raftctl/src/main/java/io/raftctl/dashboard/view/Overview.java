@@ -16,7 +16,7 @@ final class Overview implements View<NodeItem> {
     private static final int RESERVED_ROWS = 7;
 
     @Override
-    public List<NodeItem> items(DashboardState state, int columns) {
+    public List<NodeItem> items(DashboardState state) {
         return NodeItem.all(state);
     }
 

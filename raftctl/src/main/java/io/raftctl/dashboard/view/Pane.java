@@ -37,7 +37,6 @@ public final class Pane<T extends ViewItem> {
 
     private List<T> cachedItems = List.of();
     private @Nullable DashboardState cachedState;
-    private int cachedColumns;
 
     private Pane(String name, IntFunction<String> count, View<T> view, boolean followsEnd) {
         this.name = name;
@@ -76,8 +75,8 @@ public final class Pane<T extends ViewItem> {
     }
 
     /** Moves the selection down, or up if {@code by} is negative. It stops at either end. */
-    public void move(DashboardState state, int columns, long by) {
-        List<T> items = filtered(state, columns);
+    public void move(DashboardState state, long by) {
+        List<T> items = filtered(state);
         int last = items.size() - 1;
         if (last >= 0) {
             selectedIndex = (int) Math.max(0, Math.min(last, index(items) + by));
@@ -87,14 +86,14 @@ public final class Pane<T extends ViewItem> {
     }
 
     /** Returns the selected item, or null if no item is shown. */
-    public @Nullable ViewItem selected(DashboardState state, int columns) {
-        List<T> items = filtered(state, columns);
+    public @Nullable ViewItem selected(DashboardState state) {
+        List<T> items = filtered(state);
         return items.isEmpty() ? null : items.get(index(items));
     }
 
     /** Returns the current version of an item, or {@code old} if the item has disappeared. */
-    public ViewItem updated(ViewItem old, DashboardState state, int columns) {
-        for (T item : items(state, columns)) {
+    public ViewItem updated(ViewItem old, DashboardState state) {
+        for (T item : items(state)) {
             if (item.key().equals(old.key())) {
                 return item;
             }
@@ -108,15 +107,15 @@ public final class Pane<T extends ViewItem> {
     }
 
     /** Ties the selection to its node, so that it does not move when other nodes come or go. */
-    public void pinSelection(DashboardState state, int columns) {
+    public void pinSelection(DashboardState state) {
         if (!followsEnd) {
-            move(state, columns, 0);
+            move(state, 0);
         }
     }
 
     /** Returns the line above the view. A list of nodes has one only while it is filtered. */
-    public String heading(DashboardState state, int columns) {
-        int size = filtered(state, columns).size();
+    public String heading(DashboardState state) {
+        int size = filtered(state).size();
         String filtered = filter.isEmpty() ? "" : "; filter: " + filter;
         if (!followsEnd) {
             return filter.isEmpty() ? "" : count.apply(size) + filtered;
@@ -126,24 +125,24 @@ public final class Pane<T extends ViewItem> {
     }
 
     public void draw(Canvas canvas, DashboardState state, DashboardOptions options) {
-        List<T> items = filtered(state, canvas.columns());
+        List<T> items = filtered(state);
         view.draw(canvas, new ViewInput<>(state, items, index(items), options));
     }
 
     /** Returns all items. The cache compares states by identity because equals() is expensive. */
     @SuppressWarnings("ReferenceEquality")
-    private List<T> items(DashboardState state, int columns) {
-        if (cachedState != state || cachedColumns != columns) {
+    private List<T> items(DashboardState state) {
+        if (cachedState != state) {
             cachedState = state;
-            cachedColumns = columns;
-            cachedItems = view.items(state, columns);
+
+            cachedItems = view.items(state);
         }
         return cachedItems;
     }
 
-    private List<T> filtered(DashboardState state, int columns) {
+    private List<T> filtered(DashboardState state) {
         String wanted = filter.toLowerCase(Locale.ROOT);
-        List<T> all = items(state, columns);
+        List<T> all = items(state);
         return wanted.isEmpty()
                 ? all
                 : all.stream()

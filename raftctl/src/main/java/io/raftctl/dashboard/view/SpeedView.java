@@ -21,7 +21,7 @@ final class SpeedView implements View<NodeItem> {
     private static final int MAX_CHART_ROWS = 16;
 
     @Override
-    public List<NodeItem> items(DashboardState state, int columns) {
+    public List<NodeItem> items(DashboardState state) {
         return NodeItem.all(state);
     }
 

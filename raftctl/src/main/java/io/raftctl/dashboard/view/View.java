@@ -9,8 +9,8 @@ import java.util.List;
  * is stateless: its {@link Pane} holds the selection and the filter.
  */
 interface View<T extends ViewItem> {
-    /** Returns all items in display order, for a screen of the given width. */
-    List<T> items(DashboardState state, int columns);
+    /** Returns all items in display order. */
+    List<T> items(DashboardState state);
 
     /**
      * Returns the line above the view, such as "214 events, newest last". The pane appends

@@ -109,7 +109,12 @@ class GoldenTest {
         screens.put("waiting", small(TestScreen.plain()));
         screens.put("stale-59x14", stale(plain(59, 14)));
         screens.put("stale-40x5", stale(plain(40, 5)));
-        screens.put("seven-60x15", plain(60, 15).on(new PollFixture(7).poll()));
+        screens.put(
+                "seven-60x15",
+                plain(60, 15)
+                        .on(new PollFixture(7)
+                                .silence("n2", "connection refused")
+                                .poll()));
         screens.put("dead-60x15", dead(plain(60, 15)));
         screens.put("stale-60x15", stale(plain(60, 15)));
         screens.put("transfer-60x15", stale(plain(60, 15)).type("T"));
