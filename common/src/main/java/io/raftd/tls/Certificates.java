@@ -1,0 +1,107 @@
+package io.raftd.tls;
+
+import io.raftd.files.Sha256;
+import java.security.PublicKey;
+import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import javax.naming.InvalidNameException;
+import javax.naming.ldap.LdapName;
+import javax.naming.ldap.Rdn;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import javax.security.auth.x500.X500Principal;
+import org.jspecify.annotations.Nullable;
+
+/** Reads names and dates from X.509 certificates, and describes certificates in messages. */
+public final class Certificates {
+    private static final int MAX_SHOWN = 64;
+
+    private Certificates() {}
+
+    /** Returns the holder's common name, or the whole subject if there is no common name. */
+    public static String name(X509Certificate certificate) {
+        return commonName(certificate.getSubjectX500Principal());
+    }
+
+    /** Returns the name of the CA that signed the certificate. */
+    public static String signer(X509Certificate certificate) {
+        return commonName(certificate.getIssuerX500Principal());
+    }
+
+    private static String commonName(X500Principal principal) {
+        String name = principal.getName();
+        try {
+            for (Rdn part : new LdapName(name).getRdns()) {
+                if (part.getType().equals("CN") && part.getValue() instanceof String value) {
+                    name = value;
+                }
+            }
+            return name;
+        } catch (InvalidNameException | IllegalArgumentException unusualSubject) {
+            return name;
+        }
+    }
+
+    public static Instant validFrom(X509Certificate certificate) {
+        return certificate.getNotBefore().toInstant();
+    }
+
+    public static Instant validUntil(X509Certificate certificate) {
+        return certificate.getNotAfter().toInstant();
+    }
+
+    /** Returns the SHA-256 of a public key in hexadecimal. It identifies a CA across renewals. */
+    public static String fingerprint(PublicKey key) {
+        byte[] encoded = key.getEncoded();
+        Sha256 digest = new Sha256();
+        digest.update(encoded, 0, encoded.length);
+        return digest.hex();
+    }
+
+    /** Returns a phrase with the certificate's name, signer and expiry. */
+    public static String describe(X509Certificate certificate) {
+        return "certificate '" + shorten(name(certificate)) + "' (signed by '"
+                + shorten(signer(certificate)) + "', valid until " + validUntil(certificate) + ")";
+    }
+
+    /** Limits a name from an unverified certificate, so that the name cannot flood a log. */
+    public static String shorten(String name) {
+        return name.length() <= MAX_SHOWN ? name : name.substring(0, MAX_SHOWN) + "...";
+    }
+
+    /** Returns the chain that the other side presented, leaf first. The list may be empty. */
+    public static List<X509Certificate> presented(SSLSession session) {
+        try {
+            Certificate[] chain = session.getPeerCertificates();
+            return List.of(Arrays.copyOf(chain, chain.length, X509Certificate[].class));
+        } catch (SSLPeerUnverifiedException none) {
+            return List.of();
+        }
+    }
+
+    /** Throws unless {@link CertificateClaims#identifiesNode} is true for the certificate. */
+    public static void checkNode(X509Certificate certificate, @Nullable String id, String host)
+            throws TlsException {
+        if (!CertificateClaims.of(certificate).identifiesNode(id, host)) {
+            throw wrongNode(certificate, id, host);
+        }
+    }
+
+    /** Returns the error for a certificate that does not identify the expected node. */
+    public static TlsException wrongNode(
+            X509Certificate certificate, @Nullable String id, String host) throws TlsException {
+        if (CertificateClaims.of(certificate).isExternal()) {
+            return new TlsException(
+                    describe(certificate) + " does not list the host " + host,
+                    "see its hosts with: raftctl tls show HOST:PORT");
+        }
+        return new TlsException(
+                describe(certificate) + " does not belong to "
+                        + (id == null ? "a node" : "node " + id),
+                "give each node its own: raftctl tls node DIR " + (id == null ? "ID" : id)
+                        + "=HOST:PORT");
+    }
+}
