@@ -24,6 +24,7 @@ import io.raftctl.shell.CompleteCommand;
 import io.raftctl.shell.CompletionCommand;
 import io.raftctl.shell.ShellCommand;
 import io.raftctl.snapshot.SnapshotCommand;
+import io.raftctl.tls.TlsCommand;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +51,7 @@ public final class Raftctl extends VerbGroup {
         if (name.isAlias("lease")) return new ReadLeaseCommand();
         if (name.is("wait")) return new WaitCommand();
         if (name.is("kv")) return new KvCommand();
+        if (name.is("tls")) return new TlsCommand();
 
         name.heading("Back up and recover");
         if (name.is("snapshot")) return new SnapshotCommand();

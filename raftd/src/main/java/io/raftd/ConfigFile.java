@@ -3,13 +3,17 @@ package io.raftd;
 import io.raftd.SettingValues.Given;
 import io.raftd.files.FileProblem;
 import io.raftd.files.TextFile;
+import io.raftd.security.AccessPolicy;
 import io.raftd.text.InvalidInputException;
+import io.raftd.text.Phrases;
 import io.raftd.text.TypedText;
+import io.raftd.tls.AccessRole;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,6 +44,8 @@ final class ConfigFile {
     private final List<String> lines;
     private final TomlParseResult toml;
 
+    record Content(Map<Setting, Given> settings, AccessPolicy policy) {}
+
     private ConfigFile(String name, String text) {
         this.name = name;
         this.lines = List.of(text.split("\n", -1));
@@ -47,11 +53,11 @@ final class ConfigFile {
     }
 
     /** Returns the settings in a file. Throws ExitException for the first error. */
-    static Map<Setting, Given> read(Path file) {
+    static Content read(Path file) {
         try {
             return file.equals(STDIN)
-                    ? new ConfigFile("stdin", new TextFile(System.in, "stdin").readAll()).settings()
-                    : new ConfigFile(file.toString(), TextFile.read(file)).settings();
+                    ? new ConfigFile("stdin", new TextFile(System.in, "stdin").readAll()).content()
+                    : new ConfigFile(file.toString(), TextFile.read(file)).content();
         } catch (InvalidInputException e) {
             throw ExitException.usage(e);
         } catch (IOException e) {
@@ -62,7 +68,7 @@ final class ConfigFile {
         }
     }
 
-    private Map<Setting, Given> settings() {
+    private Content content() {
         if (toml.hasErrors()) {
             TomlParseError first = toml.errors().stream()
                     .min(Comparator.comparingInt(error -> error.position().line()))
@@ -71,6 +77,8 @@ final class ConfigFile {
             throw syntaxError(lines.get(number - 1).strip(), first).at(name + ":" + number);
         }
         Map<Setting, Given> settings = new EnumMap<>(Setting.class);
+        Map<String, AccessRole> roles = Map.of();
+        List<String> denied = List.of();
         for (String key : toml.keySet()) {
             int number =
                     Objects.requireNonNull(toml.inputPositionOf(List.of(key))).line();
@@ -78,19 +86,59 @@ final class ConfigFile {
             String where = name + ":" + number;
             try {
                 Object value = Objects.requireNonNull(toml.get(List.of(key)));
-                Setting setting = setting(key, value, line);
-                settings.put(setting, new Given(text(setting, value, line), where + ": " + key));
+                switch (key) {
+                    case "roles" -> roles = roles(value);
+                    case "deny" -> denied = denied(value);
+                    default -> {
+                        Setting setting = setting(key, value, line);
+                        settings.put(
+                                setting, new Given(text(setting, value, line), where + ": " + key));
+                    }
+                }
             } catch (InvalidInputException e) {
                 throw e.at(where);
             }
         }
-        return settings;
+        return new Content(settings, new AccessPolicy(roles, denied));
+    }
+
+    private static Map<String, AccessRole> roles(Object value) {
+        String form =
+                "put [roles] last in the file, with lines such as \"app.example\" = \"reader\"";
+        if (!(value instanceof TomlTable table)) {
+            throw new InvalidInputException("roles must be a table", form);
+        }
+        Map<String, AccessRole> roles = new HashMap<>();
+        for (String subject : table.keySet()) {
+            try {
+                roles.put(
+                        AccessPolicy.parseRule(subject),
+                        AccessRole.parse(
+                                table.get(List.of(subject)) instanceof String role ? role : ""));
+            } catch (InvalidInputException e) {
+                throw new InvalidInputException(
+                        "'" + subject + "' in [roles] does not map a name or subject to "
+                                + Phrases.or(List.of(AccessRole.values())),
+                        form);
+            }
+        }
+        return roles;
+    }
+
+    private static List<String> denied(Object value) {
+        if (!(value instanceof TomlArray array)
+                || !array.toList().stream().allMatch(String.class::isInstance)) {
+            throw new InvalidInputException("deny must be a list of strings", "deny = [\"NAME\"]");
+        }
+        return array.toList().stream()
+                .map(rule -> AccessPolicy.parseRule((String) rule))
+                .toList();
     }
 
     private static Setting setting(String key, Object value, String line) {
         if (line.startsWith("[")) {
             throw new InvalidInputException(
-                    "raftd has no tables such as " + line,
+                    "raftd has no table " + line,
                     "remove this line, and name each key like its option in raftd --help");
         }
         Matcher dotted = ASSIGNMENT.matcher(line);

@@ -18,6 +18,8 @@ import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.FrameLimits;
 import io.raftd.raft.ReplicaId;
 import io.raftd.raft.Settings;
+import io.raftd.security.AuditTrail;
+import io.raftd.security.NodeTls;
 import io.raftd.server.ClientService;
 import io.raftd.server.DiskWarnings;
 import io.raftd.server.EventJournal;
@@ -86,6 +88,7 @@ final class Daemon {
     private final ClientService clients;
     private final EventJournal journal;
     private final Listener listener;
+    private final @Nullable NodeTls tls;
     private final SlowDiskDetector slowDisk;
     private final DiskWarnings diskWarnings;
     private final UpgradeGrace grace;
@@ -154,16 +157,17 @@ final class Daemon {
         NodeOptions options = options(config, member, grace);
         int maxRequest = config.limits().maxRequest();
         Duration timeout = config.timing().electionTimeout();
+        tls = startTls(config);
         HandshakeInfo local =
-                new HandshakeInfo(this::status, version, maxRequest, options.capabilities());
+                new HandshakeInfo(this::status, version, maxRequest, options.capabilities(), tls);
         links = new PeerLinks(
                 sockets, background, local, timeout.toMillis(), peerEvents(), this.fatal);
         InjectedFaults faults = instruments.faults();
         if (faults != null) {
             links.inject(faults.links());
         }
-        DaemonMetrics metrics =
-                new DaemonMetrics(storage, links, instruments.fsyncs(), instruments.counters());
+        DaemonMetrics metrics = new DaemonMetrics(
+                storage, links, instruments.fsyncs(), instruments.counters(), tls);
         DiskThread snapshots = new DiskThread("raftd-snapshots", this.fatal);
         Ports ports = new Ports(
                 storage,
@@ -189,6 +193,23 @@ final class Daemon {
         this.version = version;
         notes = opened.notes();
         notes.forEach(log::warn);
+    }
+
+    private @Nullable NodeTls startTls(DaemonConfig config) {
+        return config.tls() == null
+                ? null
+                : config.tls()
+                        .start(
+                                config.seeds(),
+                                new AuditTrail(
+                                        (type, fields) -> journal.record(type, term, fields)),
+                                fatal);
+    }
+
+    /** Returns the TLS layer, or null if the node does not use TLS. Any thread may call this. */
+    @Nullable
+    NodeTls tls() {
+        return tls;
     }
 
     private EventJournal journal(Start start, Consumer<Throwable> broken) {
@@ -423,6 +444,9 @@ final class Daemon {
         nodeLoop.stop();
         clients.close();
         links.close();
+        if (tls != null) {
+            tls.audit().flush();
+        }
         journal.close();
         journal.written()
                 .orTimeout(JOURNAL_FLUSH_MS, TimeUnit.MILLISECONDS)

@@ -26,6 +26,7 @@ import org.slf4j.event.Level;
  *
  * @param data the data directory
  * @param faultInjection whether clients may inject faults into the node
+ * @param tls the TLS settings, or null if the node does not use TLS
  */
 record DaemonConfig(
         String id,
@@ -36,7 +37,8 @@ record DaemonConfig(
         Limits limits,
         Logging logging,
         Markers markers,
-        boolean faultInjection) {
+        boolean faultInjection,
+        @Nullable TlsConfig tls) {
 
     private static final int MAX_ADDRESS = 255;
     private static final int MAX_MEMBERS = 64;
@@ -112,7 +114,8 @@ record DaemonConfig(
                 new Markers(
                         options.find(Setting.PID_FILE, DaemonConfig::path),
                         options.find(Setting.READY_FILE, DaemonConfig::path)),
-                faultInjection(options, listen));
+                faultInjection(options, listen),
+                TlsConfig.of(options, id, advertise));
     }
 
     /**
@@ -166,8 +169,11 @@ record DaemonConfig(
             SettingValues options, String id, Endpoint listen, List<Listed> bootstrap) {
         InetAddress host = host(listen);
         boolean insecure = options.isOn(Setting.INSECURE);
-        if (!insecure && !host.isLoopbackAddress()) {
-            throw ExitException.usage(listen + " would be unencrypted", "--insecure allows it");
+        if (!insecure && !TlsConfig.isOn(options) && !host.isLoopbackAddress()) {
+            throw ExitException.usage(
+                    listen + " would be unencrypted",
+                    "create certificates with raftctl tls init, and add --tls DIR",
+                    "on a trusted network, --insecure allows it");
         }
         Endpoint given = options.find(Setting.ADVERTISE, DaemonConfig::address);
         if (given == null && host.isAnyLocalAddress()) {

@@ -4,8 +4,10 @@ import io.raftd.metrics.Counters;
 import io.raftd.metrics.Counters.Counter;
 import io.raftd.metrics.Histogram;
 import io.raftd.metrics.Rate;
+import io.raftd.protocol.wire.TlsStatus;
 import io.raftd.raft.Event;
 import io.raftd.raft.Member;
+import io.raftd.security.NodeTls;
 import io.raftd.server.Gauges;
 import io.raftd.server.RequestDispatcher;
 import io.raftd.storage.DataDirectory;
@@ -26,14 +28,21 @@ final class DaemonMetrics implements Gauges, RequestDispatcher.CompletionListene
     private final PeerLinks links;
     private final Histogram fsyncs;
     private final Counters counters;
+    private final @Nullable NodeTls tls;
     private final Rate served = new Rate(System.nanoTime());
 
     /** {@code fsyncs} holds the fsync durations of the log and the hard state, in ns. */
-    DaemonMetrics(DataDirectory storage, PeerLinks links, Histogram fsyncs, Counters counters) {
+    DaemonMetrics(
+            DataDirectory storage,
+            PeerLinks links,
+            Histogram fsyncs,
+            Counters counters,
+            @Nullable NodeTls tls) {
         this.storage = storage;
         this.links = links;
         this.fsyncs = fsyncs;
         this.counters = counters;
+        this.tls = tls;
     }
 
     @Override
@@ -110,5 +119,10 @@ final class DaemonMetrics implements Gauges, RequestDispatcher.CompletionListene
         return links.problems().entrySet().stream()
                 .map(e -> e.getKey().node() + ": " + e.getValue())
                 .toList();
+    }
+
+    @Override
+    public @Nullable TlsStatus tls() {
+        return tls == null ? null : tls.status();
     }
 }

@@ -8,11 +8,16 @@ import io.raftd.protocol.FramePrefix;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.protocol.wire.Welcome;
 import io.raftd.text.Advice;
+import io.raftd.tls.CertificateClaims;
+import io.raftd.tls.CertificateProbe;
+import io.raftd.tls.Certificates;
 import io.raftd.transport.Listener;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.security.cert.X509Certificate;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +64,12 @@ final class PortProbe {
             DataInputStream in = new DataInputStream(socket.getInputStream());
             FramePrefix prefix = FramePrefix.of(
                     in.readInt(), in.readInt(), in.readInt(), in.readLong(), FrameLimits.PEER);
+            if (prefix.kind() == FrameKind.REFUSED) {
+                X509Certificate presented =
+                        CertificateProbe.fetch(address, TIMEOUT_MS).get(0);
+                return Objects.requireNonNullElse(
+                        CertificateClaims.of(presented).node(), Certificates.name(presented));
+            }
             if (prefix.kind() != FrameKind.WELCOME) {
                 throw new IOException("answered with " + prefix.kind());
             }

@@ -6,6 +6,7 @@ import io.raftd.metrics.Counters;
 import io.raftd.metrics.Counters.Counter;
 import io.raftd.metrics.Histogram;
 import io.raftd.node.NodeStatus;
+import io.raftd.security.NodeTls;
 import io.raftd.signals.Signals;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.DiskFiles;
@@ -237,14 +238,24 @@ final class Service {
     }
 
     private void reload() {
+        Daemon running = daemon;
+        NodeTls tls = running == null ? null : running.tls();
+        if (tls != null) {
+            tls.reloadFiles();
+        }
         try {
             SettingValues current = reread.get();
+            if (tls != null) {
+                tls.setPolicy(current.policy());
+            } else if (!current.policy().isEmpty()) {
+                log.warn("deny and [roles] were not applied, because TLS is not running");
+            }
             Level level = DaemonConfig.level(current);
             LogWriter.setLevel(level);
             log.info("log level reloaded: {}", level.name().toLowerCase(Locale.ROOT));
             warnOfChanges(current);
         } catch (ExitException e) {
-            log.error("log level not reloaded: {}", e.getMessage());
+            log.error("configuration not reloaded: {}", e.getMessage());
         }
     }
 

@@ -23,6 +23,19 @@ enum Setting {
             null,
             "Nodes of an existing cluster. This node waits until `raftctl member add` adds it."
                     + " Ignored once the node has data."),
+    TLS(
+            "DIR",
+            null,
+            "Require TLS, with the files ca.crt, tls.crt and tls.key in DIR."
+                    + " They are reread every 10s and on SIGHUP."),
+    CACERT("FILE", null, "The trusted CAs, instead of ca.crt in the --tls directory."),
+    CERT("FILE", null, "The node's certificate, instead of tls.crt in the --tls directory."),
+    KEY("FILE", null, "The node's private key, instead of tls.key in the --tls directory."),
+    ACCEPT_PLAIN(
+            null,
+            null,
+            "Allow connections without TLS too, with all rights."
+                    + " Use it only while you move a running cluster to TLS."),
     INSECURE(null, null, "Allow unencrypted connections on an address other than loopback."),
     ELECTION_TIMEOUT(
             "DURATION",

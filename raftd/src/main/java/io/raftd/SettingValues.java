@@ -1,5 +1,6 @@
 package io.raftd;
 
+import io.raftd.security.AccessPolicy;
 import io.raftd.text.Advice;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.Phrases;
@@ -27,6 +28,7 @@ final class SettingValues {
     private final Map<Setting, Given> given = new EnumMap<>(Setting.class);
 
     private final List<String> warnings = new ArrayList<>();
+    private AccessPolicy policy = new AccessPolicy(Map.of(), List.of());
 
     /** A value, and the flag, variable or line that it came from. */
     record Given(String value, String origin) {}
@@ -36,7 +38,9 @@ final class SettingValues {
             Map<Setting, String> flags, Map<String, String> environment, @Nullable Path file) {
         SettingValues options = new SettingValues();
         if (file != null) {
-            options.given.putAll(ConfigFile.read(file));
+            ConfigFile.Content content = ConfigFile.read(file);
+            options.given.putAll(content.settings());
+            options.policy = content.policy();
         }
         String level = environment.get(LOG_LEVEL_VARIABLE);
         if (level != null && !level.isEmpty()) {
@@ -78,6 +82,11 @@ final class SettingValues {
     private @Nullable String text(Setting setting) {
         Given value = given.get(setting);
         return value == null ? setting.fallback() : value.value;
+    }
+
+    /** Returns the access rules, which only the configuration file can set. */
+    AccessPolicy policy() {
+        return policy;
     }
 
     boolean has(Setting setting) {

@@ -2,6 +2,7 @@ package io.raftd;
 
 import io.raftd.files.FileProblem;
 import io.raftd.node.StorageFailure;
+import io.raftd.protocol.wire.TlsStatus;
 import io.raftd.raft.Entry;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.Defect;
@@ -49,6 +50,11 @@ final class StartupCheck {
 
     ExitCode run() {
         good("configuration of " + config.id());
+        if (config.tls() != null) {
+            TlsStatus tls = config.tls().certificate().status();
+            good("certificate '" + tls.getName() + "', valid until "
+                    + Instant.ofEpochMilli(tls.getValidUntilMs()));
+        }
         directory();
         port();
         clock();
@@ -137,7 +143,9 @@ final class StartupCheck {
             good("address " + config.listen() + " is free");
         } catch (IOException notBound) {
             String node = PortProbe.node(address);
-            if (config.id().equals(node)) {
+            if (config.id().equals(node)
+                    || config.tls() != null
+                            && config.tls().certificate().status().getName().equals(node)) {
                 good("address " + config.listen() + " is in use by this node, which is running");
             } else {
                 bad(ExitCode.ADDRESS_IN_USE, PortProbe.explain(config.listen(), notBound, node));

@@ -266,7 +266,7 @@ class DaemonProcessIT {
         DaemonProcess process = start(alone("--config=" + config)).awaitReady();
         Files.writeString(config, "log-level = \"loud\"\n");
         process.signal("HUP");
-        process.awaitLog("log level not reloaded");
+        process.awaitLog("configuration not reloaded");
         Files.writeString(config, "log-level = \"debug\"\n");
         process.signal("HUP");
         process.awaitLog("log level reloaded");

@@ -1,7 +1,6 @@
 package io.raftd.client;
 
 import io.raftd.protocol.Endpoint;
-
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -36,4 +35,7 @@ interface ByteStream extends Closeable {
      * have not been sent.
      */
     int write(ByteBuffer from) throws IOException;
+
+    /** Continues to send bytes that {@link #write} has accepted but still holds in a buffer. */
+    default void flush() throws IOException {}
 }

@@ -1,9 +1,11 @@
 package io.raftd.client;
 
 import io.raftd.protocol.Endpoint;
+import io.raftd.tls.TlsCredentials;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The endpoints and timeouts with which a client connects to a cluster.
@@ -11,8 +13,18 @@ import java.util.concurrent.TimeUnit;
  * @param endpoints the addresses of one or more nodes
  * @param timeout the total time allowed for one request, including retries
  * @param dialTimeout the time allowed for connecting to a node, including the handshake
+ * @param tls the client's certificate and trusted CAs, or null for plain connections
  */
-public record ClientOptions(List<Endpoint> endpoints, Duration timeout, Duration dialTimeout) {
+public record ClientOptions(
+        List<Endpoint> endpoints,
+        Duration timeout,
+        Duration dialTimeout,
+        @Nullable TlsCredentials tls) {
+    /** Creates options for plain connections. */
+    public ClientOptions(List<Endpoint> endpoints, Duration timeout, Duration dialTimeout) {
+        this(endpoints, timeout, dialTimeout, null);
+    }
+
     public ClientOptions {
         endpoints = List.copyOf(endpoints);
         if (endpoints.isEmpty()) {
@@ -35,5 +47,9 @@ public record ClientOptions(List<Endpoint> endpoints, Duration timeout, Duration
     static int timeoutAtNode(long left) {
         long ms = TimeUnit.NANOSECONDS.toMillis(left);
         return (int) Math.max(1, Math.min(Integer.MAX_VALUE, ms - ms / 10));
+    }
+
+    ByteStream.Factory streams() {
+        return tls == null ? TcpStream.FACTORY : TlsStream.factory(tls);
     }
 }

@@ -11,6 +11,7 @@ import io.raftd.protocol.wire.Refused;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Welcome;
 import io.raftd.text.Phrases;
+import io.raftd.tls.TlsException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -99,6 +100,8 @@ final class NodeConnection {
             if (connected && out.position() > 0) {
                 written += stream.write(out.flip());
                 out.compact();
+            } else if (connected) {
+                stream.flush();
             }
         } catch (IOException e) {
             fail(e);
@@ -204,7 +207,9 @@ final class NodeConnection {
     }
 
     private void fail(IOException e) {
-        fail(ErrorCode.UNREACHABLE, cause(e.getMessage(), e.getClass().getSimpleName()));
+        fail(
+                e instanceof TlsException ? ErrorCode.DENIED : ErrorCode.UNREACHABLE,
+                cause(e.getMessage(), e.getClass().getSimpleName()));
     }
 
     /** Closes the connection and reports the failure to the pipeline. */

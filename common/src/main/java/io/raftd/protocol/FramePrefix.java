@@ -66,6 +66,11 @@ public record FramePrefix(FrameKind kind, int headerLength, int bodyLength, long
         return of(in.getInt(), in.getInt(), in.getInt(), in.getLong(), limits);
     }
 
+    /** Returns whether this byte can be the first byte of a frame. */
+    public static boolean canStartWith(byte first) {
+        return first == (byte) (MAGIC >> 8);
+    }
+
     /** Appends this prefix to a big-endian buffer. */
     public void write(ByteBuffer out) {
         out.putInt(word()).putInt(headerLength).putInt(bodyLength).putLong(id);

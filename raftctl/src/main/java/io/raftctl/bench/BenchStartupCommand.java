@@ -2,6 +2,7 @@ package io.raftctl.bench;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
+import io.raftctl.cli.TlsOptions;
 import io.raftctl.cli.Verb;
 import io.raftctl.playground.PlaygroundCommand;
 import io.raftd.files.FileProblem;
@@ -11,6 +12,7 @@ import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.text.Phrases;
+import io.raftd.tls.TlsFiles;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
@@ -96,8 +98,17 @@ final class BenchStartupCommand extends Verb implements Callable<Integer> {
         String endpoints = globals().endpoints().stream()
                 .map(Endpoint::toString)
                 .collect(Collectors.joining(","));
-        return List.of(
-                root.resolve("raftctl/bin/raftctl").toString(), "-e", endpoints, "kv", "get", KEY);
+        List<String> command = new ArrayList<>(List.of(
+                root.resolve("raftctl/bin/raftctl").toString(), "-e", endpoints, "kv", "get", KEY));
+        TlsFiles files = globals().tls().files();
+        command.addAll(
+                files == null
+                        ? List.of("--tls=" + TlsOptions.OFF)
+                        : List.of(
+                                "--cacert=" + files.ca(),
+                                "--cert=" + files.certificate(),
+                                "--key=" + files.key()));
+        return command;
     }
 
     private List<String> baseline() {

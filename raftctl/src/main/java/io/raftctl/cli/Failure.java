@@ -3,6 +3,7 @@ package io.raftctl.cli;
 import io.raftctl.output.Json;
 import io.raftctl.output.OutputException;
 import io.raftctl.output.TextPage;
+import io.raftd.client.NodeReply;
 import io.raftd.client.Outcome;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
@@ -91,7 +92,7 @@ public final class Failure extends CodedException {
             case STATE_FULL -> List.of("delete keys that you no longer need: raftctl kv del KEY");
             case MISMATCH -> List.of("check that all your endpoints belong to the right cluster");
             case REMOVED -> List.of("remove that node from your endpoints");
-            case DENIED -> List.of("check your certificates and permissions");
+            case DENIED -> List.of();
             case OK,
                     FAILED,
                     USAGE,
@@ -121,6 +122,21 @@ public final class Failure extends CodedException {
         if (Thread.currentThread().isInterrupted()) {
             throw new Failure(ErrorCode.INTERRUPTED, "interrupted");
         }
+    }
+
+    /** Returns the replies, unless no node has answered and at least one has denied access. */
+    public static List<NodeReply> checkAdmitted(List<NodeReply> replies) {
+        Outcome denied = null;
+        for (NodeReply reply : replies) {
+            if (reply.outcome().ok()) {
+                return replies;
+            }
+            denied = reply.outcome().code() == ErrorCode.DENIED ? reply.outcome() : denied;
+        }
+        if (denied != null) {
+            throw of(denied);
+        }
+        return replies;
     }
 
     /** Returns the outcome if the request succeeded, and throws a failure otherwise. */
@@ -184,6 +200,11 @@ public final class Failure extends CodedException {
 
     /** Formats the failure as text: the message, the endpoints, the details and the advice. */
     String text() {
+        if (code() == ErrorCode.DENIED && details().isEmpty()) {
+            // Every node gives the same reason, so one line says it all.
+            return TerminalText.escape(
+                    Advice.join("raftctl: " + getMessage(), next().toArray(String[]::new)));
+        }
         List<String> lines = new ArrayList<>();
         lines.add("raftctl: " + getMessage());
         endpoints.forEach(e -> lines.add("  " + e.endpoint() + "  " + e.cause()));

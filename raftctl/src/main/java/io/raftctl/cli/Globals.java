@@ -50,6 +50,7 @@ public final class Globals {
     private final CommandRunner runner;
     private final String origin;
     private final String[] args;
+    private final TlsOptions tls;
     private boolean nested;
     private boolean reported;
     private volatile boolean changed;
@@ -83,6 +84,7 @@ public final class Globals {
         this.runner = runner;
         this.origin = origin;
         this.args = args;
+        tls = new TlsOptions(console.environment());
     }
 
     void describe(Syntax syntax) {
@@ -134,6 +136,7 @@ public final class Globals {
                 .about("refuse to talk to any other cluster")
                 .inherited()
                 .takes(UUID.class, OptionValues::cluster, id -> cluster = id);
+        tls.describe(syntax);
         syntax.option("-h", "--help")
                 .about("show this help, or the help of a verb")
                 .inherited()
@@ -151,6 +154,7 @@ public final class Globals {
         line.nested = true;
         line.endpoints = endpoints;
         line.cluster = cluster;
+        line.tls.inherit(tls);
         line.memoryEndpoints = endpoints;
         line.memory = memory;
         line.interruptNotice = interruptNotice;
@@ -294,7 +298,11 @@ public final class Globals {
      * Returns the endpoints and timeouts for a client. The timeout defaults to {@code fallback}.
      */
     public ClientOptions reach(Duration fallback) {
-        return new ClientOptions(endpoints(), timeout(fallback), dialTimeout());
+        return new ClientOptions(endpoints(), timeout(fallback), dialTimeout(), tls.credentials());
+    }
+
+    public TlsOptions tls() {
+        return tls;
     }
 
     /** Returns the id of the required cluster, or null if any cluster is accepted. */

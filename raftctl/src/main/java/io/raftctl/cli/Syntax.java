@@ -42,6 +42,12 @@ public final class Syntax {
         return spec;
     }
 
+    /** Removes a global option from one verb, and starts to declare another with the same name. */
+    public static Option redefine(CommandSpec spec, String name) {
+        spec.remove(spec.findOption(name));
+        return new Syntax(spec).option(name);
+    }
+
     /**
      * Sets the description at the top of the help. The first line also appears in lists of verbs.
      */

@@ -23,7 +23,8 @@ import java.util.List;
 /**
  * Asks every node of a cluster for its status and combines the answers into a {@link ClusterView}.
  *
- * <p>Methods that contact nodes throw a {@link Failure} if the thread is interrupted.
+ * <p>Methods that contact nodes throw a {@link Failure} if the thread is interrupted, or if the
+ * nodes deny access.
  */
 public final class ClusterProbe implements Closeable {
     /** The default limit on a voter's lag, in entries. A larger lag makes the cluster unhealthy. */
@@ -37,7 +38,12 @@ public final class ClusterProbe implements Closeable {
     private final ClusterClient client;
 
     public ClusterProbe(Globals globals, Duration timeout) {
-        client = globals.client(timeout);
+        this(globals.client(timeout));
+    }
+
+    /** Uses the given client, and closes it when the probe is closed. */
+    public ClusterProbe(ClusterClient client) {
+        this.client = client;
     }
 
     public ClusterClient client() {
@@ -74,7 +80,7 @@ public final class ClusterProbe implements Closeable {
     /** Asks every node for its status, and returns each node's answer or error. */
     public List<Sighting> statuses(Duration timeout) {
         long before = System.currentTimeMillis();
-        List<NodeReply> replies = client.askAll(QUERY, timeout);
+        List<NodeReply> replies = Failure.checkAdmitted(client.askAll(QUERY, timeout));
         Failure.checkInterrupted();
         long middle = before + (System.currentTimeMillis() - before) / 2;
         List<Sighting> sightings = new ArrayList<>();

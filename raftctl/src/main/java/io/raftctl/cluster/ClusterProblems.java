@@ -77,7 +77,13 @@ public final class ClusterProblems {
         String brief = capitalize(view, reason.message());
         AlarmText alarm = alarm(view, reason);
         if (alarm != null) {
-            return new ClusterProblem(alarm.critical(), brief, brief, alarm.advice());
+            // A monitoring system shows only this line, so a TLS warning carries its code and
+            // remedy.
+            String line = reason.code().isTlsWarning()
+                    ? reason.code() + ": " + reason.message() + "; "
+                            + alarm.advice().get(0)
+                    : brief;
+            return new ClusterProblem(alarm.critical(), line, brief, alarm.advice());
         }
         NodeView node = MemberLookup.subject(view, reason);
         String message = switch (reason.code()) {

@@ -42,7 +42,7 @@ record ProblemAdvice(
                 node == null ? List.of() : unlessMoved(List.of(node), unreachable(node));
             case CUT_OFF -> node == null ? List.of() : unlessMoved(List.of(node), cutOff(node));
             case LAGGING, REBUILDING -> next("raftctl wait caught-up=" + reason.node());
-            case ALARM -> List.of();
+            case ALARM, CERTIFICATE_EXPIRES, CERTIFICATE_UNUSABLE, ACCEPTS_PLAIN -> List.of();
             case DIVERGED -> next("raftctl log compare");
             case STATE_SIZE -> stateSize(node);
             case OTHER_CLUSTER -> next("stop that node, or remove its address from your endpoints");

@@ -239,6 +239,11 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
                 .put("clockOffsetMs", node.clockOffsetMs())
                 .put("uptimeMs", number(status, Status::getUptimeMs))
                 .put("version", status == null ? null : status.getVersion())
+                .time(
+                        "certificateValidUntil",
+                        status == null || !status.hasTls()
+                                ? null
+                                : status.getTls().getValidUntilMs())
                 .put("stateBytes", number(status, StatusDocument::stateBytes))
                 .put("maxStateBytes", number(status, s -> positive(s.getStateLimit())));
     }

@@ -57,6 +57,9 @@ enum FindingCode {
     NO_MEMBER(WARNING),
     CLOCK_OFFSET(WARNING),
     LOW_DISK(WARNING),
+    CERTIFICATE_EXPIRES(WARNING),
+    CERTIFICATE_UNUSABLE(WARNING),
+    ACCEPTS_PLAIN(WARNING),
     /**
      * The state machine's data is near its size limit, or the heap cannot hold a second copy of the
      * data.

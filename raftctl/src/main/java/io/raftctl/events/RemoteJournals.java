@@ -1,5 +1,6 @@
 package io.raftctl.events;
 
+import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.events.CollectedEvents.Unread;
 import io.raftctl.events.timeline.NodeEvent;
@@ -8,7 +9,6 @@ import io.raftd.client.NodeReply;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.EventsPage;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +57,8 @@ final class RemoteJournals implements Journals {
         List<Unread> unread = new ArrayList<>();
         List<String> flaws = new ArrayList<>();
         int read = 0;
-        for (NodeReply reply : client.askAll(cursors.request(maxBytes), timeout)) {
+        for (NodeReply reply :
+                Failure.checkAdmitted(client.askAll(cursors.request(maxBytes), timeout))) {
             Outcome outcome = reply.outcome();
             Endpoint from = reply.endpoint();
             String failure = outcome.ok() ? "" : outcome.message();

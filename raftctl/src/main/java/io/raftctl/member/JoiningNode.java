@@ -35,9 +35,13 @@ record JoiningNode(Endpoint address, Status status) {
      */
     static JoiningNode at(String id, Endpoint address, Globals globals) {
         Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
-        ClientOptions reach = new ClientOptions(List.of(address), timeout, globals.dialTimeout());
+        ClientOptions reach = new ClientOptions(
+                List.of(address), timeout, globals.dialTimeout(), globals.tls().credentials());
         try (ClusterClient client = new ClusterClient(reach)) {
             Outcome outcome = client.ask(address.toString(), QUERY);
+            if (outcome.code() == ErrorCode.DENIED) {
+                throw Failure.of(outcome);
+            }
             if (!outcome.ok()) {
                 List<String> causes = outcome.causes().stream()
                         .filter(cause -> cause.endpoint().equals(address))

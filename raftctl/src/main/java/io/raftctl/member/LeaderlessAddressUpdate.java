@@ -54,7 +54,8 @@ final class LeaderlessAddressUpdate implements Closeable {
         client = new ClusterClient(new ClientOptions(
                 places.stream().map(Place::address).toList(),
                 globals.timeout(Globals.REQUEST_TIMEOUT),
-                globals.dialTimeout()));
+                globals.dialTimeout(),
+                globals.tls().credentials()));
     }
 
     /** Returns a client that uses the members' actual addresses. */

@@ -2,11 +2,9 @@ package io.raftctl.playground;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.playground.LocalNode.State;
-import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.NodeReply;
 import io.raftd.client.Outcome;
-import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Faults;
 import io.raftd.protocol.wire.InjectFaults;
@@ -40,8 +38,7 @@ public final class FaultInjector implements Closeable {
 
     public FaultInjector(Playground playground, Duration timeout) {
         this.playground = playground;
-        this.client = new ClusterClient(
-                new ClientOptions(Endpoint.parseList(playground.endpoints()), timeout, timeout));
+        this.client = new ClusterClient(playground.reach(timeout));
     }
 
     /** Returns the faults by node id, for nodes that answer and have fault injection enabled. */

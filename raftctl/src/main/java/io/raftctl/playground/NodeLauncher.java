@@ -1,9 +1,8 @@
 package io.raftctl.playground;
 
-import io.raftd.client.ClientOptions;
+import io.raftctl.cli.Failure;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
-import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
 import java.io.IOException;
@@ -61,6 +60,10 @@ public final class NodeLauncher {
                 words.add(initialVoters.stream()
                         .map(each -> each.id() + "=" + each.address())
                         .collect(Collectors.joining(",")));
+            }
+            Path tls = playground.tlsDirectory(node.id());
+            if (tls != null) {
+                words.add("--tls=" + tls);
             }
             words.addAll(options.getOrDefault(node.id(), List.of()));
             return node.start(daemon, words);
@@ -123,9 +126,8 @@ public final class NodeLauncher {
 
     private void awaitLeader(Map<LocalNode, Process> processes) {
         long deadline = System.nanoTime() + settings.timeout().toNanos();
-        List<Endpoint> endpoints = Endpoint.parseList(playground.endpoints());
-        try (ClusterClient client =
-                new ClusterClient(new ClientOptions(endpoints, ATTEMPT, ATTEMPT))) {
+
+        try (ClusterClient client = new ClusterClient(playground.reach(ATTEMPT))) {
             Outcome outcome = client.barrier();
             while (!outcome.ok()) {
                 processes.forEach((node, process) -> {
@@ -135,6 +137,9 @@ public final class NodeLauncher {
                 });
                 if (outcome.code() == ErrorCode.INTERRUPTED) {
                     throw interrupted();
+                }
+                if (outcome.code() == ErrorCode.DENIED) {
+                    throw Failure.of(outcome);
                 }
                 if (System.nanoTime() - deadline > 0) {
                     throw new PlaygroundException(

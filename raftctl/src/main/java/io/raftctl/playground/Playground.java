@@ -2,11 +2,16 @@ package io.raftctl.playground;
 
 import static io.raftctl.playground.PlaygroundException.refused;
 
+import io.raftctl.cli.TlsOptions;
 import io.raftctl.playground.LocalNode.State;
+import io.raftctl.tls.CaDirectory;
+import io.raftd.client.ClientOptions;
 import io.raftd.files.FileProblem;
+import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
 import io.raftd.text.ShellWord;
+import io.raftd.tls.TlsFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -102,6 +107,12 @@ public final class Playground {
      */
     public static Optional<NodeLauncher> up(
             Path dir, RequestedLayout plan, NodeLauncher.Settings settings) {
+        return up(dir, plan, settings, false);
+    }
+
+    /** With {@code tls}, also creates certificates unless the playground has them already. */
+    static Optional<NodeLauncher> up(
+            Path dir, RequestedLayout plan, NodeLauncher.Settings settings, boolean tls) {
         PortLayout fresh = exists(dir) ? null : plan.choose();
         try {
             Files.createDirectories(dir, PRIVATE);
@@ -119,11 +130,24 @@ public final class Playground {
                     .filter(node -> !settings.joiningNodes().contains(node.id()))
                     .filter(node -> node.state() == State.STOPPED)
                     .toList();
+            boolean securing = tls && Files.notExists(playground.ca().path());
+            if (securing && stopped.size() < playground.nodes.size()) {
+                throw refused(
+                        dir + " is running without TLS",
+                        "stop it first: " + playground.command("down"));
+            }
             if (stopped.isEmpty()) {
                 return Optional.empty();
             }
             stopped.forEach(node -> RequestedLayout.checkFree(node.port()));
             layout.write(dir);
+            if (securing) {
+                playground
+                        .ca()
+                        .create(playground.nodes.stream()
+                                .collect(Collectors.toMap(
+                                        LocalNode::id, node -> Endpoint.parse(node.address()))));
+            }
             Files.write(playground.running(), new byte[0]);
             return Optional.of(NodeLauncher.start(playground, stopped, settings));
         });
@@ -144,6 +168,27 @@ public final class Playground {
     /** Returns {@code raftctl playground WORDS --dir DIR}, quoted for a shell. */
     public static String command(Path dir, String words) {
         return "raftctl playground " + words + " --dir " + ShellWord.of(dir.toString());
+    }
+
+    /** Returns the directory of the certificates, which exists only in a playground with TLS. */
+    private CaDirectory ca() {
+        return new CaDirectory(dir.resolve("tls"), CaDirectory.DEFAULT_DAYS);
+    }
+
+    /** Returns the certificate directory of a node or client, or null in a plain playground. */
+    @Nullable
+    Path tlsDirectory(String name) {
+        return Files.exists(ca().path()) ? ca().holder(name) : null;
+    }
+
+    /** Returns the options with which a client reaches all nodes as an administrator. */
+    ClientOptions reach(Duration timeout) {
+        Path admin = tlsDirectory(CaDirectory.ADMIN);
+        return new ClientOptions(
+                Endpoint.parseList(endpoints()),
+                timeout,
+                timeout,
+                admin == null ? null : TlsOptions.load(TlsFiles.in(admin)));
     }
 
     public Path dir() {
@@ -291,6 +336,7 @@ public final class Playground {
             for (LocalNode node : nodes) {
                 delete(node.dir());
             }
+            delete(ca().path());
             Files.deleteIfExists(running());
             Files.deleteIfExists(dir.resolve("lock"));
             Files.delete(dir.resolve(PortLayout.FILE));

@@ -1,6 +1,7 @@
 package io.raftctl.playground;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.ParserSettings;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
@@ -8,12 +9,14 @@ import io.raftctl.playground.PlaygroundNodeCommand.NodeAction;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * {@code raftctl playground} groups the commands that run a cluster on this machine. Without a
  * subcommand, it acts as {@code playground up}.
  */
-public final class PlaygroundCommand extends VerbGroup implements Callable<Integer> {
+public final class PlaygroundCommand extends VerbGroup
+        implements Callable<Integer>, ParserSettings {
     private final DirectoryOption directory = new DirectoryOption(this::globals);
 
     private final UpOptions options = new UpOptions();
@@ -38,7 +41,7 @@ public final class PlaygroundCommand extends VerbGroup implements Callable<Integ
 
     @Override
     protected @Nullable Verb find(NameMatcher name) {
-        if (name.is("up")) return new PlaygroundUpCommand(directory);
+        if (name.is("up")) return new PlaygroundUpCommand(directory, options);
         if (name.is("down")) return new PlaygroundDownCommand(directory);
         if (name.is("status")) return new PlaygroundStatusCommand(directory);
         if (name.is("env")) return new PlaygroundEnvCommand(directory);
@@ -77,5 +80,10 @@ public final class PlaygroundCommand extends VerbGroup implements Callable<Integ
     @Override
     public Integer call() {
         return options.up(globals(), directory);
+    }
+
+    @Override
+    public void adapt(CommandSpec spec) {
+        options.adapt(spec);
     }
 }

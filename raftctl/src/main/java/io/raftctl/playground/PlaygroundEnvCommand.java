@@ -2,6 +2,7 @@ package io.raftctl.playground;
 
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftd.text.ShellWord;
 import java.util.concurrent.Callable;
 
 /** {@code raftctl playground env} prints a shell command that points raftctl at a local cluster. */
@@ -16,18 +17,21 @@ final class PlaygroundEnvCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Print the endpoints for your shell",
-                "Prints a command that sets RAFTCTL_ENDPOINTS to the playground's nodes.");
+                "Prints a command that sets RAFTCTL_ENDPOINTS to the playground's nodes."
+                        + " The command also sets RAFTCTL_TLS if that is needed.");
         syntax.examples("raftctl playground env", "eval \"$(raftctl playground env)\"");
     }
 
     @Override
     public Integer call() {
         String endpoints = directory.open().endpoints();
+        String tls = UpOptions.tlsOption(globals(), directory.open());
         globals()
                 .output()
                 .print(
-                        "export RAFTCTL_ENDPOINTS=" + endpoints,
-                        json -> json.put("endpoints", endpoints));
+                        "export RAFTCTL_ENDPOINTS=" + endpoints
+                                + (tls == null ? "" : " RAFTCTL_TLS=" + ShellWord.of(tls)),
+                        json -> json.put("endpoints", endpoints).put("tls", tls));
         return 0;
     }
 }

@@ -1,16 +1,19 @@
 package io.raftctl.playground;
 
+import io.raftctl.cli.ParserSettings;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import java.util.concurrent.Callable;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** {@code raftctl playground up} starts a local cluster, creating it if necessary. */
-final class PlaygroundUpCommand extends Verb implements Callable<Integer> {
+final class PlaygroundUpCommand extends Verb implements Callable<Integer>, ParserSettings {
     private final DirectoryOption directory;
 
-    private final UpOptions options = new UpOptions();
+    private final UpOptions options;
 
-    PlaygroundUpCommand(DirectoryOption directory) {
+    PlaygroundUpCommand(DirectoryOption directory, UpOptions options) {
+        this.options = options;
         this.directory = directory;
     }
 
@@ -34,5 +37,10 @@ final class PlaygroundUpCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
         return options.up(globals(), directory);
+    }
+
+    @Override
+    public void adapt(CommandSpec spec) {
+        options.adapt(spec);
     }
 }

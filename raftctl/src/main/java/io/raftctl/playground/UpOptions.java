@@ -3,12 +3,16 @@ package io.raftctl.playground;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
+import io.raftctl.cli.TlsOptions;
 import io.raftctl.output.OutputFormat;
+import io.raftctl.tls.CaDirectory;
 import io.raftd.protocol.Endpoint;
+import io.raftd.text.ShellWord;
 import io.raftd.units.Quantities;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * Parses the options of {@code raftctl playground} and {@code playground up}, and starts the local
@@ -23,6 +27,7 @@ final class UpOptions {
     private @Nullable Integer nodes;
     private @Nullable String basePort;
     private boolean detach;
+    private boolean tls;
 
     void describe(Syntax syntax) {
         syntax.option("--nodes")
@@ -39,10 +44,17 @@ final class UpOptions {
                 .flag(on -> detach = on);
     }
 
+    /** Replaces the global option {@code --tls DIR} with a flag. */
+    void adapt(CommandSpec spec) {
+        Syntax.redefine(spec, "--tls")
+                .about("create certificates and require TLS")
+                .flag(on -> tls = on);
+    }
+
     int up(Globals globals, DirectoryOption directory) {
         checkNodes(nodes == null ? DEFAULT_NODES : nodes);
         Optional<NodeLauncher> launcher =
-                Playground.up(directory.path(), plan(directory.path()), directory.settings());
+                Playground.up(directory.path(), plan(directory.path()), directory.settings(), tls);
         if (launcher.isEmpty()) {
             globals.output()
                     .print("unchanged", new PlaygroundDocument(directory.open(), null)::json);
@@ -67,6 +79,10 @@ final class UpOptions {
         String status = isReachedByDefault(globals, playground)
                 ? "raftctl status"
                 : "raftctl -e " + playground.nodes().get(0).address() + " status";
+        String certificate = tlsOption(globals, playground);
+        if (certificate != null) {
+            status += " --tls " + ShellWord.of(certificate);
+        }
         return new ReadyDocument(
                 new PlaygroundDocument(playground, null),
                 detached ? status : status + " (in another terminal)",
@@ -124,5 +140,16 @@ final class UpOptions {
         }
         throw Failure.usage("--base-port " + basePort + " is not between 1 and " + highest)
                 .withNext(PORT_ADVICE);
+    }
+
+    /**
+     * Returns the value of --tls that a client of the playground needs, or null if it needs none.
+     */
+    static @Nullable String tlsOption(Globals globals, Playground playground) {
+        Path admin = playground.tlsDirectory(CaDirectory.ADMIN);
+        if (admin != null) {
+            return admin.toString();
+        }
+        return globals.tls().files() == null ? null : TlsOptions.OFF;
     }
 }

@@ -4,8 +4,10 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftd.client.view.ClusterView;
+import io.raftd.protocol.ErrorCode;
 import java.io.Closeable;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +36,8 @@ final class ClusterViewCache implements Closeable {
     /** Starts the background thread, which calls {@code changed} after each probe. */
     ClusterViewCache(Globals globals, Runnable changed) {
         this.globals = globals;
+        // Report unusable certificate files now, because the background thread cannot.
+        globals.tls().credentials();
         this.changed = changed;
         thread.setDaemon(true);
         thread.start();
@@ -86,7 +90,7 @@ final class ClusterViewCache implements Closeable {
             long done = 0;
             while (true) {
                 long next = awaitRequest(done);
-                ClusterView latest = probe.tryView(ClusterProbe.MAX_LAG, PROBE_TIMEOUT);
+                ClusterView latest = viewOrNoAnswer(probe);
                 publish(next, latest);
                 done = next;
                 changed.run();
@@ -94,6 +98,18 @@ final class ClusterViewCache implements Closeable {
         } catch (InterruptedException | Failure closed) {
             // Both exceptions mean that close() interrupted this thread.
             return;
+        }
+    }
+
+    /** Treats a rejected certificate like no answer. The user's next command reports the reason. */
+    private static ClusterView viewOrNoAnswer(ClusterProbe probe) {
+        try {
+            return probe.tryView(ClusterProbe.MAX_LAG, PROBE_TIMEOUT);
+        } catch (Failure e) {
+            if (e.code() != ErrorCode.DENIED) {
+                throw e;
+            }
+            return ClusterView.of(List.of(), ClusterProbe.MAX_LAG);
         }
     }
 

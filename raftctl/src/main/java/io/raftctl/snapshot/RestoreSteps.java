@@ -166,6 +166,9 @@ final class RestoreSteps {
         if (!(cause instanceof Failure failure)) {
             return interrupted ? new Failure(ErrorCode.INTERRUPTED, "interrupted") : cause;
         }
+        if (failure.code() == ErrorCode.DENIED) {
+            return failure;
+        }
         // Do not report UNKNOWN_OUTCOME: without a commit, no key can have changed.
         ErrorCode code =
                 failure.code() == ErrorCode.UNKNOWN_OUTCOME ? ErrorCode.NO_QUORUM : failure.code();

@@ -21,6 +21,11 @@ import java.util.concurrent.atomic.AtomicLong;
  * If a write fails despite retries, the writer stops, and the next method call on it throws.
  */
 final class BackgroundWriter implements AutoCloseable {
+    private static final AtomicLong WRITERS = new AtomicLong();
+
+    /** Keeps the keys of several writers apart. */
+    private final long number = WRITERS.incrementAndGet();
+
     private final ProcessCluster cluster;
     private final AtomicBoolean stop = new AtomicBoolean();
     private final AtomicLong acknowledged = new AtomicLong();
@@ -36,7 +41,7 @@ final class BackgroundWriter implements AutoCloseable {
     private void write(ClusterClient client) {
         try (client) {
             for (int i = 0; !stop.get(); i++) {
-                String key = "key-%06d".formatted(i);
+                String key = "key-%d-%06d".formatted(number, i);
                 Outcome outcome =
                         client.put(ByteString.copyFromUtf8(key), ByteString.copyFromUtf8(key));
                 assertThat(outcome.ok()).as("put %s: %s", key, outcome).isTrue();

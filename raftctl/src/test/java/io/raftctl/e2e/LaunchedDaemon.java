@@ -23,6 +23,7 @@ public final class LaunchedDaemon {
     private final Path directory;
     private final List<String> options;
     private final List<String> arguments = new ArrayList<>();
+    private List<String> extraOptions = List.of();
     private Path checkout = Launchers.ROOT;
     private @Nullable Process process;
 
@@ -80,6 +81,11 @@ public final class LaunchedDaemon {
         checkout = other;
     }
 
+    /** Sets additional arguments, effective from the next start. */
+    void setExtraOptions(List<String> extra) {
+        extraOptions = extra;
+    }
+
     /** Starts the process without waiting until it is ready. */
     void launch() {
         if (isAlive()) {
@@ -88,6 +94,7 @@ public final class LaunchedDaemon {
         try {
             Files.createDirectories(directory);
             List<String> command = new ArrayList<>(arguments);
+            command.addAll(extraOptions);
             command.add(0, checkout.resolve("raftd/bin/raftd").toString());
             process = new ProcessBuilder(command)
                     .redirectOutput(out().toFile())

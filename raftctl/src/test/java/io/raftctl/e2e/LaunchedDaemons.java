@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -62,11 +63,21 @@ public final class LaunchedDaemons
 
     /** Bootstraps a cluster of n1, n2 and so on, and waits until every daemon is ready. */
     public void bootstrap(int count) {
-        String list = ports.subList(0, count).stream()
+        bootstrap(count, daemon -> {});
+    }
+
+    /** Returns the value of {@code --bootstrap} for a cluster of this size. */
+    String bootstrapList(int count) {
+        return ports.subList(0, count).stream()
                 .map(port -> "n" + (1 + ports.indexOf(port)) + "=127.0.0.1:" + port)
                 .collect(Collectors.joining(","));
+    }
+
+    void bootstrap(int count, Consumer<LaunchedDaemon> beforeStart) {
         for (int i = 1; i <= count; i++) {
-            add("n" + i, "--bootstrap", list).launch();
+            LaunchedDaemon daemon = add("n" + i, "--bootstrap", bootstrapList(count));
+            beforeStart.accept(daemon);
+            daemon.launch();
         }
         all.values().forEach(LaunchedDaemon::awaitReady);
     }
@@ -102,7 +113,8 @@ public final class LaunchedDaemons
         return directory.resolve(id);
     }
 
-    private LaunchedDaemon add(String id, String... clusterOptions) {
+    /** Registers a daemon without starting it. */
+    LaunchedDaemon add(String id, String... clusterOptions) {
         String address = "127.0.0.1:" + ports.get(Integer.parseInt(id.substring(1)) - 1);
         List<String> arguments = new ArrayList<>(List.of(clusterOptions));
         arguments.addAll(options);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.raftctl.cli.Cli;
 import io.raftctl.e2e.Launchers.Ended;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -81,6 +82,34 @@ class PlaygroundIT {
                 new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
         assertThat(out.readLine()).isEqualTo("The cluster is ready");
         return process;
+    }
+
+    @Test
+    void playgroundWithTlsNeedsTheCertificateThatEnvNames(@TempDir Path parent) {
+        String dir = "--dir=" + parent.resolve("secured");
+        try {
+            var up = Launchers.raftctl(
+                    Map.of(),
+                    List.of(
+                            "playground",
+                            "--tls",
+                            dir,
+                            "--detach",
+                            "--nodes=1",
+                            "--base-port=auto"));
+            assertThat(up.out()).as(up.err()).contains("status --tls ");
+            var env = new Cli().run("playground", "env", dir, "-o", "json").json();
+            Cli client = new Cli()
+                    .with("RAFTCTL_ENDPOINTS", env.get("endpoints").getAsString())
+                    .with("RAFTCTL_TLS", env.get("tls").getAsString());
+            assertThat(client.stdin("kv put a 1\nkv get a\n").run("shell").out())
+                    .endsWith("1\n");
+            assertThat(client.run("kv", "get", "a", "--tls", "off").exit()).isEqualTo(8);
+            assertThat(new Cli().run("playground", "heal", dir).exit()).isZero();
+        } finally {
+            new Cli().run("playground", "destroy", "--yes", dir);
+        }
+        assertThat(parent).isEmptyDirectory();
     }
 
     @Test

@@ -25,8 +25,13 @@ public interface ProcessCluster {
     /** Returns the node addresses in the format of {@code --endpoints}. */
     String endpoints();
 
+    /** Returns the environment variables with which raftctl reaches the cluster. */
+    default Map<String, String> environment() {
+        return Map.of("RAFTCTL_ENDPOINTS", endpoints());
+    }
+
     default Ended ctl(String... words) {
-        return Launchers.raftctl(Map.of("RAFTCTL_ENDPOINTS", endpoints()), List.of(words));
+        return Launchers.raftctl(environment(), List.of(words));
     }
 
     default Ended succeed(String... words) {
@@ -66,7 +71,7 @@ public interface ProcessCluster {
      * Use this method for commands that are not themselves under test, such as set-up and queries.
      */
     default Ended inside(String... words) {
-        return Launchers.inside(Map.of("RAFTCTL_ENDPOINTS", endpoints()), List.of(words));
+        return Launchers.inside(environment(), List.of(words));
     }
 
     /** Does the same as {@link #json}, but runs the command inside this JVM. */

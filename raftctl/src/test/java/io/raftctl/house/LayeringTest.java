@@ -75,6 +75,9 @@ class LayeringTest {
     private static final String CLIENT = "io.raftd.client";
     private static final String UNITS = "io.raftd.units";
     private static final String TEXT = "io.raftd.text";
+    private static final String TLS = "io.raftd.tls";
+    private static final String SECURITY = "io.raftd.security";
+    private static final String TLS_VERBS = "io.raftctl.tls";
     private static final String SIGNALS = "io.raftd.signals";
     private static final String RAFTCTL = "io.raftctl";
     private static final String CLI = "io.raftctl.cli";
@@ -106,29 +109,31 @@ class LayeringTest {
             Map.entry(METRICS, Set.of()),
             Map.entry(NODE, Set.of(RAFT, METRICS, FILES)),
             Map.entry(STORAGE, Set.of(RAFT, NODE, METRICS, FILES)),
-            Map.entry(TRANSPORT, Set.of(RAFT, NODE, METRICS, PROTOCOL)),
+            Map.entry(TRANSPORT, Set.of(SECURITY, TLS, RAFT, NODE, METRICS, PROTOCOL)),
             Map.entry(KV, Set.of(RAFT, NODE)),
-            Map.entry(SERVER, Set.of(RAFT, NODE, KV, METRICS, FILES, PROTOCOL)),
+            Map.entry(SERVER, Set.of(SECURITY, TLS, RAFT, NODE, KV, METRICS, FILES, PROTOCOL)),
             Map.entry(
                     DAEMON,
                     Set.of(
-                            RAFT, NODE, STORAGE, TRANSPORT, KV, SERVER, METRICS, FILES, PROTOCOL,
-                            UNITS, SIGNALS)),
+                            SECURITY, TLS, RAFT, NODE, STORAGE, TRANSPORT, KV, SERVER, METRICS,
+                            FILES, PROTOCOL, UNITS, SIGNALS)),
             Map.entry(TEXT, Set.of()),
+            Map.entry(TLS, Set.of(FILES)),
+            Map.entry(SECURITY, Set.of(RAFT, PROTOCOL, TLS)),
             Map.entry(UNITS, Set.of()),
             Map.entry(SIGNALS, Set.of()),
             Map.entry(FILES, Set.of()),
             Map.entry(PROTOCOL, Set.of()),
-            Map.entry(CLIENT, Set.of(PROTOCOL)),
+            Map.entry(CLIENT, Set.of(TLS, PROTOCOL)),
             Map.entry(OUTPUT, Set.of()),
-            Map.entry(CLI, Set.of(PROTOCOL, CLIENT, OUTPUT, FILES, UNITS, SIGNALS)),
+            Map.entry(CLI, Set.of(TLS, PROTOCOL, CLIENT, OUTPUT, FILES, UNITS, SIGNALS)),
             Map.entry(OFFLINE, Set.of(RAFT, NODE, STORAGE, KV, FILES, PROTOCOL, CLI)),
             Map.entry(TIMELINE, Set.of()),
             Map.entry(DASHBOARD_UI, Set.of(PROTOCOL, CLIENT, OUTPUT, TIMELINE, LOG, CLUSTER, CLI)));
 
     /** The layers that every verb package may use. */
     private static final Set<String> FOR_ALL_VERBS =
-            Set.of(CLI, OUTPUT, CLUSTER, CLIENT, PROTOCOL, FILES, UNITS);
+            Set.of(TLS, CLI, OUTPUT, CLUSTER, CLIENT, PROTOCOL, FILES, UNITS);
 
     /** Maps a verb package to the layers it may use in addition to {@link #FOR_ALL_VERBS}. */
     private static final Map<String, Set<String>> FOR_SOME_VERBS = Map.ofEntries(
@@ -138,6 +143,7 @@ class LayeringTest {
             Map.entry(DRILL, Set.of(PLAYGROUND, OFFLINE)),
             Map.entry(EVENTS, Set.of(TIMELINE, OFFLINE)),
             Map.entry(LOG, Set.of(OFFLINE)),
+            Map.entry(PLAYGROUND, Set.of(TLS_VERBS)),
             Map.entry(RECOVER, Set.of(OFFLINE, RAFT, NODE, STORAGE, KV)),
             Map.entry(SHELL, Set.of(PLAYGROUND)),
             Map.entry(SNAPSHOT, Set.of(OFFLINE)));
@@ -151,16 +157,17 @@ class LayeringTest {
 
     /** Maps each library to the classes that may use it. */
     private static final Map<String, DescribedPredicate<JavaClass>> LIBRARIES = Map.of(
-            "io.netty", in(TRANSPORT, SERVER, DAEMON),
-            "com.google.protobuf", in(PROTOCOL, CLIENT, TRANSPORT, SERVER).or(VERBS),
-            "picocli", in(DAEMON, RAFTCTL, CLI, SHELL, BENCH, KV_VERBS, RECOVER),
+            "io.netty", in(SECURITY, TRANSPORT, SERVER, DAEMON),
+            "com.google.protobuf",
+                    in(SECURITY, PROTOCOL, CLIENT, TRANSPORT, SERVER).or(VERBS),
+            "picocli", in(PLAYGROUND, DAEMON, RAFTCTL, CLI, SHELL, BENCH, KV_VERBS, RECOVER),
             "com.google.gson", in(OUTPUT),
             "org.jline", in(SHELL, DASHBOARD_UI).or(belongToAnyOf(SystemTerminal.class)),
             "com.googlecode.lanterna", in(DASHBOARD_UI),
             "org.tomlj", in(DAEMON),
             "org.openjdk.jmh", in(),
             // raftctl runs without the logging libraries, so code shared with raftctl must not log.
-            "org.slf4j", in(TRANSPORT, SERVER, DAEMON),
+            "org.slf4j", in(SECURITY, TRANSPORT, SERVER, DAEMON),
             "ch.qos.logback", in(DAEMON));
 
     private static final JavaClasses CLASSES = new ClassFileImporter()

@@ -96,6 +96,7 @@ class PublishIT {
         checkout.java("jvm/a", "17", """
                 case "$*" in
                 *io.raftd.Main*) echo $$ >'%s'; exec sleep 60 ;;
+                *'tls init'*) exit 0 ;;
                 esac
                 exec sleep 60""".formatted(pid));
         var build = start("one");

@@ -27,12 +27,13 @@ final class ConfigurationPage {
         Roff page = new Roff("raftd.toml", 5, "the configuration file of raftd");
         page.section("DESCRIPTION")
                 .paragraph("`raftd`(8) reads this file only if you name it with `--config`. "
-                        + "The format is TOML, with one key per line and no tables. Each key "
+                        + "The format is TOML, with one key per line. Each key "
                         + "has the name of an option. Options on the command line and "
                         + "RAFTD_LOG_LEVEL override the file. If a key is unknown or a value "
                         + "is invalid, raftd reports the line and exits with status 2.")
                 .paragraph("`raftd check --config FILE` checks the file without starting a "
-                        + "node. On SIGHUP, a running node reloads only `log-level`.");
+                        + "node. On SIGHUP, a running node reloads `log-level`, "
+                        + "the access rules and its TLS files.");
         page.section("KEYS");
         for (DaemonFacts.Key key : DaemonFacts.keys()) {
             page.item(
@@ -40,6 +41,19 @@ final class ConfigurationPage {
                     (key.description().replaceFirst("[.]?$", ". ") + defaultAndBounds(key))
                             .strip());
         }
+        page.section("ACCESS RULES")
+                .paragraph("These two settings need TLS, and have no option. NAME is the "
+                        + "common name of a certificate, or its whole subject.")
+                .item(
+                        Roff.bold("deny") + " = [\"NAME\", ...]",
+                        "Certificates that may not connect.")
+                .item(
+                        Roff.bold("[roles]"),
+                        "The roles of certificates that `raftctl tls` did not issue. Put this "
+                                + "table last in the file, with lines such as "
+                                + "\"NAME\" = \"reader\". "
+                                + "The roles are monitor (the default), "
+                                + "reader, writer and admin.");
         page.section("UNITS")
                 .paragraph("A duration is a number with the unit "
                         + listed(DaemonFacts.timeUnits())

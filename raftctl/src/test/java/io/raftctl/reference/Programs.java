@@ -26,6 +26,7 @@ final class Programs {
             "HOST:PORT",
             "HOST:PORT,...",
             "ID=ADDR,...",
+            "ID=HOST:PORT",
             "INDEX",
             "KEY",
             "N",
@@ -96,6 +97,8 @@ final class Programs {
                         path.startsWith("playground ")
                                 ? ValueCompletion.NODES
                                 : ValueCompletion.MEMBERS;
+                    case "DIR" -> ValueCompletion.DIRECTORIES;
+                    case "DIR|FILE|HOST:PORT" -> ValueCompletion.FILES;
                     case "COND" -> ValueCompletion.CONDITIONS;
                     case "VERB" -> ValueCompletion.UNKNOWN;
                     case "SHELL" -> ValueCompletion.words(SHELLS);

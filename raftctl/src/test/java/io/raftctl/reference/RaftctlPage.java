@@ -20,6 +20,8 @@ final class RaftctlPage {
                     "The default for `--endpoints`. If neither is set, raftctl asks "
                             + "127.0.0.1:7001 to 7003, the ports of `raftctl playground`."),
             Map.entry("RAFTCTL_CLUSTER", "The default for `--cluster`."),
+            Map.entry("RAFTCTL_TLS", "The default for `--tls`."),
+            Map.entry("XDG_CONFIG_HOME", "The parent of `raftctl/tls` (default ~/.config)."),
             Map.entry("RAFTCTL_OUTPUT", "The default for `--output`."),
             Map.entry("RAFTCTL_TIMEOUT", "The default for `--timeout`."),
             Map.entry("RAFTCTL_DIAL_TIMEOUT", "The default for `--dial-timeout`."),
@@ -76,6 +78,9 @@ final class RaftctlPage {
         page.section("ENVIRONMENT");
         VARIABLES.forEach((name, text) -> page.item(Roff.bold(name), text));
         page.section("FILES")
+                .item(
+                        Roff.italic("$XDG_CONFIG_HOME/raftctl/tls"),
+                        "Your certificate, unless `--tls` or RAFTCTL_TLS is set.")
                 .item(
                         Roff.italic("$XDG_STATE_HOME/raftctl/playground"),
                         "The data of `raftctl playground`, unless `--dir` names another "

@@ -71,7 +71,8 @@ final class RaftdPage {
                                 + "stops within five seconds. A second signal stops it at once.")
                 .item(
                         Roff.bold("SIGHUP"),
-                        "The node reloads the log level. Other settings need a restart.")
+                        "The node reloads the log level, its TLS files, `deny` and `[roles]`. "
+                                + "Other settings need a restart.")
                 .item(
                         Roff.bold("SIGKILL"),
                         "The node stops at once. No acknowledged write is lost.");

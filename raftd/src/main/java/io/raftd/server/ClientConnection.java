@@ -1,5 +1,7 @@
 package io.raftd.server;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -11,7 +13,10 @@ import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameException;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.wire.Request;
+import io.raftd.security.Caller;
+import io.raftd.security.Permissions;
 import io.raftd.server.ClientRequest.Arrival;
+import io.raftd.tls.AccessRole;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +39,11 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
             ErrorCode.BUSY, "too many answers are waiting for clients to read them");
 
     private final ClientService service;
+    private final Caller caller;
+
+    /** The descriptions of unanswered requests that will be audited, by request id. */
+    private final LongObjectMap<String> audited = new LongObjectHashMap<>();
+
     private final LongObjectMap<ClientRequest<?>> waiting = new LongObjectHashMap<>();
     private @Nullable ChannelHandlerContext context;
     private long waitingBytes;
@@ -44,8 +54,9 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
     private boolean full;
     private boolean dirty;
 
-    ClientConnection(ClientService service) {
+    ClientConnection(ClientService service, Caller caller) {
         this.service = service;
+        this.caller = caller;
     }
 
     @Override
@@ -58,6 +69,10 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
     public void handlerRemoved(ChannelHandlerContext ctx) {
         context = null;
         waiting.clear();
+        audited.values()
+                .forEach(action -> caller.record(
+                        action, ErrorCode.UNKNOWN_OUTCOME, "the client disconnected"));
+        audited.clear();
         service.removeUnsent(unsent);
         unsent = 0;
         service.closed(this);
@@ -81,9 +96,31 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
                     ClientResponse.failed(ErrorCode.INVALID, "request: " + e.getMessage()));
             return;
         }
+        if (caller.audit() != null && !authorize(frame.id(), request)) {
+            return;
+        }
         Arrival arrival = new Arrival(
                 this, frame.id(), frame.prefix().rest(), service.deadline(request.getTimeoutMs()));
         service.requests().carryOut(arrival, request, frame.body());
+    }
+
+    /** Returns whether the caller may send the request. If not, refuses the request. */
+    private boolean authorize(long id, Request request) {
+        String refusal = Permissions.refusal(caller, request);
+        if (refusal != null) {
+            caller.record(Permissions.action(request), ErrorCode.DENIED, refusal);
+            answer(id, ClientResponse.failed(ErrorCode.DENIED, refusal));
+        } else if (Permissions.neededFor(request) == AccessRole.ADMIN) {
+            audited.put(id, Permissions.action(request));
+        }
+        return refusal == null;
+    }
+
+    private void audit(long id, ClientResponse answer) {
+        String action = audited.isEmpty() ? null : audited.remove(id);
+        if (action != null) {
+            caller.record(action, requireNonNull(ErrorCode.of(answer.header().getCode())), null);
+        }
     }
 
     @Override
@@ -123,6 +160,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
             return;
         }
         waiting.remove(pending.id());
+        audit(pending.id(), answer);
         waitingBytes -= pending.bytes();
         Frame frame = answer.frame(pending.id());
         boolean fits =
@@ -133,6 +171,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
 
     /** Sends the response to a request that was not registered with {@link #await}. */
     void answer(long id, ClientResponse answer) {
+        audit(id, answer);
         write(answer.frame(id));
     }
 

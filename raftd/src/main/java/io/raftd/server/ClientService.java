@@ -5,7 +5,7 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import io.raftd.node.NodeStatus;
 import io.raftd.protocol.wire.Welcome;
-
+import io.raftd.security.Caller;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -79,8 +79,8 @@ public final class ClientService implements AutoCloseable {
     }
 
     /** Returns a handler for a new client connection. */
-    public ChannelHandler connection() {
-        return new ClientConnection(this);
+    public ChannelHandler connection(Caller caller) {
+        return new ClientConnection(this, caller);
     }
 
     /** Sends the responses that were written since the last flush. */

@@ -1,5 +1,6 @@
 package io.raftd.server;
 
+import io.raftd.protocol.wire.TlsStatus;
 import io.raftd.raft.Member;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,10 @@ public interface Gauges {
      * configuration. Each returned {@link Member} holds the announced address.
      */
     List<Member> elsewhere();
+
+    /** Describes the node's certificate. Returns null if the node does not use TLS. */
+    @Nullable
+    TlsStatus tls();
 
     /** One file of the log. */
     record LogFile(String name, long firstIndex, long lastIndex, long bytes, boolean sealed) {}

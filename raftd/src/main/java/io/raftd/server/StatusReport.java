@@ -9,6 +9,7 @@ import io.raftd.protocol.wire.PeerStatus;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.SnapshotTransfer;
 import io.raftd.protocol.wire.Status;
+import io.raftd.protocol.wire.TlsStatus;
 import io.raftd.raft.Configuration;
 import io.raftd.raft.Event.RoleName;
 import io.raftd.raft.Member;
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * its metrics.
  */
 public final class StatusReport {
+    private static final long EXPIRY_WARNING_MS = TimeUnit.DAYS.toMillis(30);
+
     private final Supplier<NodeStatus> node;
     private final Gauges gauges;
     private final @Nullable FaultInjection faults;
@@ -96,6 +99,7 @@ public final class StatusReport {
             status.setTransfer(transfer(now.snapshots().incoming()));
         }
         measure(status);
+        addTls(status, gauges.tls());
         if (faults != null) {
             status.setFaults(FaultRequests.wire(faults.active()));
         }
@@ -114,6 +118,22 @@ public final class StatusReport {
         return ClientResponse.of(Response.newBuilder()
                 .setStatus(status)
                 .setClusterTimeMs(now.machine().clusterTimeMs()));
+    }
+
+    private static void addTls(Status.Builder status, @Nullable TlsStatus tls) {
+        if (tls == null) {
+            return;
+        }
+        status.setTls(tls);
+        if (tls.getValidUntilMs() - status.getWallTimeMs() < EXPIRY_WARNING_MS) {
+            status.addAlarms("CERTIFICATE_EXPIRES");
+        }
+        if (!tls.getProblem().isEmpty()) {
+            status.addAlarms("CERTIFICATE_UNUSABLE");
+        }
+        if (tls.getAcceptsPlain()) {
+            status.addAlarms("ACCEPTS_PLAIN");
+        }
     }
 
     private static boolean isVoter(NodeStatus now, Member m) {

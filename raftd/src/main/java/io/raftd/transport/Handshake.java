@@ -1,11 +1,15 @@
 package io.raftd.transport;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.ReadTimeoutHandler;
+import io.raftd.node.NodeStatus;
 import io.raftd.node.PeerCapabilities;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
@@ -13,9 +17,14 @@ import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameException;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.FrameLimits;
+import io.raftd.protocol.NodeId;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.raft.ReplicaId;
+import io.raftd.security.Caller;
+import io.raftd.security.NodeTls;
+import io.raftd.tls.TlsException;
+import io.raftd.transport.accept.ProtocolDetector;
 import java.io.IOException;
 import java.util.UUID;
 import java.util.concurrent.Future;
@@ -35,6 +44,9 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
     private final Listener listener;
     private @Nullable Future<?> timeout;
 
+    /** The other side, or null until {@link ProtocolDetector} has authenticated it. */
+    private @Nullable Caller caller;
+
     Handshake(Listener listener) {
         this.listener = listener;
     }
@@ -43,13 +55,26 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
     public void handlerAdded(ChannelHandlerContext ctx) {
         timeout = ctx.channel()
                 .eventLoop()
-                .schedule(
-                        () -> listener.rejectHandler.refuse(
-                                ctx.channel(),
-                                ErrorCode.INVALID,
-                                "no HELLO within " + TIMEOUT_MS + " ms"),
-                        TIMEOUT_MS,
-                        TimeUnit.MILLISECONDS);
+                .schedule(() -> timeOut(ctx), TIMEOUT_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private void timeOut(ChannelHandlerContext ctx) {
+        if (caller == null && ctx.pipeline().get(SslHandler.class) != null) {
+            // A refusal cannot be sent in the middle of a TLS handshake.
+            ctx.close();
+        } else {
+            listener.rejectHandler.refuse(
+                    ctx.channel(), ErrorCode.INVALID, "no HELLO within " + TIMEOUT_MS + " ms");
+        }
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        if (event instanceof Caller authenticated) {
+            caller = authenticated;
+        } else {
+            ctx.fireUserEventTriggered(event);
+        }
     }
 
     @Override
@@ -62,11 +87,15 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext ctx, Frame frame) throws IOException {
+        Caller sender = requireNonNull(caller, "a frame arrived before authentication");
         Hello hello = parse(frame);
+        if (hello.getPurpose() != Hello.Purpose.CLIENT) {
+            checkNodeIdentity(sender, hello);
+        }
         listener.onHello(hello);
         checkTarget(hello);
         switch (hello.getPurpose()) {
-            case CLIENT -> admitClient(ctx, hello);
+            case CLIENT -> admitClient(ctx, hello, sender);
             case PEER -> {
                 checkCluster(hello);
                 admitNode(ctx, FrameKind.MESSAGE, hello);
@@ -89,6 +118,29 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
             return Hello.parseFrom(frame.header());
         } catch (InvalidProtocolBufferException e) {
             throw new FrameException(ErrorCode.INVALID, "hello: " + e.getMessage());
+        }
+    }
+
+    /** Throws unless the sender's certificate belongs to the node that the HELLO names. */
+    private void checkNodeIdentity(Caller sender, Hello hello) throws IOException {
+        NodeTls tls = listener.local.tls();
+        if (tls == null) {
+            return;
+        }
+        NodeStatus now = listener.local.status().get();
+        try {
+            tls.peers()
+                    .check(
+                            sender,
+                            NodeId.parse(hello.getNode()),
+                            Endpoint.parseStored(hello.getAddress()).host(),
+                            now.self(),
+                            now.membership().configuration());
+        } catch (TlsException e) {
+            sender.record("connect as node " + hello.getNode(), ErrorCode.DENIED, e.getMessage());
+            throw e;
+        } catch (IllegalArgumentException e) {
+            throw new FrameException(ErrorCode.INVALID, "invalid HELLO: " + e.getMessage());
         }
     }
 
@@ -119,7 +171,8 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         }
     }
 
-    private void admitClient(ChannelHandlerContext ctx, Hello hello) throws FrameException {
+    private void admitClient(ChannelHandlerContext ctx, Hello hello, Caller client)
+            throws FrameException {
         Listener.Admission admission = listener.admission;
         boolean named = !hello.getCluster().isEmpty();
         String claimed = listener.claim.refusal();
@@ -135,7 +188,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
                 ctx,
                 admission.requestLimits(),
                 listener.clientBudget,
-                admission.clients().get());
+                admission.clients().apply(client));
     }
 
     private void admitNode(ChannelHandlerContext ctx, FrameKind kind, Hello hello)

@@ -11,6 +11,7 @@ import io.raftd.protocol.wire.Welcome;
 import io.raftd.raft.Configuration;
 import io.raftd.raft.Member;
 import io.raftd.raft.ReplicaId;
+import io.raftd.security.NodeTls;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -22,12 +23,14 @@ import org.jspecify.annotations.Nullable;
  * @param status supplies the node's current status. The supplier is called on the event loop.
  * @param maxRequestBytes the maximum combined size of a key and its value
  * @param capabilities the capabilities that this node announces to other members
+ * @param tls the node's TLS layer, or null if the node does not use TLS
  */
 public record HandshakeInfo(
         Supplier<NodeStatus> status,
         String version,
         int maxRequestBytes,
-        PeerCapabilities capabilities) {
+        PeerCapabilities capabilities,
+        @Nullable NodeTls tls) {
     ReplicaId self() {
         return status.get().self();
     }

@@ -11,13 +11,14 @@ import io.raftd.node.Inbox;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.FrameLimits;
 import io.raftd.protocol.wire.Hello;
+import io.raftd.security.Caller;
+import io.raftd.transport.accept.ProtocolDetector;
+import io.raftd.transport.accept.UnidentifiedConnections;
 import java.net.InetSocketAddress;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +36,7 @@ public final class Listener {
     public static final int MAX_UNIDENTIFIED = 512;
 
     private static final Logger log = LoggerFactory.getLogger(Listener.class);
-    private static final long WARNING_INTERVAL = TimeUnit.MINUTES.toNanos(1);
+
     private static final long CLIENT_BYTES = 64 << 20;
     private static final long PEER_BYTES = 256 << 20;
     private static final WriteBufferWaterMark MARKS = new WriteBufferWaterMark(16 << 10, 64 << 10);
@@ -45,14 +46,13 @@ public final class Listener {
      *
      * @param clients creates the handler that reads and writes the frames of a client connection
      * @param maxClients the maximum number of client connections
-     * @param maxUnidentified the maximum number of unidentified connections. If there are more, the
-     *     oldest is closed.
+     * @param maxUnidentified the maximum number of unidentified connections
      * @param requestLimits the size limits for a client's frames
      * @param silenceMs the read timeout of a peer connection. The timeout should be much longer
      *     than the keepalive interval.
      */
     public record Admission(
-            Supplier<ChannelHandler> clients,
+            Function<Caller, ChannelHandler> clients,
             int maxClients,
             int maxUnidentified,
             FrameLimits requestLimits,
@@ -68,12 +68,9 @@ public final class Listener {
     final ByteBudget peerBudget = new ByteBudget(PEER_BYTES);
 
     private final Sockets sockets;
-    private final Set<Channel> unidentified = new LinkedHashSet<>();
+    private final UnidentifiedConnections unidentified;
     private @Nullable Channel channel;
     private int clients;
-
-    /** The time of the last warning about unidentified connections, in nanoseconds. */
-    private @Nullable Long warnedAt;
 
     /** The clients that sent no cluster id in their HELLO. */
     private final Set<Channel> clientsWithoutCluster = new LinkedHashSet<>();
@@ -95,6 +92,7 @@ public final class Listener {
         this.inbox = inbox;
         this.admission = admission;
         this.claim = claim;
+        unidentified = new UnidentifiedConnections(admission.maxUnidentified());
     }
 
     /**
@@ -131,32 +129,14 @@ public final class Listener {
     }
 
     private void accept(Channel accepted) {
+        boolean urgent = unidentified.add(accepted);
         sockets.own(accepted)
                 .pipeline()
+                .addLast(new ProtocolDetector(local.tls(), urgent))
                 .addLast(new FrameDecoder(FrameLimits.FIRST, clientBudget))
                 .addLast(new FrameEncoder())
                 .addLast(new Handshake(this))
                 .addLast(rejectHandler);
-        unidentified.add(accepted);
-        accepted.closeFuture().addListener(closed -> unidentified.remove(accepted));
-        if (unidentified.size() > admission.maxUnidentified()) {
-            Iterator<Channel> oldest = unidentified.iterator();
-            Channel first = oldest.next();
-            oldest.remove();
-            first.close();
-            warnOfUnidentified();
-        }
-    }
-
-    private void warnOfUnidentified() {
-        long now = System.nanoTime();
-        if (warnedAt == null || now - warnedAt > WARNING_INTERVAL) {
-            warnedAt = now;
-            log.warn(
-                    "more than {} connections have sent no handshake;"
-                            + " closing the oldest to avoid 'Too many open files'",
-                    admission.maxUnidentified());
-        }
     }
 
     /** Records that the connection has finished its handshake. */

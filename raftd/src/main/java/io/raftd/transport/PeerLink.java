@@ -1,5 +1,7 @@
 package io.raftd.transport;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -7,7 +9,9 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.ssl.NotSslRecordException;
 import io.raftd.node.PeerCapabilities;
+import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameException;
@@ -18,6 +22,10 @@ import io.raftd.protocol.wire.Hello;
 import io.raftd.protocol.wire.Refused;
 import io.raftd.protocol.wire.Welcome;
 import io.raftd.raft.ReplicaId;
+import io.raftd.security.Caller;
+import io.raftd.security.NodeTls;
+import io.raftd.tls.Certificates;
+import io.raftd.tls.TlsException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -72,6 +80,9 @@ final class PeerLink {
     private boolean reset;
 
     private @Nullable String problem;
+
+    /** Whether the next attempt skips TLS, because the peer has just answered without TLS. */
+    private boolean tryPlain;
 
     /** If {@code target} is null, the link accepts any node that answers at the address. */
     PeerLink(Dialer dialer, Hello.Purpose purpose, String address, @Nullable ReplicaId target) {
@@ -128,6 +139,8 @@ final class PeerLink {
         if (closed) {
             return;
         }
+        NodeTls tls = tryPlain ? null : dialer.local().tls();
+        tryPlain = false;
         ChannelFuture connecting = dialer.bootstrap()
                 .handler(new ChannelInitializer<Channel>() {
                     @Override
@@ -139,7 +152,7 @@ final class PeerLink {
                         if (faults != null && target != null) {
                             channel.pipeline().addLast(faults.handlerFor(target.node()));
                         }
-                        channel.pipeline().addLast(new Connection());
+                        channel.pipeline().addLast(new Connection(tls));
                     }
                 })
                 .connect(to);
@@ -276,11 +289,27 @@ final class PeerLink {
 
     /** Handles one connection, from sending the HELLO until the connection closes. */
     private final class Connection extends SimpleChannelInboundHandler<Frame> {
+        private final @Nullable NodeTls tls;
+        private boolean helloSent;
+
+        Connection(@Nullable NodeTls tls) {
+            this.tls = tls;
+        }
+
         @Override
         public void channelActive(ChannelHandlerContext ctx) {
-            ctx.writeAndFlush(
-                    Frame.of(FrameKind.HELLO, 0, hello().toByteArray(), Frame.EMPTY),
-                    ctx.voidPromise());
+            if (tls == null) {
+                sendHello(ctx);
+            } else {
+                var peer = tls.connect(ctx.channel());
+                peer.addListener(done -> {
+                    if (peer.isSuccess()) {
+                        authenticated(ctx, peer.getNow());
+                    } else {
+                        handshakeFailed(ctx, peer.cause());
+                    }
+                });
+            }
             ctx.channel()
                     .eventLoop()
                     .schedule(
@@ -293,6 +322,44 @@ final class PeerLink {
                             TimeUnit.MILLISECONDS);
         }
 
+        private void authenticated(ChannelHandlerContext ctx, Caller peer) {
+            try {
+                Certificates.checkNode(
+                        requireNonNull(peer.certificate()),
+                        target == null ? null : target.node(),
+                        Endpoint.parse(address).host());
+                sendHello(ctx);
+            } catch (TlsException e) {
+                peer.record("answer as " + name, ErrorCode.DENIED, e.getMessage());
+                handshakeFailed(ctx, e);
+            }
+        }
+
+        private void handshakeFailed(ChannelHandlerContext ctx, Throwable cause) {
+            if (!isMine(ctx)) {
+                return;
+            }
+            if (cause instanceof TlsException) {
+                lose(String.valueOf(cause.getMessage()));
+            } else if (!(cause instanceof NotSslRecordException)) {
+                lose("the TLS handshake was interrupted");
+            } else if (requireNonNull(tls).acceptsPlain()) {
+                connection = null;
+                ctx.close();
+                tryPlain = true;
+                dial();
+            } else {
+                lose("it does not use TLS; start it with --tls, or this node with --accept-plain");
+            }
+        }
+
+        private void sendHello(ChannelHandlerContext ctx) {
+            helloSent = true;
+            ctx.writeAndFlush(
+                    Frame.of(FrameKind.HELLO, 0, hello().toByteArray(), Frame.EMPTY),
+                    ctx.voidPromise());
+        }
+
         private boolean isMine(ChannelHandlerContext ctx) {
             return ctx.channel() == connection;
         }
@@ -300,7 +367,8 @@ final class PeerLink {
         @Override
         protected void channelRead0(ChannelHandlerContext ctx, Frame frame)
                 throws InvalidProtocolBufferException {
-            if (!isMine(ctx)) {
+            // Until the HELLO is sent, the peer is not authenticated, so its frames do not count.
+            if (!isMine(ctx) || !helloSent) {
                 return;
             }
             unanswered = 0;

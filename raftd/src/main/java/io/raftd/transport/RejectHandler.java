@@ -16,6 +16,7 @@ import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameException;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.wire.Refused;
+import io.raftd.tls.TlsException;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -37,6 +38,9 @@ final class RejectHandler extends ChannelInboundHandlerAdapter {
 
     private final Throttle throttle = new Throttle(TimeUnit.SECONDS.toNanos(10));
 
+    /** Has its own limit, so that routine refusals cannot hide a rejected certificate. */
+    private final Throttle denials = new Throttle(TimeUnit.SECONDS.toNanos(10));
+
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object msg) {
         ReferenceCountUtil.release(msg);
@@ -49,6 +53,8 @@ final class RejectHandler extends ChannelInboundHandlerAdapter {
                 : thrown;
         if (cause instanceof FrameException e) {
             refuse(ctx.channel(), e.code(), String.valueOf(e.getMessage()));
+        } else if (cause instanceof TlsException e) {
+            refuse(ctx.channel(), ErrorCode.DENIED, String.valueOf(e.getMessage()));
         } else if (cause instanceof IOException || cause instanceof ReadTimeoutException) {
             log.debug(
                     "connection from {} closed: {}",
@@ -65,7 +71,7 @@ final class RejectHandler extends ChannelInboundHandlerAdapter {
     }
 
     void refuse(Channel channel, ErrorCode code, String message) {
-        int held = throttle.pass(System.nanoTime());
+        int held = (code == ErrorCode.DENIED ? denials : throttle).pass(System.nanoTime());
         if (held >= 0) {
             log.warn(
                     "refused {}: {}{}",

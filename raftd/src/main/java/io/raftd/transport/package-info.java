@@ -13,6 +13,9 @@
  * If fault injection is enabled, {@link io.raftd.transport.LinkFaults} adds a handler before
  * InboundPeer and PeerLink. Client connections are not affected.
  *
+ * <p>An accepted connection starts with a ProtocolDetector, which removes itself once the other
+ * side is authenticated. With TLS, Netty's SslHandler comes first in both pipelines.
+ *
  * <p>A node sends Raft messages on its outgoing connections and receives them on accepted
  * connections. A message reaches the Raft core only after full validation. Its numeric fields must
  * be in range. Each entry must have a valid checksum, be at the expected position and be chained to

@@ -24,6 +24,7 @@ import io.raftd.protocol.wire.Put;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Session;
+import io.raftd.protocol.wire.TlsStatus;
 import io.raftd.protocol.wire.Welcome;
 import io.raftd.raft.Configuration;
 import io.raftd.raft.Configuration.Half;
@@ -33,6 +34,7 @@ import io.raftd.raft.ReadLease;
 import io.raftd.raft.ReplicaId;
 import io.raftd.raft.Snapshot;
 import io.raftd.raft.SnapshotPoint;
+import io.raftd.security.Caller;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -130,7 +132,7 @@ final class ServerFixture {
     }
 
     EmbeddedChannel client() {
-        return new EmbeddedChannel(service.connection());
+        return new EmbeddedChannel(service.connection(Caller.ANYONE));
     }
 
     /** Advances the event loop's clock and runs the timers that are due. */
@@ -190,6 +192,11 @@ final class ServerFixture {
     }
 
     private static final class FixedGauges implements Gauges {
+        @Override
+        public @Nullable TlsStatus tls() {
+            return null;
+        }
+
         @Override
         public List<Member> elsewhere() {
             return List.of(new Member(N2, "127.0.0.1:7009"));

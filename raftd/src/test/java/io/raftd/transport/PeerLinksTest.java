@@ -316,7 +316,8 @@ class PeerLinksTest {
                                         SampleMessages.N2, SampleMessages.CLUSTER),
                                 "test",
                                 1,
-                                TestNode.CAPABILITIES)));
+                                TestNode.CAPABILITIES,
+                                null)));
                 awaitProblem("it stopped answering");
                 port.accept().close();
             }
@@ -353,7 +354,8 @@ class PeerLinksTest {
                         () -> SampleMessages.status(SampleMessages.N2, SampleMessages.CLUSTER),
                         "test",
                         1 << 20,
-                        TestNode.CAPABILITIES);
+                        TestNode.CAPABILITIES,
+                        null);
                 accepted.getOutputStream().write(TestClient.welcome(local));
                 long before = usedBytes();
                 await().atMost(SOON).until(() -> {

@@ -16,6 +16,7 @@ import io.raftd.protocol.FrameLimits;
 import io.raftd.raft.Member;
 import io.raftd.raft.Message;
 import io.raftd.raft.ReplicaId;
+import io.raftd.security.NodeTls;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -93,10 +94,19 @@ final class TestNode implements AutoCloseable {
     }
 
     TestNode(ReplicaId self, @Nullable UUID cluster, int port, long electionTimeoutMs) {
+        this(self, cluster, port, electionTimeoutMs, null);
+    }
+
+    TestNode(
+            ReplicaId self,
+            @Nullable UUID cluster,
+            int port,
+            long electionTimeoutMs,
+            @Nullable NodeTls tls) {
         this.self = self;
         this.cluster.set(cluster);
         announced = "127.0.0.1:" + port;
-        HandshakeInfo local = new HandshakeInfo(this::status, "test", 1 << 20, CAPABILITIES);
+        HandshakeInfo local = new HandshakeInfo(this::status, "test", 1 << 20, CAPABILITIES, tls);
         links = onLoop(() -> new PeerLinks(
                 sockets, background, local, electionTimeoutMs, events(), failures::add));
         onLoop(() -> {
@@ -109,7 +119,7 @@ final class TestNode implements AutoCloseable {
                 links,
                 this::take,
                 new Listener.Admission(
-                        Echo::new,
+                        caller -> new Echo(),
                         MAX_CLIENTS,
                         Listener.MAX_UNIDENTIFIED,
                         FrameLimits.request(1 << 20),

@@ -1,6 +1,10 @@
 package io.raftd.client.view;
 
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Advice;
+import io.raftd.text.Phrases;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -38,6 +42,29 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                                 "if the log of " + id
                                         + " is wrong: restart it on an empty directory",
                                 "then: raftctl member replace " + id + " " + id));
+            case "CERTIFICATE_EXPIRES" ->
+                new AlarmText(
+                        "cert expires",
+                        false,
+                        "the certificate of " + id + expiry(node),
+                        List.of("next: raftctl tls renew DIR " + id));
+            case "CERTIFICATE_UNUSABLE" ->
+                new AlarmText(
+                        "cert unusable",
+                        false,
+                        id + " cannot use its new TLS files and keeps the old ones: "
+                                + Advice.split(node.getTls().getProblem()).problem(),
+                        List.of(
+                                "next: copy all three files to " + id
+                                        + " again, then: raftctl health",
+                                "do not restart " + id + " before that: it would not start"));
+            case "ACCEPTS_PLAIN" ->
+                new AlarmText(
+                        "accepts plain",
+                        false,
+                        id + " accepts connections without TLS",
+                        List.of("next: once all nodes and clients use TLS, restart " + id
+                                + " without --accept-plain"));
             default ->
                 new AlarmText(
                         "alarm",
@@ -45,5 +72,14 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                         id + " reports the alarm " + code,
                         List.of("next: raftctl events --since 1h"));
         };
+    }
+
+    private static String expiry(Status node) {
+        long until = node.getTls().getValidUntilMs();
+        long days = Duration.ofMillis(until - node.getWallTimeMs()).toDays();
+        String when = until < node.getWallTimeMs()
+                ? " has expired"
+                : days == 0 ? " expires within a day" : " expires in " + Phrases.count(days, "day");
+        return when + " (" + Instant.ofEpochMilli(until) + ")";
     }
 }

@@ -413,11 +413,12 @@ final class ClusterViewBuilder {
 
     private void checkAlarms(Status node) {
         for (String alarm : node.getAlarmsList()) {
-            boolean diverged = new ClusterView.Alarm(alarm, node.getNode()).isDiverged();
-            add(
-                    diverged ? Code.DIVERGED : Code.ALARM,
-                    node.getNode(),
-                    AlarmText.of(alarm, node).message());
+            Code code = switch (alarm) {
+                case "DIVERGED", "CERTIFICATE_EXPIRES", "CERTIFICATE_UNUSABLE", "ACCEPTS_PLAIN" ->
+                    Code.valueOf(alarm);
+                default -> Code.ALARM;
+            };
+            add(code, node.getNode(), AlarmText.of(alarm, node).message());
         }
     }
 

@@ -32,7 +32,19 @@ public record Reason(Code code, @Nullable String node, String message) {
         STATE_SIZE,
         OTHER_CLUSTER,
         /** A disk is nearly full; see {@link DiskHeadroom}. The node still works normally. */
-        LOW_DISK;
+        LOW_DISK,
+        CERTIFICATE_EXPIRES,
+        CERTIFICATE_UNUSABLE,
+        ACCEPTS_PLAIN;
+
+        /**
+         * Returns whether this is a warning about TLS. Such a problem does not affect requests yet.
+         */
+        public boolean isTlsWarning() {
+            return this == CERTIFICATE_EXPIRES
+                    || this == CERTIFICATE_UNUSABLE
+                    || this == ACCEPTS_PLAIN;
+        }
 
         /** Returns whether this problem makes the cluster unavailable. */
         public boolean isFatal() {

@@ -149,8 +149,15 @@ final class NodeDetails {
                         : Phrases.and(
                                 AlarmText.of(s).stream().map(AlarmText::message).toList()));
         put("Version", Status::getVersion);
-        fields.put("Disk id", node.view().diskId());
         Status status = node.nodeState().status();
+        if (status != null && status.hasTls()) {
+            fields.put(
+                    "Certificate",
+                    "valid until "
+                            + Text.clock(status.getTls().getValidUntilMs(), status.getWallTimeMs())
+                            + ", signed by \"" + status.getTls().getSigner() + "\"");
+        }
+        fields.put("Disk id", node.view().diskId());
         if (status != null && status.getFaults().getSerializedSize() > 0) {
             fields.put(
                     "Faults",

@@ -1,7 +1,9 @@
 package io.raftctl.events.timeline;
 
+import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -41,6 +43,7 @@ public final class EventText {
                                         .collect(Collectors.joining());
                     case EventTypes.STOPPING -> "on request";
                     case "removed" -> "no longer a member";
+                    case "access" -> access(e);
                     case "fault_injected" -> field(e, "faults");
                     default -> storage(e);
                 }
@@ -65,7 +68,7 @@ public final class EventText {
                                 : " at index " + field(e, "index"));
             case "storage_fault" -> field(e, e.text("message") == null ? "kind" : "message");
             case "storage_recovered" -> "the disk has space again";
-            case "events_dropped" -> field(e, "count") + " not recorded";
+            case "events_dropped", "access_dropped" -> field(e, "count") + " not recorded";
             default ->
                 e.fields().keySet().stream()
                         .filter(name -> !field(e, name).equals("-"))
@@ -149,6 +152,15 @@ public final class EventText {
             case "rebuilding" -> "it was rebuilding its log";
             default -> reason;
         };
+    }
+
+    private static String access(NodeEvent e) {
+        return Objects.requireNonNullElse(e.text("who"), "anonymous") + " from " + field(e, "from")
+                + ": " + field(e, "action") + ": " + field(e, "result").toLowerCase(Locale.ROOT)
+                + (Objects.equals(e.number("count"), 1L)
+                        ? ""
+                        : " (" + field(e, "count") + " times)")
+                + Advice.split(optional(": ", e, "reason")).problem();
     }
 
     private static String silence(NodeEvent e) {

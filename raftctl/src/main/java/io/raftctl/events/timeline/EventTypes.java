@@ -54,7 +54,9 @@ public final class EventTypes {
             SNAPSHOT_INSTALLED,
             "storage_fault",
             "storage_recovered",
-            "fault_injected");
+            "fault_injected",
+            "access",
+            "access_dropped");
 
     private EventTypes() {}
 }

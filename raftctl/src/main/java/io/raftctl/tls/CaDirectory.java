@@ -1,0 +1,261 @@
+package io.raftctl.tls;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import io.raftctl.cli.AtomicFile;
+import io.raftctl.cli.Failure;
+import io.raftd.files.TextFile;
+import io.raftd.protocol.Endpoint;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.NodeId;
+import io.raftd.text.InvalidInputException;
+import io.raftd.text.ShellWord;
+import io.raftd.tls.AccessRole;
+import io.raftd.tls.CertificateAuthority;
+import io.raftd.tls.CertificateAuthority.Validity;
+import io.raftd.tls.CertificateClaims;
+import io.raftd.tls.Certificates;
+import io.raftd.tls.CertifiedKey;
+import io.raftd.tls.Pem;
+import io.raftd.tls.TlsFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The directory in which {@code raftctl tls} keeps a CA and everything that the CA has issued. A
+ * holder is a node or a client that has a certificate.
+ *
+ * <pre>
+ *   ca.crt       the trusted CA; during a rotation the old CA and then the new one
+ *   ca.key       the key that signs new certificates
+ *   next-ca.key  the new CA's key, between steps 1 and 2 of a rotation
+ *   nodes.txt    one line ID=HOST:PORT for each node
+ *   NAME/        ca.crt, tls.crt and tls.key of one holder
+ * </pre>
+ *
+ * Only the owner can read the files. Each file is replaced atomically. A rotation step records its
+ * completion with its last write, so an interrupted step can simply be repeated.
+ *
+ * @param days how long new certificates are valid
+ */
+public record CaDirectory(Path path, int days) {
+    public static final int DEFAULT_DAYS = 3650;
+
+    /** The name of the first client, which has the role admin. */
+    public static final String ADMIN = "admin";
+
+    private static final String KEY = "ca.key";
+    private static final String NEXT_KEY = "next-ca.key";
+    private static final String NODES = "nodes.txt";
+    private static final FileAttribute<?> OWNER_ONLY =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
+
+    /** Creates the directory with a new CA, and certificates for the nodes and the first admin. */
+    public void create(Map<String, Endpoint> nodes) throws IOException {
+        nodes.keySet().forEach(this::holder);
+        if (nodes.containsKey(ADMIN)) {
+            throw Failure.usage("'admin' is the name of the first client")
+                    .withNext("give the node another id");
+        }
+        if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
+            throw new Failure(ErrorCode.REFUSED, path + " exists; nothing changed")
+                    .withNext("name a new directory, or see this one: raftctl tls show " + this);
+        }
+        Files.createDirectories(requireNonNull(path.toAbsolutePath().getParent()));
+        Files.createDirectory(path, OWNER_ONLY);
+        CertificateAuthority ca = CertificateAuthority.create(caValidity());
+        write(path.resolve(KEY), Pem.encode(ca.signer().key()));
+        write(path.resolve(TlsFiles.CA), Pem.encode(ca.signer().chain()));
+        writeNodes(nodes);
+        for (Map.Entry<String, Endpoint> node : nodes.entrySet()) {
+            issue(ca, node.getKey(), nodeClaims(node.getKey(), node.getValue()));
+        }
+        issue(ca, ADMIN, CertificateClaims.ofClient(AccessRole.ADMIN, ""));
+    }
+
+    /** Adds the loopback names, so that tools such as curl also work on the node itself. */
+    static CertificateClaims nodeClaims(String id, Endpoint address) {
+        return CertificateClaims.ofNode(
+                id,
+                Stream.of(address.host(), "localhost", "127.0.0.1").distinct().toList());
+    }
+
+    /** Returns a holder's directory. Rejects a name that is not safe as a directory name. */
+    public Path holder(String name) {
+        if (!NodeId.isValid(name) || List.of(TlsFiles.CA, KEY, NEXT_KEY, NODES).contains(name)) {
+            throw Failure.usage("'" + name + "' cannot be the name of a certificate")
+                    .withNext("use letters, digits and dashes, such as web-1");
+        }
+        return path.resolve(name);
+    }
+
+    /** Returns the names of all holders, sorted. */
+    List<String> holders() throws IOException {
+        try (Stream<Path> entries = Files.list(path)) {
+            return entries.map(entry -> String.valueOf(entry.getFileName()))
+                    .filter(name -> NodeId.isValid(name) && has(name))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    boolean has(String name) {
+        return Files.exists(path.resolve(name).resolve(TlsFiles.CERTIFICATE));
+    }
+
+    CertificateClaims claims(String name) throws IOException {
+        return CertificateClaims.of(Pem.read(holder(name).resolve(TlsFiles.CERTIFICATE))
+                .certificates()
+                .get(0));
+    }
+
+    Map<String, Endpoint> nodes() throws IOException {
+        try {
+            return NodeAddresses.parse(TextFile.read(existing(NODES)));
+        } catch (InvalidInputException e) {
+            throw e.at(path.resolve(NODES).toString());
+        }
+    }
+
+    void writeNodes(Map<String, Endpoint> nodes) {
+        write(path.resolve(NODES), NodeAddresses.format(nodes, "\n") + "\n");
+    }
+
+    List<X509Certificate> trusted() throws IOException {
+        return Pem.read(existing(TlsFiles.CA)).certificates();
+    }
+
+    private Path existing(String file) {
+        if (Files.notExists(path.resolve(file))) {
+            throw new Failure(
+                            ErrorCode.NOT_FOUND,
+                            path + " is not the directory of a CA: it has no " + file)
+                    .withNext("name the directory that raftctl tls init created");
+        }
+        return path.resolve(file);
+    }
+
+    /** Writes a new key and certificate for a holder. Replaces existing ones only on request. */
+    void add(String name, CertificateClaims claims, boolean overwrite) throws IOException {
+        Path directory = holder(name);
+        if (has(name) && !overwrite) {
+            throw new Failure(
+                            ErrorCode.REFUSED,
+                            directory + " holds a different certificate; nothing changed")
+                    .withNext("choose another name, or add --overwrite (the old one stays valid)");
+        }
+        issue(authority(KEY), name, claims);
+    }
+
+    /** Gives each of the holders a new key and a new certificate with the same claims. */
+    void renew(List<String> names) throws IOException {
+        renew(KEY, names);
+    }
+
+    private void renew(String keyFile, List<String> names) throws IOException {
+        Map<String, CertificateClaims> claims = new LinkedHashMap<>();
+        for (String name : names) {
+            claims.put(name, claims(name));
+        }
+        CertificateAuthority ca = authority(keyFile);
+        for (Map.Entry<String, CertificateClaims> holder : claims.entrySet()) {
+            issue(ca, holder.getKey(), holder.getValue());
+        }
+    }
+
+    private void issue(CertificateAuthority ca, String name, CertificateClaims claims)
+            throws IOException {
+        Path directory = Files.createDirectories(holder(name), OWNER_ONLY);
+        CertifiedKey issued = ca.issue(name, claims, Validity.days(days));
+        write(directory.resolve(TlsFiles.CA), Pem.encode(trusted()));
+        write(directory.resolve(TlsFiles.KEY), Pem.encode(issued.key()));
+        write(directory.resolve(TlsFiles.CERTIFICATE), Pem.encode(issued.chain()));
+    }
+
+    /** Loads the CA with this key. Renews the CA if a new certificate would outlive it. */
+    private CertificateAuthority authority(String keyFile) throws IOException {
+        List<X509Certificate> trusted = new ArrayList<>(trusted());
+        for (int i = 0; i < trusted.size(); i++) {
+            X509Certificate certificate = trusted.get(i);
+            CertifiedKey signer = new CertifiedKey(
+                    Pem.read(existing(keyFile)).key(certificate), List.of(certificate));
+            if (signer.isPair() && signer.key().getAlgorithm().equals("EC")) {
+                CertificateAuthority ca = new CertificateAuthority(signer);
+                if (Certificates.validUntil(certificate)
+                                .isBefore(Validity.days(days).until())
+                        || Certificates.validFrom(certificate).isAfter(Instant.now())) {
+                    ca = ca.renew(caValidity());
+                    trusted.set(i, ca.certificate());
+                    trust(trusted);
+                }
+                return ca;
+            }
+        }
+        throw new Failure(
+                        ErrorCode.CORRUPT,
+                        path.resolve(keyFile) + " is not the ECDSA key of a CA in ca.crt")
+                .withNext("restore both files from your backup");
+    }
+
+    /** A CA outlives its certificates, so that issuing another one rarely changes the CA file. */
+    private Validity caValidity() {
+        return Validity.days(days + DEFAULT_DAYS);
+    }
+
+    /** Returns the next step of a rotation, from 1 to 3. */
+    int nextRotationStep() throws IOException {
+        return trusted().size() == 1 ? 1 : Files.exists(path.resolve(NEXT_KEY)) ? 2 : 3;
+    }
+
+    /** Step 1: creates a new CA, and makes every holder trust both CAs. */
+    void addNewCa() throws IOException {
+        X509Certificate old = authority(KEY).certificate();
+        CertificateAuthority next = CertificateAuthority.create(caValidity());
+        write(path.resolve(NEXT_KEY), Pem.encode(next.signer().key()));
+        trust(List.of(old, next.certificate()));
+    }
+
+    /** Step 2: gives every holder a certificate of the new CA, and discards the old CA's key. */
+    void switchToNewCa() throws IOException {
+        renew(NEXT_KEY, holders());
+        Files.move(path.resolve(NEXT_KEY), path.resolve(KEY), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Step 3: makes every holder trust only the new CA. */
+    void dropOldCa() throws IOException {
+        trust(authority(KEY).signer().chain());
+    }
+
+    private void trust(List<X509Certificate> authorities) throws IOException {
+        for (String name : holders()) {
+            write(holder(name).resolve(TlsFiles.CA), Pem.encode(authorities));
+        }
+        write(path.resolve(TlsFiles.CA), Pem.encode(authorities));
+    }
+
+    private static void write(Path path, String text) {
+        try (AtomicFile file = AtomicFile.create(path)) {
+            file.write(text.getBytes(UTF_8));
+            file.publish();
+        }
+    }
+
+    /** Returns the path as a word in a shell command. */
+    @Override
+    public String toString() {
+        return ShellWord.of(path);
+    }
+}

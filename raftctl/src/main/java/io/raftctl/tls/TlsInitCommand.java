@@ -1,0 +1,48 @@
+package io.raftctl.tls;
+
+import io.raftctl.cli.Syntax;
+import io.raftd.protocol.Endpoint;
+import io.raftd.text.Phrases;
+import io.raftd.text.ShellWord;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** {@code raftctl tls init}: creates a CA and the first certificates of a cluster. */
+final class TlsInitCommand extends IssuingVerb {
+    private List<String> listed = List.of();
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Create a CA and the certificates of a cluster",
+                "Writes one directory for each node, and DIR/admin for the first"
+                        + " administrator. Prints the commands that copy the files and start the"
+                        + " nodes. Works offline.");
+        describeDirectory(syntax, "the directory to create");
+        syntax.parameters("ID=HOST:PORT,...", 1)
+                .about("the nodes, as in raftd --bootstrap")
+                .takesAll(String.class, words -> listed = words);
+        syntax.examples("raftctl tls init pki n1=10.0.0.1:7001,n2=10.0.0.2:7001,n3=10.0.0.3:7001");
+    }
+
+    @Override
+    IssueReport run(CaDirectory ca) throws IOException {
+        Map<String, Endpoint> nodes = NodeAddresses.parse(String.join(" ", listed));
+        ca.create(nodes);
+        List<String> next = new ArrayList<>();
+        String seeds = "--bootstrap " + NodeAddresses.format(nodes, ",");
+        nodes.forEach((id, address) ->
+                next.addAll(IssueReport.setupCommands(ca.holder(id), id, address, seeds)));
+        next.add("export RAFTCTL_TLS="
+                + ShellWord.of(ca.holder(CaDirectory.ADMIN).toAbsolutePath()));
+        next.add("export RAFTCTL_ENDPOINTS=" + NodeAddresses.endpoints(nodes));
+        next.add("raftctl status");
+        return new IssueReport(
+                "Created certificates for " + Phrases.and(ca.holders()) + "; keep "
+                        + ca.path().resolve("ca.key") + " off the nodes",
+                ca.holders().stream().map(ca::holder).toList(),
+                next);
+    }
+}

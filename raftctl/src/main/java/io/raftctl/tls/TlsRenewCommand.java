@@ -1,0 +1,58 @@
+package io.raftctl.tls;
+
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Syntax;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Phrases;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+
+/** {@code raftctl tls renew}: replaces keys and certificates, and keeps their names and roles. */
+final class TlsRenewCommand extends IssuingVerb {
+    private List<String> names = List.of();
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Replace certificates with new ones",
+                "Names and roles stay the same. Works offline, even when everything"
+                        + " has expired. Nodes use the new files without a restart.");
+        describeDirectory(syntax, "the directory of the CA");
+        syntax.parameters("NAME", 0)
+                .about("nodes or clients to renew (default: all)")
+                .takesAll(String.class, words -> names = words);
+        syntax.examples("raftctl tls renew pki", "raftctl tls renew pki n2 --days 90");
+    }
+
+    @Override
+    IssueReport run(CaDirectory ca) throws IOException {
+        Set<String> nodes = ca.nodes().keySet();
+        List<String> holders = ca.holders();
+        for (String name : names) {
+            if (!holders.contains(name)) {
+                throw new Failure(
+                                ErrorCode.NOT_FOUND,
+                                ca.path() + " has no certificate '" + name + "'; nothing changed")
+                        .withNext(
+                                nodes.contains(name)
+                                        ? "raftctl tls node " + ca + " " + name + "=HOST:PORT"
+                                        : "raftctl tls show " + ca);
+            }
+        }
+        List<String> renewed =
+                names.isEmpty() ? holders : names.stream().distinct().toList();
+        if (renewed.isEmpty()) {
+            throw new Failure(
+                            ErrorCode.NOT_FOUND,
+                            ca.path() + " has no directory of a node or client")
+                    .withNext("raftctl tls node " + ca + " ID=HOST:PORT");
+        }
+        ca.renew(renewed);
+        return IssueReport.ofReplaced(
+                "Renewed " + Phrases.and(renewed) + " for " + Phrases.count(ca.days(), "day"),
+                ca,
+                renewed,
+                "raftctl health");
+    }
+}

@@ -1,0 +1,113 @@
+package io.raftctl.tls;
+
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftctl.cli.Syntax;
+import io.raftctl.cluster.ClusterProbe;
+import io.raftd.client.ClientOptions;
+import io.raftd.client.ClusterClient;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
+import io.raftd.protocol.Endpoint;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.Status;
+import io.raftd.tls.Certificates;
+import io.raftd.tls.TlsCredentials;
+import io.raftd.tls.TlsFiles;
+import java.io.IOException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * {@code raftctl tls rotate-ca}: takes the next of the three steps that replace a CA. It first asks
+ * the members whether they have completed the previous step.
+ */
+final class TlsRotateCaCommand extends IssuingVerb {
+    private boolean force;
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Replace the CA in three steps",
+                "Step 1 adds a new CA, step 2 renews all certificates with it, and"
+                        + " step 3 removes the old CA. After each step, copy the files to all"
+                        + " nodes and clients, and run this command again. It exits with 6 while"
+                        + " a member has not completed the previous step. It cannot check"
+                        + " clients.");
+        describeDirectory(syntax, "the directory of the CA");
+        syntax.option("--force")
+                .about("do not ask the members whether they are ready")
+                .flag(on -> force = on);
+        syntax.examples("raftctl tls rotate-ca pki");
+    }
+
+    @Override
+    IssueReport run(CaDirectory ca) throws IOException {
+        int step = ca.nextRotationStep();
+        List<String> lagging = step == 1 || force ? List.of() : laggingMembers(ca, step);
+        if (!lagging.isEmpty()) {
+            throw new Failure(
+                            ErrorCode.REFUSED,
+                            "not every node has completed step " + (step - 1) + "; nothing changed")
+                    .withDetails(lagging)
+                    .withNext(
+                            "copy their files from " + ca
+                                    + ", wait 10 s, and run this command again",
+                            "if the nodes are stopped and have the files, add --force");
+        }
+        String state = switch (step) {
+            case 1 -> {
+                ca.addNewCa();
+                yield "the files trust the old and the new CA";
+            }
+            case 2 -> {
+                ca.switchToNewCa();
+                yield "the new CA has signed all certificates";
+            }
+            default -> {
+                ca.dropOldCa();
+                yield "the files trust only the new CA";
+            }
+        };
+        return IssueReport.ofReplaced(
+                "Step " + step + " of 3: " + state,
+                ca,
+                ca.holders(),
+                step < 3 ? "raftctl tls rotate-ca " + ca : "raftctl health");
+    }
+
+    /** Returns one line for each member that is not ready for the step. */
+    private List<String> laggingMembers(CaDirectory ca, int step) throws IOException {
+        List<X509Certificate> trusted = ca.trusted();
+        String newCa = Certificates.fingerprint(trusted.get(trusted.size() - 1).getPublicKey());
+        List<String> lagging = new ArrayList<>();
+        for (NodeView node : askNodes(ca).nodes()) {
+            Status status = node.status();
+            if (status == null) {
+                lagging.add(node.name() + " does not answer: " + node.error());
+            } else if (!status.getTls().getTrustedKeysList().contains(newCa)) {
+                lagging.add(node.name() + " does not trust the new CA yet");
+            } else if (step == 3 && !status.getTls().getSignerKey().equals(newCa)) {
+                lagging.add(node.name() + " still uses a certificate of the old CA");
+            }
+        }
+        return lagging;
+    }
+
+    private ClusterView askNodes(CaDirectory ca) throws IOException {
+        Map<String, Endpoint> nodes = ca.nodes();
+        TlsCredentials credentials = globals().tls().isOnCommandLine()
+                ? globals().tls().credentials()
+                : TlsCredentials.load(TlsFiles.in(ca.holder(CaDirectory.ADMIN)));
+        Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
+        List<Endpoint> endpoints =
+                globals().hasEndpoints() ? globals().endpoints() : List.copyOf(nodes.values());
+        try (ClusterProbe probe = new ClusterProbe(new ClusterClient(
+                new ClientOptions(endpoints, timeout, globals().dialTimeout(), credentials)))) {
+            return probe.tryView(ClusterProbe.MAX_LAG, timeout);
+        }
+    }
+}

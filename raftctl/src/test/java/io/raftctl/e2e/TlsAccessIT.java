@@ -1,0 +1,272 @@
+package io.raftctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.protobuf.ByteString;
+import io.raftctl.e2e.Launchers.Ended;
+import io.raftctl.tls.ExternalTool;
+import io.raftd.client.ClusterClient;
+import io.raftd.protocol.Endpoint;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.Frame;
+import io.raftd.protocol.FrameKind;
+import io.raftd.protocol.FramePrefix;
+import io.raftd.protocol.wire.Hello;
+import io.raftd.protocol.wire.Scan;
+import io.raftd.tls.AccessRole;
+import io.raftd.tls.CertificateAuthority;
+import io.raftd.tls.CertificateAuthority.Validity;
+import io.raftd.tls.CertificateClaims;
+import io.raftd.tls.Pem;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks on real nodes who may connect, what each role may do, and how refusals are explained. */
+class TlsAccessIT {
+    private static final CertificateClaims ADMIN = CertificateClaims.ofClient(AccessRole.ADMIN, "");
+
+    @RegisterExtension
+    final LaunchedDaemons daemons = new LaunchedDaemons();
+
+    @TempDir
+    private Path directory;
+
+    static void assertDenied(ProcessCluster client, String command, String... phrases) {
+        Ended ended = client.inside(command.split(" "));
+        assertThat(ended.exit()).as("%s: %s", command, ended).isEqualTo(8);
+        assertThat(ended.err().lines()).as(command).singleElement().asString().contains(phrases);
+    }
+
+    @Test
+    void onlyValidCertificatesConnect() throws Exception {
+        SecuredCluster cluster = SecuredCluster.start(daemons, directory);
+        checkRefusals(cluster);
+        checkReloadedRules(cluster);
+        checkOtherTlsClients(cluster);
+        assertThat(cluster.inside("events", "--type", "access", "-o", "jsonl").out())
+                .contains(
+                        "\"who\":\"old\"",
+                        "\"from\":\"127.0.0.1\"",
+                        "has expired",
+                        "deny list",
+                        "sent none",
+                        "is plain");
+        String keyText = Files.readAllLines(directory.resolve("n1/tls.key")).get(2);
+        assertThat(daemons.get("n1").stderr())
+                .contains("requires TLS")
+                .doesNotContain(keyText, "\tat ");
+    }
+
+    private void checkRefusals(SecuredCluster cluster) throws IOException {
+        for (String command : List.of(
+                "status",
+                "health",
+                "doctor",
+                "wait leader",
+                "member list",
+                "leader show",
+                "events",
+                "elections history",
+                "log stats",
+                "log compare",
+                "snapshot list",
+                "kv get k",
+                "kv put k v",
+                "bench put",
+                "dashboard --once")) {
+            assertDenied(daemons, command, "requires TLS", "--tls DIR");
+        }
+        assertDenied(
+                daemons,
+                "status --cacert " + cluster.pki().resolve("ca.crt"),
+                "sent none",
+                "--tls DIR");
+        Validity day = Validity.days(1);
+        assertDenied(
+                cluster.issue(cluster.ca(), "old", ADMIN, new Validity(Instant.EPOCH, day.from())),
+                "status",
+                "'old'",
+                "has expired",
+                "tls renew");
+        assertDenied(
+                cluster.issue(cluster.ca(), "early", ADMIN, new Validity(day.until(), day.until())),
+                "status",
+                "'early'",
+                "not valid before",
+                "date -u");
+        CertificateAuthority otherCa = CertificateAuthority.create(day);
+        SecuredCluster stranger = cluster.issue(otherCa, "stranger", ADMIN, day);
+        assertDenied(stranger, "kv put k v", "'stranger'", "not signed by a CA", "tls show");
+        Path files = cluster.pki().resolve("stranger");
+        Files.copy(
+                cluster.pki().resolve("admin/tls.crt"),
+                files.resolve("tls.crt"),
+                StandardCopyOption.REPLACE_EXISTING);
+        assertDenied(stranger, "kv put k v", "is not the key of certificate 'admin'");
+        Files.writeString(files.resolve("ca.crt"), Pem.encode(otherCa.signer().chain()));
+        assertDenied(stranger, "kv put k v", "certificate 'n", "not signed by a CA in " + files);
+        assertThat(cluster.as("n2").inside("kv", "get", "k").exit()).isEqualTo(7);
+    }
+
+    private static void checkReloadedRules(SecuredCluster cluster) throws IOException {
+        SecuredCluster external = cluster.issue(
+                cluster.ca(),
+                "app.example",
+                new CertificateClaims(null, null, "", List.of("app.example")),
+                Validity.days(1));
+        assertDenied(external, "kv get k", "has the role monitor");
+        try (ClusterClient open = external.client(ProcessCluster.BOUND)) {
+            ByteString key = ByteString.copyFromUtf8("k");
+            cluster.configure("[roles]\n\"CN=app.example\" = \"writer\"\n");
+            await().until(() -> open.put(key, key).ok());
+            cluster.configure("deny = [\"app.example\"]\n[roles]\n\"app.example\" = \"writer\"\n");
+            await().until(() -> open.put(key, key).code() == ErrorCode.DENIED);
+        }
+        assertDenied(external, "status", "'app.example'", "deny list", "tls client");
+    }
+
+    private void checkOtherTlsClients(SecuredCluster cluster) throws Exception {
+        String address = daemons.get("n1").address();
+        Path admin = cluster.pki().resolve("admin");
+        assertThat(cluster.inside("tls", "show", address).out())
+                .containsPattern("n1 +node +127.0.0.1");
+        assertThat(ExternalTool.run(
+                        admin,
+                        "openssl s_client -x509_strict -verify_return_error"
+                                + " -CAfile ca.crt -cert tls.crt -key tls.key -connect " + address))
+                .contains("Verification: OK");
+        String curl = "curl -sS --noproxy * --cacert ca.crt https://" + address;
+        assertThat(ExternalTool.run(admin, curl)).contains("sent none");
+        assertThat(ExternalTool.run(admin, curl + " --cert tls.crt --key tls.key"))
+                .contains("accepts this certificate as admin");
+        try (Socket socket = standardContext(admin)
+                .getSocketFactory()
+                .createSocket("127.0.0.1", Endpoint.parse(address).port())) {
+            socket.getOutputStream()
+                    .write(Frame.encode(
+                            FrameKind.HELLO,
+                            0,
+                            Hello.newBuilder().setPurpose(Hello.Purpose.CLIENT).build(),
+                            Frame.EMPTY));
+            assertThat(FramePrefix.kind(new DataInputStream(socket.getInputStream()).readInt()))
+                    .isEqualTo(FrameKind.WELCOME);
+        }
+    }
+
+    /** Returns a context that uses only the JDK's own key manager and trust manager. */
+    private static SSLContext standardContext(Path files) throws Exception {
+        X509Certificate own = Pem.read(files.resolve("tls.crt")).certificates().get(0);
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        store.setKeyEntry(
+                "own",
+                Pem.read(files.resolve("tls.key")).key(own),
+                new char[0],
+                new X509Certificate[] {own});
+        store.setCertificateEntry(
+                "ca", Pem.read(files.resolve("ca.crt")).certificates().get(0));
+        KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
+        keys.init(store, new char[0]);
+        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(store);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+        return context;
+    }
+
+    @Test
+    void rolesHoldWithAndWithoutALeader() throws IOException {
+        SecuredCluster cluster = SecuredCluster.start(daemons, directory);
+        for (String role : List.of("monitor", "reader", "writer")) {
+            cluster.tls("client", role, "--role", role);
+        }
+        cluster.tls("client", "web", "--role", "writer", "--prefix", "web/");
+        String backup = directory.resolve("backup.snap").toString();
+        String large = "0123456789".repeat(100_000);
+        cluster.as("writer").look("kv", "put", "secret", large);
+        assertThat(cluster.as("reader").succeed("kv", "get", "secret").out())
+                .isEqualTo(large + "\n");
+        cluster.as("reader").look("snapshot", "save", backup);
+        cluster.as("monitor").look("health");
+        assertThat(cluster.as("monitor").inside("doctor").out()).doesNotContain("certificate");
+        assertThat(cluster.as("monitor").inside("dashboard", "--once").out()).contains("HEALTHY");
+        checkPrefix(cluster.as("web"), backup);
+        cluster.look("read-lease", "on", "-y");
+        for (String command : List.of(
+                "member demote n2",
+                "member update n2 127.0.0.1:1",
+                "leader step-down",
+                "read-lease off",
+                "log show",
+                "log compare",
+                "log verify",
+                "snapshot install n2",
+                "snapshot restore " + backup)) {
+            assertDenied(
+                    cluster.as("writer"), command + " -y -q", "has the role writer", "needs admin");
+        }
+        checkLimits(cluster);
+        assertThat(cluster.as("monitor")
+                        .inside("events", "--type", "access", "-o", "wide")
+                        .out())
+                .contains(
+                        "admin from 127.0.0.1: read-lease on: ok",
+                        "reader from 127.0.0.1: put: denied")
+                .doesNotContain("secret");
+
+        daemons.get("n2").kill();
+        daemons.get("n3").kill();
+        await().atMost(ProcessCluster.BOUND)
+                .until(() -> cluster.status("n1").get("role").toString().contains("candidate"));
+        checkLimits(cluster);
+    }
+
+    private static void checkPrefix(SecuredCluster web, String backup) {
+        web.look("kv", "put", "web/a", "1");
+        for (String command : List.of(
+                "kv get secret",
+                "kv del secret",
+                "kv scan",
+                "snapshot save --overwrite " + backup)) {
+            assertDenied(web, command, "'web'", "only keys that start with 'web/'", "tls client");
+        }
+        try (ClusterClient client = web.client(ProcessCluster.BOUND)) {
+            Scan fromOutside = Scan.newBuilder()
+                    .setPrefix(ByteString.copyFromUtf8("web/"))
+                    .setAfter(ByteString.copyFromUtf8("a"))
+                    .build();
+            assertThat(client.scan(fromOutside).response().getPage().getItemsList())
+                    .extracting(item -> item.getKey().toStringUtf8())
+                    .containsExactly("web/a");
+        }
+    }
+
+    private static void checkLimits(SecuredCluster cluster) {
+        for (Endpoint node : Endpoint.parseList(cluster.endpoints())) {
+            assertDenied(cluster.as("monitor"), "kv get secret --stale -e " + node, "needs reader");
+            assertDenied(
+                    cluster.as("reader"),
+                    "kv put secret 2 -e " + node,
+                    "'reader'",
+                    "needs writer",
+                    "tls client");
+            assertDenied(
+                    cluster.as("writer"), "member remove n2 -y --force -e " + node, "needs admin");
+        }
+    }
+}

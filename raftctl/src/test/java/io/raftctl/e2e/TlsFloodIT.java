@@ -1,0 +1,70 @@
+package io.raftctl.e2e;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftd.protocol.Endpoint;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Opens 2,000 unfinished TLS handshakes at the leader, and checks that the cluster keeps working.
+ */
+class TlsFloodIT {
+    private static final int CONNECTIONS = 2000;
+
+    @RegisterExtension
+    final LaunchedDaemons daemons = new LaunchedDaemons();
+
+    private final List<Socket> sockets = new ArrayList<>();
+
+    @AfterEach
+    void closeSockets() throws IOException {
+        for (Socket socket : sockets) {
+            socket.close();
+        }
+    }
+
+    @Test
+    void leaderKeepsLeadingAndServesNewClients(@TempDir Path directory) throws IOException {
+        SecuredCluster cluster = SecuredCluster.start(daemons, directory);
+        LaunchedDaemon leader = daemons.get(cluster.awaitLeader());
+        long term = cluster.status().get("term").getAsLong();
+        ByteBuffer hello = ByteBuffer.allocate(1 << 15);
+        requireNonNull(cluster.reach(ProcessCluster.BOUND).tls())
+                .newClientEngine()
+                .wrap(ByteBuffer.allocate(0), hello);
+        // A connection sends nothing, or stops within its first message, or stops after it.
+        int[] lengths = {0, 1, hello.position() / 2, hello.position()};
+
+        try (BackgroundWriter load = new BackgroundWriter(cluster)) {
+            for (int i = 1; i <= CONNECTIONS; i++) {
+                Socket socket = new Socket(
+                        InetAddress.getLoopbackAddress(),
+                        Endpoint.parse(leader.address()).port());
+                sockets.add(socket);
+                socket.getOutputStream().write(hello.array(), 0, lengths[i % lengths.length]);
+                if (i % 1000 == 0) {
+                    cluster.look("kv", "put", "during", "flood", "--timeout", "30s");
+                    load.awaitMore(20);
+                }
+            }
+            load.check();
+        }
+        for (Socket socket : sockets.subList(CONNECTIONS - lengths.length, CONNECTIONS)) {
+            socket.setSoTimeout(30_000);
+            socket.getInputStream().readAllBytes();
+        }
+        assertThat(cluster.status().get("term").getAsLong()).isEqualTo(term);
+        assertThat(leader.stderr()).doesNotContain("\tat ");
+    }
+}

@@ -1,0 +1,77 @@
+package io.raftd.security;
+
+import io.raftd.protocol.ErrorCode;
+import io.raftd.tls.Certificates;
+import java.security.cert.X509Certificate;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns refusals and administrative requests into {@code access} events. This class is thread-safe
+ * and does no I/O.
+ *
+ * <p>The event journal has a fixed size, so a flood of events would displace older ones. Between
+ * two calls of {@link #flush}, the trail therefore records an event at once and only counts its
+ * repetitions. It also records at most {@value #MAX_DISTINCT} different events before it starts to
+ * drop refusals. It never drops a permitted request.
+ */
+public final class AuditTrail {
+    static final int MAX_DISTINCT = 64;
+
+    private final BiConsumer<String, Map<String, ?>> journal;
+    private final Map<Map<String, @Nullable Object>, Long> repetitions = new LinkedHashMap<>();
+    private long dropped;
+
+    /**
+     * Creates a trail. {@code journal} receives each event's type and fields, and must not block.
+     */
+    public AuditTrail(BiConsumer<String, Map<String, ?>> journal) {
+        this.journal = journal;
+    }
+
+    synchronized void record(
+            @Nullable X509Certificate certificate,
+            String host,
+            String action,
+            ErrorCode result,
+            @Nullable String reason) {
+        Map<String, @Nullable Object> event = new LinkedHashMap<>();
+        event.put(
+                "who",
+                certificate == null ? null : Certificates.shorten(Certificates.name(certificate)));
+        event.put("from", host);
+        event.put("action", action);
+        event.put("result", result.name());
+        event.put("reason", reason);
+        if (repetitions.containsKey(event)) {
+            repetitions.merge(event, 1L, Long::sum);
+        } else if (repetitions.size() < MAX_DISTINCT) {
+            repetitions.put(event, 0L);
+            write(event, 1);
+        } else if (result == ErrorCode.DENIED) {
+            dropped++;
+        } else {
+            write(event, 1);
+        }
+    }
+
+    /** Records the counted repetitions and the number of dropped refusals. */
+    public synchronized void flush() {
+        repetitions.forEach(this::write);
+        repetitions.clear();
+        if (dropped > 0) {
+            journal.accept("access_dropped", Map.of("count", dropped));
+            dropped = 0;
+        }
+    }
+
+    private void write(Map<String, @Nullable Object> event, long count) {
+        if (count > 0) {
+            Map<String, @Nullable Object> counted = new LinkedHashMap<>(event);
+            counted.put("count", count);
+            journal.accept("access", counted);
+        }
+    }
+}

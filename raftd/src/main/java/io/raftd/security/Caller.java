@@ -1,0 +1,42 @@
+package io.raftd.security;
+
+import com.google.protobuf.ByteString;
+import io.netty.channel.Channel;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.tls.AccessRole;
+import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The authenticated party at the other end of a connection.
+ *
+ * @param certificate the verified certificate, or null on a plain connection
+ * @param prefix the prefix of the keys that the caller may use; empty for all keys
+ * @param host the caller's IP address
+ * @param audit the node's audit trail, or null if the node does not use TLS
+ */
+public record Caller(
+        @Nullable X509Certificate certificate,
+        AccessRole role,
+        ByteString prefix,
+        String host,
+        @Nullable AuditTrail audit) {
+    /** The caller of a node without TLS. Such a node allows everything and audits nothing. */
+    public static final Caller ANYONE =
+            new Caller(null, AccessRole.ADMIN, ByteString.EMPTY, "", null);
+
+    /** Returns the IP address at the other end of a channel. */
+    public static String hostOf(Channel channel) {
+        return channel.remoteAddress() instanceof InetSocketAddress remote
+                ? remote.getAddress().getHostAddress()
+                : "unknown";
+    }
+
+    /** Records an action of this caller in the audit trail. */
+    public void record(String action, ErrorCode result, @Nullable String reason) {
+        if (audit != null) {
+            audit.record(certificate, host, action, result, reason);
+        }
+    }
+}

@@ -1,0 +1,255 @@
+package io.raftd.security;
+
+import com.google.protobuf.ByteString;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.Promise;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.FramePrefix;
+import io.raftd.protocol.wire.TlsStatus;
+import io.raftd.tls.AccessRole;
+import io.raftd.tls.CertificateClaims;
+import io.raftd.tls.Certificates;
+import io.raftd.tls.TlsException;
+import io.raftd.tls.TrustedAuthorities;
+import io.raftd.tls.TrustedAuthorities.Side;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLHandshakeException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Adds TLS to a node's connections and authenticates the other side. When the CAs or the access
+ * policy change, it closes the connections that are no longer allowed. This class is thread-safe.
+ */
+public final class NodeTls {
+    private static final Logger log = LoggerFactory.getLogger(NodeTls.class);
+
+    private final NodeCertificate certificate;
+    private final boolean acceptsPlain;
+    private final PeerAdmission peers;
+    private final AuditTrail audit;
+    private final Executor thread;
+    private final HandshakeQueue queue;
+    private final Map<Channel, Admitted> admitted = new ConcurrentHashMap<>();
+    private volatile AccessPolicy policy;
+
+    /** The facts on which an open connection was admitted. */
+    private record Admitted(List<X509Certificate> chain, Side side, Instant at, AccessRole role) {}
+
+    /**
+     * Creates the TLS layer of a node.
+     *
+     * @param acceptsPlain whether connections without TLS are allowed too
+     * @param thread a single thread for cryptography
+     */
+    public NodeTls(
+            NodeCertificate certificate,
+            AccessPolicy policy,
+            boolean acceptsPlain,
+            PeerAdmission peers,
+            AuditTrail audit,
+            Executor thread) {
+        this.certificate = certificate;
+        this.policy = policy;
+        this.acceptsPlain = acceptsPlain;
+        this.peers = peers;
+        this.audit = audit;
+        this.thread = thread;
+        queue = new HandshakeQueue(thread);
+    }
+
+    public boolean acceptsPlain() {
+        return acceptsPlain;
+    }
+
+    public PeerAdmission peers() {
+        return peers;
+    }
+
+    public AuditTrail audit() {
+        return audit;
+    }
+
+    public TlsStatus status() {
+        return certificate.status().toBuilder().setAcceptsPlain(acceptsPlain).build();
+    }
+
+    /** Returns the caller of a plain connection, or throws if the node requires TLS. */
+    public Caller acceptPlain(Channel channel) throws TlsException {
+        if (!acceptsPlain) {
+            throw audited(
+                    channel,
+                    List.of(),
+                    new TlsException(
+                            "the node requires TLS with a certificate signed by '"
+                                    + status().getSigner() + "', but the connection is plain",
+                            "run again with --tls DIR"));
+        }
+        return new Caller(null, AccessRole.ADMIN, ByteString.EMPTY, Caller.hostOf(channel), audit);
+    }
+
+    /**
+     * Starts TLS on an accepted connection. The caller must not act on any input until the future
+     * has succeeded. The future may never complete if the connection closes.
+     *
+     * @param protocols the supported ALPN names, preferred first
+     * @param urgent whether this handshake may overtake others
+     */
+    public Future<Caller> accept(Channel channel, List<String> protocols, boolean urgent) {
+        SSLEngine engine = certificate.credentials().newUnverifiedServerEngine();
+        engine.setHandshakeApplicationProtocolSelector((unused, offered) ->
+                protocols.stream().filter(offered::contains).findFirst().orElse(""));
+        return secure(channel, engine, Side.CLIENT, urgent);
+    }
+
+    /**
+     * Starts TLS on an outgoing connection. The future works as in {@link #accept}. It fails with
+     * NotSslRecordException if the other node does not use TLS.
+     */
+    public Future<Caller> connect(Channel channel) {
+        Promise<Caller> result =
+                secure(channel, certificate.credentials().newClientEngine(), Side.SERVER, true);
+        // Netty would mistake a plain node's answer for the start of an SSL 2 record, and wait.
+        channel.pipeline().addFirst(new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelRead(ChannelHandlerContext ctx, Object bytes) {
+                ByteBuf in = (ByteBuf) bytes;
+                if (FramePrefix.canStartWith(in.getByte(in.readerIndex()))) {
+                    result.tryFailure(new NotSslRecordException());
+                }
+                ctx.pipeline().remove(this);
+                ctx.fireChannelRead(in);
+            }
+        });
+        return result;
+    }
+
+    private Promise<Caller> secure(Channel channel, SSLEngine engine, Side other, boolean urgent) {
+        Executor executor = queue.executorFor(channel, urgent);
+        SslHandler handler = new SslHandler(engine, executor);
+        Promise<Caller> result = channel.eventLoop().newPromise();
+        handler.handshakeFuture().addListener(handshake -> {
+            if (!handshake.isSuccess()) {
+                result.tryFailure(explain(channel, handshake.cause()));
+                return;
+            }
+            executor.execute(() -> {
+                List<X509Certificate> chain = Certificates.presented(engine.getSession());
+                try {
+                    result.setSuccess(admit(channel, chain, other));
+                } catch (TlsException e) {
+                    result.setFailure(audited(channel, chain, e));
+                } catch (RuntimeException e) {
+                    result.setFailure(e);
+                }
+            });
+        });
+        channel.pipeline().addFirst(handler);
+        return result;
+    }
+
+    /** Audits and explains a handshake that one side rejected. Returns other failures unchanged. */
+    private Throwable explain(Channel channel, Throwable failure) {
+        TlsException refusal = TlsException.within(failure);
+        if (refusal == null && failure instanceof SSLHandshakeException) {
+            refusal = new TlsException(
+                    "the TLS handshake with this node's "
+                            + Certificates.describe(
+                                    certificate.credentials().chain().get(0)) + " failed: "
+                            + Certificates.shorten(String.valueOf(failure.getMessage())),
+                    "on the other side, run: raftctl tls show DIR");
+        }
+        return refusal == null ? failure : audited(channel, List.of(), refusal);
+    }
+
+    private Caller admit(Channel channel, List<X509Certificate> chain, Side side)
+            throws TlsException {
+        if (chain.isEmpty()) {
+            throw new TlsException(
+                    "the node requires a certificate signed by '" + status().getSigner()
+                            + "', but the client sent none",
+                    "run again with --tls DIR");
+        }
+        Instant now = Instant.now();
+        AccessRole role = verify(chain, side, now);
+        admitted.put(channel, new Admitted(chain, side, now, role));
+        channel.closeFuture().addListener(closed -> admitted.remove(channel));
+        ByteString prefix =
+                ByteString.copyFromUtf8(CertificateClaims.of(chain.get(0)).prefix());
+        return new Caller(chain.get(0), role, prefix, Caller.hostOf(channel), audit);
+    }
+
+    private AccessRole verify(List<X509Certificate> chain, Side side, Instant at)
+            throws TlsException {
+        // Strangers read the refusal, so it must not reveal the file's path.
+        new TrustedAuthorities(
+                        certificate.credentials().authorities().certificates(),
+                        "the node's CA file")
+                .verify(chain, side, at);
+        return policy.roleOf(chain.get(0));
+    }
+
+    private TlsException audited(
+            Channel channel, List<X509Certificate> chain, TlsException refusal) {
+        audit.record(
+                chain.isEmpty() ? null : chain.get(0),
+                Caller.hostOf(channel),
+                "connect",
+                ErrorCode.DENIED,
+                refusal.getMessage());
+        return refusal;
+    }
+
+    /** Rereads the certificate files, which may block. */
+    public void reloadFiles() {
+        if (certificate.reload()) {
+            recheckAll();
+        }
+    }
+
+    public void setPolicy(AccessPolicy changed) {
+        if (!changed.equals(policy)) {
+            policy = changed;
+            log.info("deny and [roles] reloaded");
+            recheckAll();
+        }
+    }
+
+    /**
+     * Starts on the handshake thread, so that it also sees a connection being admitted right now.
+     */
+    private void recheckAll() {
+        thread.execute(() -> admitted.forEach((channel, facts) ->
+                queue.executorFor(channel, false).execute(() -> recheck(channel, facts))));
+    }
+
+    /**
+     * Closes a connection whose rights have changed. It sends no refusal, because the other side
+     * may have a new certificate and should reconnect. Dates are checked as of the handshake, so
+     * that renewing one node does not cut it off from peers whose certificates have just expired.
+     */
+    private void recheck(Channel channel, Admitted facts) {
+        boolean unchanged = false;
+        try {
+            unchanged = verify(facts.chain, facts.side, facts.at) == facts.role;
+        } catch (TlsException e) {
+            log.info("closing the connection with {}: {}", Caller.hostOf(channel), e.getMessage());
+        } finally {
+            if (!unchanged) {
+                channel.close();
+            }
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package io.raftd.security;
+
+import io.raftd.protocol.Endpoint;
+import io.raftd.raft.Configuration;
+import io.raftd.raft.ReplicaId;
+import io.raftd.tls.AccessRole;
+import io.raftd.tls.CertificateClaims;
+import io.raftd.tls.Certificates;
+import io.raftd.tls.TlsException;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a caller may send Raft messages under the node id that it claims.
+ *
+ * <p>A certificate from {@code raftctl tls} states the node id. An external certificate (one from
+ * another PKI) states only hosts, so it must list a host that this node already expects. The
+ * address that the caller claims is not enough: any machine of the same PKI could then pose as a
+ * new leader.
+ *
+ * @param bootstrap the hosts in {@code --bootstrap}, by node id
+ * @param join the hosts in {@code --join}
+ */
+public record PeerAdmission(Map<String, String> bootstrap, List<String> join) {
+    /**
+     * Throws unless the caller is the node that it claims to be.
+     *
+     * @param claimedHost the host at which the caller says that it listens
+     * @param configuration this node's view of the members, or null if it has no cluster yet
+     */
+    public void check(
+            Caller caller,
+            String claimedId,
+            String claimedHost,
+            ReplicaId self,
+            @Nullable Configuration configuration)
+            throws TlsException {
+        X509Certificate certificate = caller.certificate();
+        if (certificate == null) {
+            // The node has accepted this plain connection because of --accept-plain.
+            return;
+        }
+        CertificateClaims claims = CertificateClaims.of(certificate);
+        List<String> hosts = knownHosts(claimedId, configuration);
+        if (hosts.isEmpty() && (!claims.isExternal() || caller.role() == AccessRole.ADMIN)) {
+            hosts = List.of(claimedHost);
+        }
+        boolean joining = configuration == null || configuration.member(self) == null;
+        if ((hosts.isEmpty() && joining ? join : hosts)
+                .stream().anyMatch(host -> claims.identifiesNode(claimedId, host))) {
+            return;
+        }
+        throw hosts.isEmpty()
+                ? new TlsException(
+                        Certificates.describe(certificate) + " claims to be " + claimedId
+                                + ", which " + self.node() + " does not know",
+                        "if it is a node, map it to admin under [roles] on " + self.node())
+                : Certificates.wrongNode(certificate, claimedId, hosts.get(0));
+    }
+
+    private List<String> knownHosts(String id, @Nullable Configuration configuration) {
+        if (configuration == null) {
+            return Stream.ofNullable(bootstrap.get(id)).toList();
+        }
+        return configuration.members().stream()
+                .filter(member -> member.replica().node().equals(id))
+                .map(member -> Endpoint.parse(member.address()).host())
+                .toList();
+    }
+}

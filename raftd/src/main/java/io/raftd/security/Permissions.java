@@ -1,0 +1,125 @@
+package io.raftd.security;
+
+import com.google.protobuf.ByteString;
+import io.raftd.protocol.wire.ChangeMembers;
+import io.raftd.protocol.wire.MemberInfo;
+import io.raftd.protocol.wire.Request;
+import io.raftd.text.Advice;
+import io.raftd.tls.AccessRole;
+import io.raftd.tls.Certificates;
+import java.security.cert.X509Certificate;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Defines the role that each kind of client request needs, and checks requests against it. */
+public final class Permissions {
+    private Permissions() {}
+
+    /** Returns the weakest role that may send the request. */
+    public static AccessRole neededFor(Request request) {
+        return switch (request.getOpCase()) {
+            case STATUS, BARRIER, EVENTS_READ, LOG_STATS, SNAPSHOT_LIST, OP_NOT_SET ->
+                AccessRole.MONITOR;
+            // Saving a snapshot starts by taking one.
+            case GET, SCAN, SNAPSHOT_TAKE, SNAPSHOT_READ -> AccessRole.READER;
+            case PUT, DELETE, COMPARE_AND_SET, INCREMENT -> AccessRole.WRITER;
+            // The log needs more than a reader's rights, because it holds deleted values.
+            case LOG_READ,
+                    LOG_VERIFY,
+                    TRANSFER,
+                    CHANGE_MEMBERS,
+                    MEMBER_MOVED,
+                    RESTORE,
+                    SNAPSHOT_SEND,
+                    INJECT_FAULTS -> AccessRole.ADMIN;
+        };
+    }
+
+    /**
+     * Returns why the caller may not send the request, or null if the caller may. The text names no
+     * key, because monitors can read it in the audit trail.
+     */
+    public static @Nullable String refusal(Caller caller, Request request) {
+        X509Certificate certificate = caller.certificate();
+        if (certificate == null) {
+            return null;
+        }
+        AccessRole needed = neededFor(request);
+        String problem;
+        if (!caller.role().includes(needed)) {
+            problem = " has the role " + caller.role() + ", but '" + action(request) + "' needs "
+                    + needed;
+        } else if (needed != AccessRole.MONITOR
+                && !caller.prefix().isEmpty()
+                && !scope(request).startsWith(caller.prefix())) {
+            problem = " allows only keys that start with '" + caller.prefix().toStringUtf8() + "'";
+        } else {
+            return null;
+        }
+        return Advice.join(
+                Certificates.describe(certificate) + problem,
+                "raftctl tls client DIR NAME --role " + needed);
+    }
+
+    /** Returns the common prefix of all keys that the request can touch. */
+    private static ByteString scope(Request request) {
+        return switch (request.getOpCase()) {
+            case GET -> request.getGet().getKey();
+            case SCAN -> request.getScan().getPrefix();
+            case PUT -> request.getPut().getKey();
+            case DELETE -> request.getDelete().getKey();
+            case COMPARE_AND_SET -> request.getCompareAndSet().getKey();
+            case INCREMENT -> request.getIncrement().getKey();
+            default -> ByteString.EMPTY;
+        };
+    }
+
+    /**
+     * Describes a request for the audit trail, such as "member remove n2". Names no key or value.
+     */
+    public static String action(Request request) {
+        String action = switch (request.getOpCase()) {
+            case CHANGE_MEMBERS ->
+                (request.getChangeMembers().getDryRun() ? "plan " : "")
+                        + change(request.getChangeMembers());
+            case TRANSFER -> "leader transfer " + request.getTransfer().getTarget();
+            case MEMBER_MOVED ->
+                "member update " + member(request.getMemberMoved().getMember());
+            case RESTORE -> "snapshot restore " + words(request.getRestore().getStepCase());
+            case SNAPSHOT_SEND ->
+                "snapshot install " + request.getSnapshotSend().getNode();
+            default -> words(request.getOpCase());
+        };
+        return action.substring(0, Math.min(action.length(), 400)).strip();
+    }
+
+    private static String change(ChangeMembers change) {
+        return switch (change.getChangeCase()) {
+            case ADD_LEARNER -> "member add " + member(change.getAddLearner().getMember());
+            case PROMOTE -> "member promote " + change.getPromote().getNode();
+            case DEMOTE -> "member demote " + change.getDemote().getNode();
+            case REMOVE -> "member remove " + change.getRemove().getNode();
+            case REPLACE ->
+                "member replace " + change.getReplace().getOld().getNode() + " "
+                        + change.getReplace().getNew().getNode();
+            case UPDATE ->
+                "member update " + change.getUpdate().getMember().getNode() + " "
+                        + change.getUpdate().getAddress();
+            case RECONFIGURE ->
+                change.getReconfigure().getVotersList().stream()
+                        .map(seat -> seat.getMember().getNode())
+                        .collect(Collectors.joining(",", "member reconfigure ", ""));
+            case SET_LEASE -> change.getSetLease().hasLease() ? "read-lease on" : "read-lease off";
+            case CHANGE_NOT_SET -> "member";
+        };
+    }
+
+    private static String member(MemberInfo member) {
+        return member.getNode() + " " + member.getAddress();
+    }
+
+    private static String words(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+}

@@ -1,0 +1,72 @@
+package io.raftd.transport.accept;
+
+import io.netty.channel.Channel;
+import io.raftd.security.Caller;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Limits the number of accepted connections that have not finished their handshake. Above the
+ * limit, the host with the most such connections loses its oldest one. A host that floods the node
+ * therefore cannot displace the handshakes of other hosts. Use this class only on the event loop.
+ */
+public final class UnidentifiedConnections {
+    private static final Logger log = LoggerFactory.getLogger(UnidentifiedConnections.class);
+    private static final long WARNING_INTERVAL = TimeUnit.MINUTES.toNanos(1);
+
+    /** A host with more unfinished handshakes than this counts as flooding. */
+    private static final int FLOOD = 16;
+
+    private final int limit;
+    private final Map<Channel, String> hosts = new HashMap<>();
+    private final Map<String, Set<Channel>> byHost = new LinkedHashMap<>();
+    private long nextWarningAt = System.nanoTime();
+
+    public UnidentifiedConnections(int limit) {
+        this.limit = limit;
+    }
+
+    /** Adds a connection. Returns false if its host is flooding the node. */
+    public boolean add(Channel channel) {
+        String host = Caller.hostOf(channel);
+        Set<Channel> ofHost = byHost.computeIfAbsent(host, unused -> new LinkedHashSet<>());
+        ofHost.add(channel);
+        hosts.put(channel, host);
+        channel.closeFuture().addListener(closed -> remove(channel));
+        if (hosts.size() > limit) {
+            evict(Collections.max(byHost.values(), Comparator.comparingInt(Set::size))
+                    .iterator()
+                    .next());
+        }
+        return ofHost.size() <= FLOOD;
+    }
+
+    public void remove(Channel channel) {
+        byHost.computeIfPresent(hosts.remove(channel), (host, channels) -> {
+            channels.remove(channel);
+            return channels.isEmpty() ? null : channels;
+        });
+    }
+
+    private void evict(Channel channel) {
+        long now = System.nanoTime();
+        if (now - nextWarningAt >= 0) {
+            nextWarningAt = now + WARNING_INTERVAL;
+            log.warn(
+                    "more than {} connections have not finished their handshake; closing the"
+                            + " oldest from {} to avoid 'Too many open files'",
+                    limit,
+                    hosts.get(channel));
+        }
+        remove(channel);
+        channel.close();
+    }
+}

@@ -1,0 +1,38 @@
+package io.raftd.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftd.protocol.ErrorCode;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Checks that a flood of access events is counted and cannot hide an administrator's action. */
+class AuditTrailTest {
+    private final List<String> events = new ArrayList<>();
+    private final AuditTrail trail = new AuditTrail((type, fields) ->
+            events.add(type + " " + fields.get("action") + " " + fields.get("count")));
+
+    @Test
+    void recordsTheFirstEventAtOnceAndCountsRepetitions() {
+        for (int i = 0; i < 1000; i++) {
+            trail.record(null, "10.0.0.9", "connect", ErrorCode.DENIED, null);
+        }
+        assertThat(events).containsExactly("access connect 1");
+        trail.flush();
+        trail.flush();
+        assertThat(events).containsExactly("access connect 1", "access connect 999");
+    }
+
+    @Test
+    void dropsOnlyRefusalsAndCountsThem() {
+        for (int i = 0; i < AuditTrail.MAX_DISTINCT + 5; i++) {
+            trail.record(null, "10.0.0." + i, "connect", ErrorCode.DENIED, null);
+        }
+        trail.record(null, "10.0.0.1", "member remove n2", ErrorCode.OK, null);
+        trail.flush();
+        assertThat(events)
+                .hasSize(AuditTrail.MAX_DISTINCT + 2)
+                .endsWith("access member remove n2 1", "access_dropped null 5");
+    }
+}

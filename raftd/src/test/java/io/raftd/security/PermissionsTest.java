@@ -1,0 +1,66 @@
+package io.raftd.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.raftd.protocol.wire.Request;
+import io.raftd.tls.AccessRole;
+import io.raftd.tls.CertificateAuthority;
+import io.raftd.tls.CertificateAuthority.Validity;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Pins the kinds of request that each role may send. A new kind of request must be added here. */
+class PermissionsTest {
+    private static final X509Certificate CERTIFICATE =
+            CertificateAuthority.create(Validity.days(1)).certificate();
+    private static final String MONITOR = "barrier status log_stats snapshot_list events_read";
+    private static final String READ = " get scan";
+    private static final String SAVE = " snapshot_take snapshot_read";
+    private static final String WRITE = " put delete compare_and_set increment";
+
+    /** Tries every kind of request, with {@code key} in its key or prefix field. */
+    private static void assertAllowed(AccessRole role, String prefix, String key, String expected) {
+        Caller caller = new Caller(CERTIFICATE, role, ByteString.copyFromUtf8(prefix), "", null);
+        List<String> allowed = new ArrayList<>();
+        for (var kind : Request.getDescriptor().getOneofs().get(0).getFields()) {
+            var operation = Request.newBuilder().newBuilderForField(kind);
+            kind.getMessageType().getFields().stream()
+                    .filter(field -> field.getName().matches("key|prefix"))
+                    .forEach(field -> operation.setField(field, ByteString.copyFromUtf8(key)));
+            String refusal = Permissions.refusal(
+                    caller,
+                    Request.newBuilder().setField(kind, operation.build()).build());
+            if (refusal == null) {
+                allowed.add(kind.getName());
+            } else {
+                assertThat(refusal).doesNotContain("secret");
+            }
+        }
+        assertThat(allowed).containsExactlyInAnyOrder(expected.split(" "));
+    }
+
+    @Test
+    void eachRoleAddsRights() {
+        assertAllowed(AccessRole.MONITOR, "", "secret", MONITOR);
+        assertAllowed(AccessRole.READER, "", "secret", MONITOR + READ + SAVE);
+        assertAllowed(AccessRole.WRITER, "", "secret", MONITOR + READ + SAVE + WRITE);
+        assertAllowed(
+                AccessRole.ADMIN,
+                "",
+                "secret",
+                MONITOR + READ + SAVE + WRITE + " transfer log_read log_verify change_members"
+                        + " restore snapshot_send inject_faults member_moved");
+    }
+
+    @Test
+    void prefixLimitsKeysAndExcludesSnapshots() {
+        assertAllowed(AccessRole.READER, "web/", "web/secret", MONITOR + READ);
+        assertAllowed(AccessRole.WRITER, "web/", "web/secret", MONITOR + READ + WRITE);
+        for (String outside : List.of("", "web", "secret", "secret/web/")) {
+            assertAllowed(AccessRole.WRITER, "web/", outside, MONITOR);
+        }
+    }
+}

@@ -1,0 +1,149 @@
+package io.raftd.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.raftd.raft.Message;
+import io.raftd.raft.ReplicaId;
+import io.raftd.security.AccessPolicy;
+import io.raftd.security.AuditTrail;
+import io.raftd.security.NodeCertificate;
+import io.raftd.security.NodeTls;
+import io.raftd.security.PeerAdmission;
+import io.raftd.tls.AccessRole;
+import io.raftd.tls.CertificateAuthority;
+import io.raftd.tls.CertificateAuthority.Validity;
+import io.raftd.tls.CertificateClaims;
+import io.raftd.tls.CertifiedKey;
+import io.raftd.tls.Pem;
+import io.raftd.tls.TlsFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Connects nodes over TLS, and checks that both ends verify the identity of the other. */
+class PeerTlsTest {
+    private static final Duration SOON = Duration.ofSeconds(20);
+    private static final ReplicaId N4 = new ReplicaId("n4", new UUID(40, 41));
+
+    private final CertificateAuthority ca = CertificateAuthority.create(Validity.days(9));
+    private final ExecutorService handshakes = Executors.newSingleThreadExecutor();
+    private final List<TestNode> nodes = new ArrayList<>();
+    private final List<String> audited = new CopyOnWriteArrayList<>();
+
+    @TempDir
+    private Path directory;
+
+    @AfterEach
+    void close() {
+        nodes.forEach(TestNode::close);
+        handshakes.shutdownNow();
+    }
+
+    private NodeTls ofNode(String id) throws IOException {
+        return tls(id, CertificateClaims.ofNode(id, List.of("elsewhere.example")));
+    }
+
+    private NodeTls external(String name, String host) throws IOException {
+        return tls(name, new CertificateClaims(null, null, "", List.of(host)));
+    }
+
+    private NodeTls tls(String name, CertificateClaims claims) throws IOException {
+        CertifiedKey key = ca.issue(name, claims, Validity.days(1));
+        Path files = Files.createTempDirectory(directory, name);
+        Files.writeString(files.resolve(TlsFiles.CA), Pem.encode(ca.signer().chain()));
+        Files.writeString(files.resolve(TlsFiles.CERTIFICATE), Pem.encode(key.chain()));
+        Files.writeString(files.resolve(TlsFiles.KEY), Pem.encode(key.key()));
+        return new NodeTls(
+                new NodeCertificate(TlsFiles.in(files), name, claims.hosts().get(0)),
+                new AccessPolicy(Map.of(), List.of()),
+                false,
+                new PeerAdmission(Map.of(), List.of()),
+                new AuditTrail((type, fields) ->
+                        audited.add(fields.get("who") + ": " + fields.get("action"))),
+                handshakes);
+    }
+
+    private TestNode start(ReplicaId self, @Nullable NodeTls tls) {
+        TestNode node = new TestNode(self, SampleMessages.CLUSTER, 0, 1000, tls);
+        nodes.add(node);
+        return node;
+    }
+
+    private static void assertConnects(TestNode from, TestNode to) {
+        from.connect(to.member());
+        from.sendUntilReceived(new Message.TimeoutNow(from.self, to.self, 7), to);
+    }
+
+    private static void assertRefused(TestNode from, TestNode to, String problem) {
+        from.connect(to.member());
+        await().atMost(SOON)
+                .untilAsserted(() ->
+                        assertThat(from.problems()).singleElement().asString().contains(problem));
+    }
+
+    @Test
+    void nodeCertificateIsAcceptedOnlyForItsIdOnBothEnds() throws IOException {
+        TestNode n1 = start(SampleMessages.N1, ofNode("n1"));
+        TestNode n4 = start(N4, ofNode("n2"));
+        assertRefused(n4, n1, "does not belong to node n4");
+        assertRefused(n1, n4, "does not belong to node n4");
+        assertThat(n1.met).isEmpty();
+        assertThat(n4.met).isEmpty();
+        assertThat(audited).contains("n2: connect as node n4");
+        assertConnects(start(SampleMessages.N2, ofNode("n2")), n1);
+    }
+
+    @Test
+    void externalCertificateMustListTheMembersHost() throws IOException {
+        TestNode n1 = start(SampleMessages.N1, external("a", "127.0.0.1"));
+        TestNode impostor = start(SampleMessages.N2, external("b", "laptop.example"));
+        assertRefused(impostor, n1, "does not list the host 127.0.0.1");
+        assertRefused(n1, impostor, "does not list the host 127.0.0.1");
+        assertConnects(start(SampleMessages.N2, external("c", "127.0.0.1")), n1);
+    }
+
+    @Test
+    void externalCertificateOfUnknownNodeNeedsTheAdminRole() throws IOException {
+        NodeTls tls = ofNode("n1");
+        TestNode n1 = start(SampleMessages.N1, tls);
+        TestNode n4 = start(N4, external("new", "127.0.0.1"));
+        assertRefused(n4, n1, "claims to be n4, which n1 does not know");
+        tls.setPolicy(new AccessPolicy(Map.of("CN=new", AccessRole.ADMIN), List.of()));
+        assertConnects(n4, n1);
+    }
+
+    @Test
+    void denyingANodeClosesItsConnections() throws IOException {
+        NodeTls tls = ofNode("n1");
+        TestNode n1 = start(SampleMessages.N1, tls);
+        TestNode n2 = start(SampleMessages.N2, ofNode("n2"));
+        assertConnects(n1, n2);
+        assertConnects(n2, n1);
+        tls.setPolicy(new AccessPolicy(Map.of(), List.of("n2")));
+        assertRefused(n1, n2, "deny list");
+        assertRefused(n2, n1, "deny list");
+    }
+
+    @Test
+    void securedNodeNeverFallsBackToPlain() throws IOException {
+        TestNode n1 = start(SampleMessages.N1, ofNode("n1"));
+        TestNode n2 = start(SampleMessages.N2, null);
+        assertRefused(n1, n2, "does not use TLS");
+        assertRefused(n2, n1, "requires TLS");
+        assertThat(n1.met).isEmpty();
+        assertThat(n2.met).isEmpty();
+    }
+}
