@@ -10,7 +10,7 @@ class DivergenceCheckTest {
     void suggestsReplacingDivergedNode() {
         FactsFixture fixture =
                 new FactsFixture().node("n3", status -> status.addAlarms("DIVERGED"));
-        assertThat(fixture.codes()).containsExactly(FindingCode.DIVERGED);
+        assertThat(fixture.codes()).containsExactly(FindingCode.DIVERGED, FindingCode.NO_SPARE);
         Finding finding = fixture.finding(FindingCode.DIVERGED);
         assertThat(finding.nodes()).containsExactly("n3");
         assertThat(finding.next()).isEqualTo("member replace n3 n3");

@@ -74,7 +74,7 @@ class HealthCheckTest {
         Finding finding = fixture.finding(FindingCode.CUT_OFF);
         assertThat(finding.evidence()).containsEntry("lastContactMs", 4000L);
         assertThat(finding.command("x:1")).isEqualTo("raftctl -e 127.0.0.1:7002 health --local");
-        assertThat(fixture.codes()).containsExactly(FindingCode.CUT_OFF);
+        assertThat(fixture.codes()).containsExactly(FindingCode.CUT_OFF, FindingCode.NO_SPARE);
     }
 
     @Test

@@ -171,24 +171,27 @@ public record ClusterView(
 
     /**
      * Returns how many more voters may fail before the cluster stops accepting writes. Unlike
-     * {@link Quorum#canLose}, this treats a voter as failed if it is rebuilding a lost log or has a
-     * full disk.
+     * {@link Quorum#canLose}, this counts only the {@link #usableVoters}.
      */
     public int canLose() {
         return quorum == null ? 0 : new Quorum(quorum.voters(), usableVoters().size()).canLose();
     }
 
-    /** Returns the voters that answered, are not rebuilding a log, and do not have a full disk. */
+    /**
+     * Returns the voters that can acknowledge a write. This excludes a voter that is unreachable,
+     * cut off from the leader, rebuilding its log, diverged, or out of disk space.
+     */
     public List<NodeView> usableVoters() {
         return nodes.stream().filter(node -> node.isVoter() && isUsable(node)).toList();
     }
 
     private boolean isUsable(NodeView node) {
         for (Alarm alarm : alarms) {
-            if (alarm.isFull() && alarm.node().equals(node.id())) {
+            if ((alarm.isFull() || alarm.isDiverged()) && alarm.node().equals(node.id())) {
                 return false;
             }
         }
-        return node.isReachable() && !node.isRebuilding();
+        boolean cutOff = node.progress() != null && !node.progress().reachable();
+        return node.isReachable() && !node.isRebuilding() && !cutOff;
     }
 }
