@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ProgressReporter implements Closeable {
     private static final long INTERVAL = TimeUnit.SECONDS.toNanos(3);
+    private static final int COLUMNS = 80;
     private static final String BACK = "\r";
     private static final String CLEAR_REST = "\033[K";
 
@@ -34,8 +35,10 @@ public final class ProgressReporter implements Closeable {
         }
         long now = System.nanoTime();
         if (terminal) {
-            err.print(BACK + ProgressBar.of(done, total) + "  " + TerminalText.escape(text)
-                    + CLEAR_REST);
+            // A line that wraps cannot be redrawn, so a long description goes without the bar.
+            String line = ProgressBar.of(done, total) + "  " + text;
+            err.print(
+                    BACK + TerminalText.escape(line.length() < COLUMNS ? line : text) + CLEAR_REST);
             err.flush();
         } else if (!begun || now - nextLineAt >= 0) {
             err.println(TerminalText.escape(text));
