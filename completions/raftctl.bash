@@ -30,7 +30,7 @@ _raftctl_takes() {
     'events:--data-dir') values='@directories' ;;
     'events:--since') values='' ;;
     'events:--until') values='' ;;
-    'events:--type') values='election_timeout prevote_requested prevote vote_requested vote role_changed leader_elected leader_changed stepped_down quorum_lost quorum_regained transfer_started transfer_failed started stopping removed events_dropped election_learned config_changed log_truncated entries_lost diverged log_rebuilt snapshot_taken snapshot_sent snapshot_installed storage_fault storage_recovered fault_injected' ;;
+    'events:--type') values='election_timeout prevote_requested prevote vote_requested vote role_changed leader_elected leader_changed stepped_down quorum_lost quorum_regained transfer_started transfer_failed started stopping removed events_dropped election_learned config_changed log_truncated entries_lost diverged log_rebuilt snapshot_taken snapshot_sent snapshot_installed storage_fault storage_recovered fault_injected access access_dropped' ;;
     'elections history:--data-dir') values='@directories' ;;
     'elections history:--since') values='' ;;
     'elections history:--until') values='' ;;
@@ -70,6 +70,13 @@ _raftctl_takes() {
     'kv cas:--file') values='@files' ;;
     'kv scan:--limit') values='' ;;
     'kv incr:--by') values='' ;;
+    'tls init:--days') values='' ;;
+    'tls node:--days') values='' ;;
+    'tls client:--days') values='' ;;
+    'tls client:--role') values='monitor reader writer admin' ;;
+    'tls client:--prefix') values='' ;;
+    'tls renew:--days') values='' ;;
+    'tls rotate-ca:--days') values='' ;;
     'snapshot take:--node') values='@members' ;;
     'snapshot take:--stall-timeout') values='' ;;
     'snapshot list:--node') values='@members' ;;
@@ -180,16 +187,20 @@ _raftctl_takes() {
     *:--dial-timeout) values='' ;;
     *:--color) values='auto always never' ;;
     *:--cluster) values='' ;;
+    *:--tls) values='@directories' ;;
+    *:--cacert) values='@files' ;;
+    *:--cert) values='@files' ;;
+    *:--key) values='@files' ;;
     *) return 1 ;;
     esac
 }
 
 # Sets $verbs, $options and $arguments for verb $1. $rest holds the values of any further arguments.
 _raftctl_place() {
-    verbs='' options='-e --endpoints -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster -h --help' arguments=() rest=''
+    verbs='' options='-e --endpoints -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --cacert --cert --key -h --help' arguments=() rest=''
     case $1 in
     '')
-        verbs='status health doctor dashboard events elections log member leader read-lease wait kv snapshot recover playground drill bench shell completion version help'
+        verbs='status health doctor dashboard events elections log member leader read-lease wait kv tls snapshot recover playground drill bench shell completion version help'
         ;;
     'status')
         options+=' --watch --interval'
@@ -313,6 +324,34 @@ _raftctl_place() {
     'kv incr')
         options+=' --by'
         ;;
+    'tls')
+        verbs='init node client renew rotate-ca show'
+        ;;
+    'tls init')
+        options+=' --days'
+        arguments=('@directories')
+        rest=''
+        ;;
+    'tls node')
+        options+=' --days --overwrite'
+        arguments=('@directories' '')
+        ;;
+    'tls client')
+        options+=' --days --role --prefix --overwrite'
+        arguments=('@directories' '')
+        ;;
+    'tls renew')
+        options+=' --days'
+        arguments=('@directories')
+        rest=''
+        ;;
+    'tls rotate-ca')
+        options+=' --days --force'
+        arguments=('@directories')
+        ;;
+    'tls show')
+        arguments=('@files')
+        ;;
     'snapshot')
         verbs='take list save inspect verify restore install'
         ;;
@@ -349,7 +388,7 @@ _raftctl_place() {
         options+=' --data-dir'
         ;;
     'recover plan')
-        options='--plan --overwrite -e --endpoints -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster -h --help --output -o'
+        options='--plan --overwrite -e --endpoints -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --cacert --cert --key -h --help --output -o'
         rest='@files'
         ;;
     'recover apply')
@@ -358,10 +397,10 @@ _raftctl_place() {
         ;;
     'playground')
         verbs='up down status env kill start pause resume partition slow heal destroy'
-        options+=' --dir --nodes --base-port --detach'
+        options='--dir --nodes --base-port --detach -e --endpoints -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --cacert --cert --key -h --help --tls'
         ;;
     'playground up')
-        options+=' --nodes --base-port --detach --dir'
+        options='--nodes --base-port --detach --dir -e --endpoints -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --cacert --cert --key -h --help --tls'
         ;;
     'playground down')
         options+=' --dir'
@@ -474,7 +513,7 @@ _raftctl_place() {
         arguments=('bash zsh fish')
         ;;
     'help')
-        verbs='status health doctor dashboard events elections log member leader read-lease wait kv snapshot recover playground drill bench shell completion version help exit-codes recovery'
+        verbs='status health doctor dashboard events elections log member leader read-lease wait kv tls snapshot recover playground drill bench shell completion version help exit-codes recovery'
         ;;
     'help elections')
         verbs='history watch'
@@ -493,6 +532,9 @@ _raftctl_place() {
         ;;
     'help kv')
         verbs='put get del cas scan incr'
+        ;;
+    'help tls')
+        verbs='init node client renew rotate-ca show'
         ;;
     'help snapshot')
         verbs='take list save inspect verify restore install'

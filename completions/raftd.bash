@@ -27,6 +27,10 @@ _raftd_takes() {
     *:--data) values='@directories' ;;
     *:--bootstrap) values='' ;;
     *:--join) values='' ;;
+    *:--tls) values='@directories' ;;
+    *:--cacert) values='@files' ;;
+    *:--cert) values='@files' ;;
+    *:--key) values='@files' ;;
     *:--election-timeout) values='' ;;
     *:--heartbeat) values='' ;;
     *:--segment-size) values='' ;;
@@ -44,7 +48,7 @@ _raftd_takes() {
 
 # Sets $verbs, $options and $arguments for verb $1. $rest holds the values of any further arguments.
 _raftd_place() {
-    verbs='' options='-h --help -V --version --config --id --listen --advertise --data --bootstrap --join --insecure --election-timeout --heartbeat --segment-size --snapshot-log-size --snapshot-entries --max-request --max-state --log-level --log-format --pid-file --ready-file --enable-fault-injection' arguments=() rest=''
+    verbs='' options='-h --help -V --version --config --id --listen --advertise --data --bootstrap --join --tls --cacert --cert --key --accept-plain --insecure --election-timeout --heartbeat --segment-size --snapshot-log-size --snapshot-entries --max-request --max-state --log-level --log-format --pid-file --ready-file --enable-fault-injection' arguments=() rest=''
     case $1 in
     '')
         verbs='check'

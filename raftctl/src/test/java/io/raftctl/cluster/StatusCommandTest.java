@@ -85,7 +85,8 @@ class StatusCommandTest {
                         + " term votedFor leader commitIndex appliedIndex firstIndex lastIndex"
                         + " lastTerm matchIndex lagEntries lastContactMs snapshotIndex"
                         + " snapshotTerm transfer logBytes diskFreeBytes forceP99Us opsPerSecond"
-                        + " stateDigest digestIndex clockOffsetMs uptimeMs version stateBytes"
+                        + " stateDigest digestIndex clockOffsetMs uptimeMs version"
+                        + " certificateValidUntil stateBytes"
                         + " maxStateBytes");
         assertThat(node.get("opsPerSecond")).hasToString("12.3");
         assertThat(status.get("time").getAsString())

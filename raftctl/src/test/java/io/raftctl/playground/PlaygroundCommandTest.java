@@ -113,7 +113,8 @@ class PlaygroundCommandTest {
         assertThat(run("env").out())
                 .isEqualTo("export RAFTCTL_ENDPOINTS="
                         + "127.0.0.1:17001,127.0.0.1:17002,127.0.0.1:17003\n");
-        assertThat(run("env", "-o", "json").json().keySet()).containsExactly("schema", "endpoints");
+        assertThat(run("env", "-o", "json").json().keySet())
+                .containsExactly("schema", "endpoints", "tls");
         assertThat(run("status", "--no-headers").out().lines().map(l -> l.replaceAll(" +", " ")))
                 .startsWith("n1 127.0.0.1:17001 - stopped")
                 .hasSize(3);

@@ -61,15 +61,17 @@ class GeneratedFilesTest {
     }
 
     /**
-     * Searches Globals.java for the environment variables that raftctl reads, and compares them
-     * with the manual page.
+     * Searches the global options for the environment variables that raftctl reads, and compares
+     * them with the manual page.
      */
     @Test
     void manualPageListsEveryEnvironmentVariable() throws IOException {
-        Path globals = Path.of("raftctl/src/main/java/io/raftctl/cli/Globals.java");
+        Path cli = Sources.ROOT.resolve("raftctl/src/main/java/io/raftctl/cli");
         TreeSet<String> read = new TreeSet<>();
-        Pattern.compile("\\b(?:or\\(\\w+, |variable\\()\"([A-Z_]+)\"")
-                .matcher(Files.readString(Sources.ROOT.resolve(globals)))
+        Pattern.compile("\\b(?:or\\(\\w+, |variable\\(|Default\\((?=\"RAFT))"
+                        + "\"(?:RAFTCTL_)?([A-Z_]+)\"")
+                .matcher(Files.readString(cli.resolve("Globals.java"))
+                        + Files.readString(cli.resolve("TlsOptions.java")))
                 .results()
                 .forEach(match -> read.add("RAFTCTL_" + match.group(1)));
         assertThat(read).isNotEmpty().isSubsetOf(RaftctlPage.VARIABLES.keySet());
