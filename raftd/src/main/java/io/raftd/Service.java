@@ -58,6 +58,9 @@ final class Service {
     /** The running node, or null until the port is bound. */
     private volatile @Nullable Daemon daemon;
 
+    /** Whether a SIGHUP has arrived. An early one is repeated once TLS is running. */
+    private volatile boolean reloadRequested;
+
     /** The pid file, or null until the data directory is locked. */
     private @Nullable MarkerFile pid;
 
@@ -173,6 +176,9 @@ final class Service {
             throw notBound(bound.cause());
         }
         daemon = made;
+        if (reloadRequested && made.tls() != null) {
+            reload();
+        }
         String line = readyLine(loop.submit(made::status).get());
         log.info("ready, listening on {} with {}", config.listen(), sockets.kind());
         Identity.Parent parent = found.opened().storage().parent();
@@ -238,6 +244,7 @@ final class Service {
     }
 
     private void reload() {
+        reloadRequested = true;
         Daemon running = daemon;
         NodeTls tls = running == null ? null : running.tls();
         if (tls != null) {
@@ -247,8 +254,8 @@ final class Service {
             SettingValues current = reread.get();
             if (tls != null) {
                 tls.setPolicy(current.policy());
-            } else if (!current.policy().isEmpty()) {
-                log.warn("deny and [roles] were not applied, because TLS is not running");
+            } else if (config.tls() == null && !current.policy().isEmpty()) {
+                log.warn("deny and [roles] have no effect without TLS");
             }
             Level level = DaemonConfig.level(current);
             LogWriter.setLevel(level);

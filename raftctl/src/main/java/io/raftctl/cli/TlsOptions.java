@@ -1,6 +1,7 @@
 package io.raftctl.cli;
 
 import io.raftd.protocol.ErrorCode;
+import io.raftd.text.ShellWord;
 import io.raftd.tls.TlsCredentials;
 import io.raftd.tls.TlsFiles;
 import java.io.IOException;
@@ -54,7 +55,19 @@ public final class TlsOptions {
         key = outer.key;
     }
 
-    public boolean isOnCommandLine() {
+    /** Returns the options that were typed, each after a space, for use in a suggested command. */
+    public String typed() {
+        return typed("--tls", directory)
+                + typed("--cacert", ca)
+                + typed("--cert", certificate)
+                + typed("--key", key);
+    }
+
+    private static String typed(String option, @Nullable Object value) {
+        return value == null ? "" : " " + option + " " + ShellWord.of(value);
+    }
+
+    private boolean isOnCommandLine() {
         return directory != null || ca != null || certificate != null || key != null;
     }
 

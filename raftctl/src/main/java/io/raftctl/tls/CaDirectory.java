@@ -29,6 +29,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -197,7 +198,12 @@ public record CaDirectory(Path path, int days) {
                 if (Certificates.validUntil(certificate)
                                 .isBefore(Validity.days(days).until())
                         || Certificates.validFrom(certificate).isAfter(Instant.now())) {
-                    ca = ca.renew(caValidity());
+                    // Keep the earlier start, because nodes recheck an open connection as of its
+                    // handshake.
+                    Validity fresh = caValidity();
+                    Instant from = Collections.min(
+                            List.of(fresh.from(), Certificates.validFrom(certificate)));
+                    ca = ca.renew(new Validity(from, fresh.until()));
                     trusted.set(i, ca.certificate());
                     trust(trusted);
                 }

@@ -84,7 +84,11 @@ final class TlsRotateCaCommand extends IssuingVerb {
         List<X509Certificate> trusted = ca.trusted();
         String newCa = Certificates.fingerprint(trusted.get(trusted.size() - 1).getPublicKey());
         List<String> lagging = new ArrayList<>();
-        for (NodeView node : askNodes(ca).nodes()) {
+        ClusterView view = askNodes(ca);
+        if (step == 2 && view.clusterId() != null) {
+            checkOnlyMembers(ca, view);
+        }
+        for (NodeView node : view.nodes()) {
             Status status = node.status();
             if (status == null) {
                 lagging.add(node.name() + " does not answer: " + node.error());
@@ -97,9 +101,22 @@ final class TlsRotateCaCommand extends IssuingVerb {
         return lagging;
     }
 
+    /** Refuses to give a removed node a certificate of the new CA. */
+    private static void checkOnlyMembers(CaDirectory ca, ClusterView view) throws IOException {
+        for (String id : ca.nodes().keySet()) {
+            if (ca.has(id) && view.member(id) == null) {
+                throw new Failure(
+                                ErrorCode.REFUSED,
+                                id
+                                        + " is not a member, but would get a new certificate; nothing changed")
+                        .withNext("delete " + ca.holder(id) + ", or add the node to the cluster");
+            }
+        }
+    }
+
     private ClusterView askNodes(CaDirectory ca) throws IOException {
         Map<String, Endpoint> nodes = ca.nodes();
-        TlsCredentials credentials = globals().tls().isOnCommandLine()
+        TlsCredentials credentials = globals().tls().files() != null
                 ? globals().tls().credentials()
                 : TlsCredentials.load(TlsFiles.in(ca.holder(CaDirectory.ADMIN)));
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);

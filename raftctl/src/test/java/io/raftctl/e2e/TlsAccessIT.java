@@ -227,7 +227,7 @@ class TlsAccessIT {
                 .contains(
                         "admin from 127.0.0.1: read-lease on: ok",
                         "reader from 127.0.0.1: put: denied")
-                .doesNotContain("secret");
+                .doesNotContain("secret", "web/");
 
         daemons.get("n2").kill();
         daemons.get("n3").kill();

@@ -58,6 +58,13 @@ class TlsLifecycleIT {
             assertThat(early.exit()).as("%s", early).isEqualTo(6);
             assertThat(early.err()).contains("\n  n3 ").doesNotContain("\n  n2 ");
             cluster.deploy(List.of("n3"));
+            if (step == 1) {
+                cluster.tls("node", "n5=" + cluster.daemons().get("n1").address());
+                assertThat(cluster.inside("tls", "rotate-ca", cluster.pki().toString())
+                                .err())
+                        .contains("n5 is not a member");
+                LaunchedDaemons.delete(cluster.pki().resolve("n5"));
+            }
             load.awaitMore(20);
         }
         SecuredCluster forgotten = cluster.issue(

@@ -6,6 +6,7 @@ import io.raftctl.cli.Cli;
 import io.raftctl.cli.GoldenTranscript;
 import io.raftd.tls.CertificateAuthority;
 import io.raftd.tls.CertificateAuthority.Validity;
+import io.raftd.tls.Certificates;
 import io.raftd.tls.CertifiedKey;
 import io.raftd.tls.Pem;
 import java.io.IOException;
@@ -132,6 +133,9 @@ class TlsCommandTest {
                 .renew(new Validity(Instant.EPOCH, Instant.ofEpochSecond(60)));
         Files.writeString(pki().resolve("ca.crt"), Pem.encode(expired.signer().chain()));
         succeed("renew pki");
+        assertThat(Certificates.validFrom(
+                        Pem.read(pki().resolve("n1/ca.crt")).certificates().get(0)))
+                .isEqualTo(Instant.EPOCH);
         verifyWithOpenSsl();
     }
 

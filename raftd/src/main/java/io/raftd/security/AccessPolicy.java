@@ -48,6 +48,11 @@ public record AccessPolicy(Map<String, AccessRole> roles, List<String> denied) {
                 .orElse(AccessRole.MONITOR);
     }
 
+    /** Returns whether a rule gives the certificate a role. */
+    boolean lists(X509Certificate certificate) {
+        return roles.keySet().stream().anyMatch(rule -> selects(rule, certificate));
+    }
+
     /** Validates the name or subject in a rule, and returns it without surrounding blanks. */
     public static String parseRule(String text) {
         try {

@@ -20,6 +20,12 @@ import org.jspecify.annotations.Nullable;
 public final class AuditTrail {
     static final int MAX_DISTINCT = 64;
 
+    /** The action of a refused connection. */
+    static final String CONNECT = "connect";
+
+    /** Refused connections are dropped earlier, because any stranger can cause them. */
+    static final int MAX_CONNECTS = 16;
+
     private final BiConsumer<String, Map<String, ?>> journal;
     private final Map<Map<String, @Nullable Object>, Long> repetitions = new LinkedHashMap<>();
     private long dropped;
@@ -47,7 +53,7 @@ public final class AuditTrail {
         event.put("reason", reason);
         if (repetitions.containsKey(event)) {
             repetitions.merge(event, 1L, Long::sum);
-        } else if (repetitions.size() < MAX_DISTINCT) {
+        } else if (repetitions.size() < (action.equals(CONNECT) ? MAX_CONNECTS : MAX_DISTINCT)) {
             repetitions.put(event, 0L);
             write(event, 1);
         } else if (result == ErrorCode.DENIED) {

@@ -6,8 +6,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 
 /**
- * Runs the cryptography of TLS handshakes on one thread. Urgent tasks overtake the others, so that
- * a host that floods the node delays only its own connections.
+ * Runs the cryptography of TLS handshakes on one thread. The tasks of a host that floods the node
+ * go into the ordinary queue, and all others into the urgent queue. The two queues take turns, so a
+ * long queue cannot hold up the other one.
  *
  * <p>The limits on connections bound the queue, because a connection has few tasks at a time and
  * the tasks of a closed connection are skipped.
@@ -16,6 +17,7 @@ final class HandshakeQueue {
     private final Queue<Runnable> urgent = new ConcurrentLinkedQueue<>();
     private final Queue<Runnable> ordinary = new ConcurrentLinkedQueue<>();
     private final Executor thread;
+    private boolean lastWasUrgent;
 
     HandshakeQueue(Executor thread) {
         this.thread = thread;
@@ -29,7 +31,12 @@ final class HandshakeQueue {
                     task.run();
                 }
             });
-            thread.execute(() -> (urgent.isEmpty() ? ordinary : urgent).remove().run());
+            thread.execute(this::runNext);
         };
+    }
+
+    private void runNext() {
+        lastWasUrgent = !urgent.isEmpty() && (!lastWasUrgent || ordinary.isEmpty());
+        (lastWasUrgent ? urgent : ordinary).remove().run();
     }
 }

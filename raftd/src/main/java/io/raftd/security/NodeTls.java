@@ -1,17 +1,14 @@
 package io.raftd.security;
 
 import com.google.protobuf.ByteString;
-import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 import io.raftd.protocol.ErrorCode;
-import io.raftd.protocol.FramePrefix;
 import io.raftd.protocol.wire.TlsStatus;
+import io.raftd.raft.Configuration;
+import io.raftd.raft.ReplicaId;
 import io.raftd.tls.AccessRole;
 import io.raftd.tls.CertificateClaims;
 import io.raftd.tls.Certificates;
@@ -26,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLHandshakeException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,8 +72,19 @@ public final class NodeTls {
         return acceptsPlain;
     }
 
-    public PeerAdmission peers() {
-        return peers;
+    /** Throws unless the caller is the node whose id and host it claims to have. */
+    public void checkPeer(
+            Caller caller, String id, String host, ReplicaId self, @Nullable Configuration members)
+            throws TlsException {
+        if (caller.certificate() != null
+                && caller.role() != AccessRole.ADMIN
+                && policy.lists(caller.certificate())) {
+            throw new TlsException(
+                    Certificates.describe(caller.certificate()) + " has only the role "
+                            + caller.role(),
+                    "if it is a node, map it to admin under [roles] on " + self.node());
+        }
+        peers.check(caller, id, host, self, members);
     }
 
     public AuditTrail audit() {
@@ -119,24 +128,10 @@ public final class NodeTls {
      * NotSslRecordException if the other node does not use TLS.
      */
     public Future<Caller> connect(Channel channel) {
-        Promise<Caller> result =
-                secure(channel, certificate.credentials().newClientEngine(), Side.SERVER, true);
-        // Netty would mistake a plain node's answer for the start of an SSL 2 record, and wait.
-        channel.pipeline().addFirst(new ChannelInboundHandlerAdapter() {
-            @Override
-            public void channelRead(ChannelHandlerContext ctx, Object bytes) {
-                ByteBuf in = (ByteBuf) bytes;
-                if (FramePrefix.canStartWith(in.getByte(in.readerIndex()))) {
-                    result.tryFailure(new NotSslRecordException());
-                }
-                ctx.pipeline().remove(this);
-                ctx.fireChannelRead(in);
-            }
-        });
-        return result;
+        return secure(channel, certificate.credentials().newClientEngine(), Side.SERVER, true);
     }
 
-    private Promise<Caller> secure(Channel channel, SSLEngine engine, Side other, boolean urgent) {
+    private Future<Caller> secure(Channel channel, SSLEngine engine, Side other, boolean urgent) {
         Executor executor = queue.executorFor(channel, urgent);
         SslHandler handler = new SslHandler(engine, executor);
         Promise<Caller> result = channel.eventLoop().newPromise();
@@ -148,15 +143,15 @@ public final class NodeTls {
             executor.execute(() -> {
                 List<X509Certificate> chain = Certificates.presented(engine.getSession());
                 try {
-                    result.setSuccess(admit(channel, chain, other));
+                    result.trySuccess(admit(channel, chain, other));
                 } catch (TlsException e) {
-                    result.setFailure(audited(channel, chain, e));
+                    result.tryFailure(audited(channel, chain, e));
                 } catch (RuntimeException e) {
-                    result.setFailure(e);
+                    result.tryFailure(e);
                 }
             });
         });
-        channel.pipeline().addFirst(handler);
+        channel.pipeline().addFirst(new HandshakeGuard(result), handler);
         return result;
     }
 
@@ -206,7 +201,7 @@ public final class NodeTls {
         audit.record(
                 chain.isEmpty() ? null : chain.get(0),
                 Caller.hostOf(channel),
-                "connect",
+                AuditTrail.CONNECT,
                 ErrorCode.DENIED,
                 refusal.getMessage());
         return refusal;
@@ -232,7 +227,7 @@ public final class NodeTls {
      */
     private void recheckAll() {
         thread.execute(() -> admitted.forEach((channel, facts) ->
-                queue.executorFor(channel, false).execute(() -> recheck(channel, facts))));
+                queue.executorFor(channel, true).execute(() -> recheck(channel, facts))));
     }
 
     /**

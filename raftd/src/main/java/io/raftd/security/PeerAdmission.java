@@ -31,7 +31,7 @@ public record PeerAdmission(Map<String, String> bootstrap, List<String> join) {
      * @param claimedHost the host at which the caller says that it listens
      * @param configuration this node's view of the members, or null if it has no cluster yet
      */
-    public void check(
+    void check(
             Caller caller,
             String claimedId,
             String claimedHost,

@@ -36,10 +36,7 @@ public final class Permissions {
         };
     }
 
-    /**
-     * Returns why the caller may not send the request, or null if the caller may. The text names no
-     * key, because monitors can read it in the audit trail.
-     */
+    /** Returns why the caller may not send the request, or null if the caller may. */
     public static @Nullable String refusal(Caller caller, Request request) {
         X509Certificate certificate = caller.certificate();
         if (certificate == null) {

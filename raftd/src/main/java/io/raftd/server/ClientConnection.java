@@ -108,7 +108,12 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
     private boolean authorize(long id, Request request) {
         String refusal = Permissions.refusal(caller, request);
         if (refusal != null) {
-            caller.record(Permissions.action(request), ErrorCode.DENIED, refusal);
+            // Monitors can read the audit trail, so it must not quote the key prefix.
+            boolean roleSuffices = caller.role().includes(Permissions.neededFor(request));
+            caller.record(
+                    Permissions.action(request),
+                    ErrorCode.DENIED,
+                    roleSuffices ? "outside the certificate's prefix" : refusal);
             answer(id, ClientResponse.failed(ErrorCode.DENIED, refusal));
         } else if (Permissions.neededFor(request) == AccessRole.ADMIN) {
             audited.put(id, Permissions.action(request));

@@ -129,13 +129,12 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         }
         NodeStatus now = listener.local.status().get();
         try {
-            tls.peers()
-                    .check(
-                            sender,
-                            NodeId.parse(hello.getNode()),
-                            Endpoint.parseStored(hello.getAddress()).host(),
-                            now.self(),
-                            now.membership().configuration());
+            tls.checkPeer(
+                    sender,
+                    NodeId.parse(hello.getNode()),
+                    Endpoint.parseStored(hello.getAddress()).host(),
+                    now.self(),
+                    now.membership().configuration());
         } catch (TlsException e) {
             sender.record("connect as node " + hello.getNode(), ErrorCode.DENIED, e.getMessage());
             throw e;

@@ -26,13 +26,16 @@ class AuditTrailTest {
 
     @Test
     void dropsOnlyRefusalsAndCountsThem() {
-        for (int i = 0; i < AuditTrail.MAX_DISTINCT + 5; i++) {
+        for (int i = 0; i < AuditTrail.MAX_CONNECTS + 5; i++) {
             trail.record(null, "10.0.0." + i, "connect", ErrorCode.DENIED, null);
+        }
+        for (int i = AuditTrail.MAX_CONNECTS; i < AuditTrail.MAX_DISTINCT + 2; i++) {
+            trail.record(null, "10.0.0." + i, "put", ErrorCode.DENIED, null);
         }
         trail.record(null, "10.0.0.1", "member remove n2", ErrorCode.OK, null);
         trail.flush();
         assertThat(events)
                 .hasSize(AuditTrail.MAX_DISTINCT + 2)
-                .endsWith("access member remove n2 1", "access_dropped null 5");
+                .endsWith("access member remove n2 1", "access_dropped null 7");
     }
 }

@@ -126,6 +126,16 @@ class PeerTlsTest {
     }
 
     @Test
+    void clientOnAMembersHostCannotActAsThatMember() throws IOException {
+        NodeTls tls = ofNode("n1");
+        tls.setPolicy(new AccessPolicy(Map.of("agent", AccessRole.READER), List.of()));
+        assertRefused(
+                start(SampleMessages.N2, external("agent", "127.0.0.1")),
+                start(SampleMessages.N1, tls),
+                "has only the role reader");
+    }
+
+    @Test
     void denyingANodeClosesItsConnections() throws IOException {
         NodeTls tls = ofNode("n1");
         TestNode n1 = start(SampleMessages.N1, tls);

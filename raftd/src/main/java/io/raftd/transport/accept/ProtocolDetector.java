@@ -25,12 +25,13 @@ import org.jspecify.annotations.Nullable;
 public final class ProtocolDetector extends ByteToMessageDecoder {
     private static final byte TLS_HANDSHAKE = 0x16;
     private static final String HTTP = "http/1.1";
-    private static final int MAX_HELD_BYTES = 64 << 10;
+
     private static final long HTTP_LINGER_MS = 1000;
 
     private final @Nullable NodeTls tls;
     private final boolean urgent;
     private boolean secured;
+    private boolean discarding;
 
     /** Creates a detector. An {@code urgent} handshake overtakes those of other connections. */
     public ProtocolDetector(@Nullable NodeTls tls, boolean urgent) {
@@ -61,11 +62,11 @@ public final class ProtocolDetector extends ByteToMessageDecoder {
         }
     }
 
+    /** Leaves the input in the buffer. The TLS layer limits its size until authentication. */
     @Override
     protected void decode(ChannelHandlerContext ctx, ByteBuf held, List<Object> out) {
-        if (held.readableBytes() > MAX_HELD_BYTES) {
+        if (discarding) {
             held.skipBytes(held.readableBytes());
-            ctx.close();
         }
     }
 
@@ -74,6 +75,7 @@ public final class ProtocolDetector extends ByteToMessageDecoder {
             return;
         }
         if (HTTP.equals(ctx.pipeline().get(SslHandler.class).engine().getApplicationProtocol())) {
+            discarding = true;
             answerHttp(ctx, caller);
         } else if (caller.isSuccess()) {
             ctx.fireUserEventTriggered(caller.getNow());

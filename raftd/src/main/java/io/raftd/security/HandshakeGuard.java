@@ -1,0 +1,48 @@
+package io.raftd.security;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.util.concurrent.Promise;
+import io.raftd.protocol.FramePrefix;
+import javax.net.ssl.SSLException;
+
+/**
+ * Watches the raw input of a TLS connection until the other side is authenticated. It fails the
+ * handshake in two cases that Netty's SslHandler does not handle:
+ *
+ * <ul>
+ *   <li>The other side sends too much. SslHandler buffers without limit while it waits for a task.
+ *   <li>A node answers without TLS. SslHandler takes a frame for the start of SSL 2, and waits.
+ * </ul>
+ */
+final class HandshakeGuard extends ChannelInboundHandlerAdapter {
+    static final int MAX_BYTES = 64 << 10;
+
+    private final Promise<?> authenticated;
+    private long received;
+
+    HandshakeGuard(Promise<?> authenticated) {
+        this.authenticated = authenticated;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object bytes) {
+        ByteBuf in = (ByteBuf) bytes;
+        boolean plain = received == 0 && FramePrefix.canStartWith(in.getByte(in.readerIndex()));
+        received += in.readableBytes();
+        if (authenticated.isSuccess()) {
+            ctx.pipeline().remove(this);
+        } else if (plain || received > MAX_BYTES) {
+            in.release();
+            authenticated.tryFailure(
+                    plain
+                            ? new NotSslRecordException()
+                            : new SSLException("the handshake is too long"));
+            ctx.close();
+            return;
+        }
+        ctx.fireChannelRead(in);
+    }
+}

@@ -1,0 +1,42 @@
+package io.raftd.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.util.concurrent.Promise;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks that unauthenticated connections can neither fill memory nor starve other handshakes. */
+class HandshakeLimitsTest {
+    private final EmbeddedChannel channel = new EmbeddedChannel();
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyAnAuthenticatedCallerMaySendMuch(boolean authenticated) {
+        Promise<Caller> result = channel.eventLoop().newPromise();
+        channel.pipeline().addLast(new HandshakeGuard(result));
+        channel.writeInbound(Unpooled.wrappedBuffer(new byte[HandshakeGuard.MAX_BYTES]));
+        if (authenticated) {
+            result.setSuccess(Caller.ANYONE);
+        }
+        channel.writeInbound(Unpooled.wrappedBuffer(new byte[1]));
+        assertThat(channel.isOpen()).isEqualTo(authenticated);
+    }
+
+    @Test
+    void urgentAndOrdinaryTasksTakeTurns() {
+        List<Runnable> thread = new ArrayList<>();
+        HandshakeQueue queue = new HandshakeQueue(thread::add);
+        StringBuilder order = new StringBuilder();
+        for (char kind : "ooooUU".toCharArray()) {
+            queue.executorFor(channel, kind == 'U').execute(() -> order.append(kind));
+        }
+        thread.forEach(Runnable::run);
+        assertThat(order).hasToString("UoUooo");
+    }
+}
