@@ -97,7 +97,9 @@ class LogWriterTest {
         String text = out.toString(UTF_8);
         long shown = text.lines().filter(l -> l.contains("\"line ")).count();
         String lost = text.replaceAll("(?s).*\\.\\.\\. ([0-9]+) lines dropped.*", "$1");
-        assertThat(text.lines()).as("objects").allMatch(l -> l.matches("\\{.*}"));
+        assertThat(text.lines())
+                .as("every log line is a JSON object")
+                .allMatch(l -> l.matches("\\{.*}"));
         assertThat(shown + Long.parseLong(lost)).isEqualTo(10_000);
     }
 

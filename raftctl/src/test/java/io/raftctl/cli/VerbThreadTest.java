@@ -47,7 +47,8 @@ class VerbThreadTest {
         run(() -> {
             Thread.currentThread().interrupt();
             assertThatThrownBy(() -> Interrupts.holdOff(() -> {
-                        throw new AssertionError("was begun");
+                        throw new AssertionError(
+                                "the protected work started despite the interrupt");
                     }))
                     .isInstanceOf(Failure.class)
                     .hasMessage("interrupted; nothing changed");

@@ -264,7 +264,9 @@ final class FactsFixture {
     Finding finding(FindingCode code) {
         List<Finding> all =
                 findings().stream().filter(found -> found.code() == code).toList();
-        assertThat(all).as("%s among %s", code, findings()).hasSize(1);
+        assertThat(all)
+                .as("findings with the code %s among %s", code, findings())
+                .hasSize(1);
         return all.get(0);
     }
 }

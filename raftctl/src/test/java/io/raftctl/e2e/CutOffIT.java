@@ -41,7 +41,9 @@ class CutOffIT {
                     .as("a write accepted before the leader stepped down: %s", accepted.join())
                     .isEqualTo(10);
             Ended later = cluster.ctl("kv", "put", "after", "1", "--timeout", "2s");
-            assertThat(later.exit()).as("a write sent after that: %s", later).isEqualTo(4);
+            assertThat(later.exit())
+                    .as("a write sent after the leader stepped down: %s", later)
+                    .isEqualTo(4);
             Ended health = cluster.ctl("health", "-o", "json", "--timeout", "2s");
             assertThat(health.exit()).as("health: %s", health).isEqualTo(4);
             JsonObject document = JsonParser.parseString(health.out()).getAsJsonObject();

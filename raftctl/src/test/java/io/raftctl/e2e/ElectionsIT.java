@@ -121,13 +121,15 @@ class ElectionsIT {
             // If a term was skipped, an unobserved election took place, so the cause is uncertain.
             long before = i == 0 ? 0 : seen.get(i - 1).term;
             boolean known = election.term == before + 1 && !election.cause.isEmpty();
-            assertThat(reported).as("of %s", history).anySatisfy(t -> {
-                assertThat(t.term).isEqualTo(election.term);
-                assertThat(t.leader).isEqualTo(election.leader);
-                if (known) {
-                    assertThat(t.cause).isEqualTo(election.cause);
-                }
-            });
+            assertThat(reported)
+                    .as("elections reported in the history %s", history)
+                    .anySatisfy(t -> {
+                        assertThat(t.term).isEqualTo(election.term);
+                        assertThat(t.leader).isEqualTo(election.leader);
+                        if (known) {
+                            assertThat(t.cause).isEqualTo(election.cause);
+                        }
+                    });
         }
         assertThat(reported).extracting(Election::term).doesNotHaveDuplicates().isSorted();
     }

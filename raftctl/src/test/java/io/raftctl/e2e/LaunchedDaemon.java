@@ -89,7 +89,7 @@ public final class LaunchedDaemon {
     /** Starts the process without waiting until it is ready. */
     void launch() {
         if (isAlive()) {
-            throw new IllegalStateException(id + " runs already");
+            throw new IllegalStateException(id + " is already running");
         }
         try {
             Files.createDirectories(directory);
@@ -122,13 +122,15 @@ public final class LaunchedDaemon {
     /** Sends a signal such as {@code STOP} or {@code CONT}. */
     public void signal(String name) {
         if (process == null) {
-            throw new IllegalStateException(id + " does not run");
+            throw new IllegalStateException(id + " is not running");
         }
         try {
             Process kill = new ProcessBuilder("kill", "-" + name, Long.toString(process.pid()))
                     .inheritIO()
                     .start();
-            assertThat(kill.waitFor()).as("kill -%s of %s", name, id).isZero();
+            assertThat(kill.waitFor())
+                    .as("exit code of kill -%s for %s", name, id)
+                    .isZero();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
@@ -159,7 +161,7 @@ public final class LaunchedDaemon {
         }
         try {
             assertThat(ending.waitFor(ProcessCluster.BOUND.toSeconds(), TimeUnit.SECONDS))
-                    .as("%s ends; it said: %s", id, stderr())
+                    .as("%s exits in time (stderr: %s)", id, stderr())
                     .isTrue();
         } catch (InterruptedException e) {
             throw new AssertionError("interrupted", e);

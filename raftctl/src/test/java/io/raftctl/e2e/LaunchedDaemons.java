@@ -108,7 +108,7 @@ public final class LaunchedDaemons
     /** Returns the directory for a daemon's files. It need not exist before the daemon starts. */
     public Path directory(String id) {
         if (directory == null) {
-            throw new IllegalStateException("no test runs");
+            throw new IllegalStateException("no test is running");
         }
         return directory.resolve(id);
     }

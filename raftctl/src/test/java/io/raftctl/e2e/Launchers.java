@@ -1,7 +1,6 @@
 package io.raftctl.e2e;
 
 import io.raftctl.cli.Cli;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -27,7 +26,7 @@ public final class Launchers {
                 return dir;
             }
         }
-        throw new IllegalStateException("no checkout around " + here);
+        throw new IllegalStateException("no source checkout contains " + here);
     }
 
     /** Runs raftctl as a subprocess. Fails if it does not exit within a minute. */
@@ -45,7 +44,7 @@ public final class Launchers {
                 Process process = start(checkout, environment, words, out, err);
                 if (!process.waitFor(60, TimeUnit.SECONDS)) {
                     process.destroyForcibly();
-                    throw new AssertionError("raftctl " + words + " still runs after 60 s: "
+                    throw new AssertionError("raftctl " + words + " is still running after 60 s: "
                             + Files.readString(out) + Files.readString(err));
                 }
                 return new Ended(process.exitValue(), Files.readString(out), Files.readString(err));

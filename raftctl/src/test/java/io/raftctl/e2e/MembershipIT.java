@@ -107,7 +107,7 @@ class MembershipIT {
         LaunchedDaemons.delete(lost.data());
         lost.start();
         assertThat(daemons.ctl("member", "replace", id, id).exit())
-                .as("without --yes or a terminal")
+                .as("exit code with neither --yes nor a terminal")
                 .isEqualTo(2);
         daemons.succeed("member", "replace", id, id, "--yes");
         daemons.awaitAll("healthy", "voter=" + id, "caught-up=" + id);
@@ -164,7 +164,9 @@ class MembershipIT {
     private void checkRead(String id, String expected) {
         String address = daemons.get(id).address();
         JsonObject read = daemons.look("-e", address, "kv", "get", "last", "--timeout", "60s");
-        assertThat(read.get("value").getAsString()).as("by way of %s", id).isEqualTo(expected);
+        assertThat(read.get("value").getAsString())
+                .as("value read through %s", id)
+                .isEqualTo(expected);
     }
 
     private String diskOf(String id) {
@@ -180,7 +182,7 @@ class MembershipIT {
                 .filter(other -> !other.equals(id))
                 .forEach(other -> assertThat(
                                 daemons.ctl("member", "can-stop", other).exit())
-                        .as("can-stop %s, with %s down", other, id)
+                        .as("exit code of can-stop %s while %s is down", other, id)
                         .isEqualTo(REFUSED));
         daemon.start();
         daemons.succeed("wait", "caught-up=" + id);

@@ -54,7 +54,7 @@ class RebuildIT {
         Ended plan = daemons.succeed("log", "rebuild", "--data-dir", data, "--dry-run");
         assertThat(plan.out()).startsWith("Now    " + node.id() + " is damaged");
         assertThat(daemons.ctl("log", "rebuild", "--data-dir", data).exit())
-                .as("without --yes or a terminal")
+                .as("exit code with neither --yes nor a terminal")
                 .isEqualTo(2);
         JsonObject done = daemons.json("log", "rebuild", "--data-dir", data, "--yes");
         assertThat(done.get("changed").getAsBoolean()).isTrue();

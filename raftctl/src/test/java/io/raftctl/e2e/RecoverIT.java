@@ -69,7 +69,7 @@ class RecoverIT {
         LaunchedDaemon n2 = daemons.get("n2");
         LaunchedDaemon n3 = daemons.get("n3");
         assertThat(recover("survey", "--data-dir", n1.data().toString()).exit())
-                .as("survey of a running node")
+                .as("exit code of a survey of a running node")
                 .isEqualTo(6);
         List.of(n1, n2, n3).forEach(LaunchedDaemon::kill);
         Path stale = n3.data().resolveSibling("stale");

@@ -119,7 +119,10 @@ class SnapshotIT {
             }
             return !newestSnapshot(node).equals(newest);
         });
-        assertThat(sizes).as("sizes of the partial file, 0 once renamed").last().isEqualTo(0L);
+        assertThat(sizes)
+                .as("sizes of the partial file, which count as 0 once the file is renamed")
+                .last()
+                .isEqualTo(0L);
         assertThat(sizes.subList(0, sizes.size() - 1))
                 .as("sizes of the partial file")
                 .isSorted();
@@ -165,7 +168,7 @@ class SnapshotIT {
             writer.check();
         }
         large.check();
-        assertThat(cutShort).as("snapshots that were cut short").isPositive();
+        assertThat(cutShort).as("snapshots that a kill left unfinished").isPositive();
         await().atMost(ProcessCluster.BOUND).until(() -> files(alone, ".tmp").isEmpty());
         daemons.succeed("log", "verify");
     }

@@ -33,7 +33,7 @@ class WipedIT {
                             .contains("member replace " + wiped));
             cluster.signal("kill", left);
             assertThat(cluster.ctl("kv", "put", "a", "3", "--timeout", "4s").exit())
-                    .as("with a wiped and a dead node there is no quorum")
+                    .as("there is no quorum while one node is wiped and another is dead")
                     .isIn(4, 10);
             cluster.signal("start", left);
             cluster.awaitAll("leader");

@@ -32,7 +32,7 @@ final class Checkout {
         Outcome outcome() throws IOException, InterruptedException {
             try {
                 assertThat(process.waitFor(60, TimeUnit.SECONDS))
-                        .as("ended within 60 s")
+                        .as("the process exits within 60 s")
                         .isTrue();
                 return new Outcome(
                         process.exitValue(), Files.readString(out), Files.readString(err));

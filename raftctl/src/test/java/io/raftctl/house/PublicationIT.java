@@ -47,7 +47,7 @@ class PublicationIT {
         Path stage = Sources.ROOT.resolve("raftctl/target/stage");
         for (String name : new String[] {"raftctl", "raftctl-kv", "raftd"}) {
             assertThat(stage.resolve(name + "." + java + ".aot"))
-                    .as("made by the training run in raftctl/src/build/publish")
+                    .as("the cache that the training run in raftctl/src/build/publish creates")
                     .isNotEmptyFile();
         }
     }

@@ -73,7 +73,9 @@ class ChangeVerbsTest {
         assertThat(result.exit()).isZero();
         assertThat(result.out()).startsWith("n2 is a learner now;").contains("2 of 2 voters");
         assertThat(cluster.members(false)).containsExactly("n2");
-        assertThat(member("demote", "n2").out()).as("asks nothing").isEqualTo("unchanged\n");
+        assertThat(member("demote", "n2").out())
+                .as("demoting a learner needs no confirmation")
+                .isEqualTo("unchanged\n");
     }
 
     @Test
@@ -148,7 +150,7 @@ class ChangeVerbsTest {
         assertThat(yes.exit()).isZero();
         assertThat(cluster.changes())
                 .extracting(ChangeMembers::getIfConfig)
-                .as("what was shown is what is done")
+                .as("the change applies only to the configuration that the user confirmed")
                 .containsExactly(1L);
     }
 

@@ -264,7 +264,9 @@ class RecoveryPlanTest {
                     assertRefused(ErrorCode.REFUSED, "which is a quorum", survivors);
                 } else {
                     assertThat(plan(survivors).mayHaveLost())
-                            .as("%d of %d", intact, voters)
+                            .as(
+                                    "whether writes may be lost if %d of %d voters are intact",
+                                    intact, voters)
                             .isEqualTo(2 * (voters - intact) > voters);
                 }
             }

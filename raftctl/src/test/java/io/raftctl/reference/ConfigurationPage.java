@@ -84,7 +84,7 @@ final class ConfigurationPage {
                         "[\"" + Roff.placeholders(parameter.replace(",...", "")) + "\", ...]";
                     default ->
                         throw new IllegalStateException(
-                                "say what a TOML file holds for " + parameter);
+                                "add a case that gives the TOML type of " + parameter);
                 };
     }
 

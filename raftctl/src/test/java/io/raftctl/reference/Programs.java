@@ -128,8 +128,9 @@ final class Programs {
             return ValueCompletion.FILES;
         }
         if (!OPAQUE.contains(label)) {
-            throw new IllegalStateException("'%s' takes %s: say in %s how a shell may complete it"
-                    .formatted(path, label, Programs.class.getSimpleName()));
+            throw new IllegalStateException(
+                    "'%s' takes %s: define the shell completion of that argument in %s"
+                            .formatted(path, label, Programs.class.getSimpleName()));
         }
         return ValueCompletion.UNKNOWN;
     }

@@ -117,7 +117,9 @@ class OfflineRestoreTest {
             byte[] damaged = snapshot.bytes().clone();
             damaged[at] ^= 4;
             Files.write(file, damaged);
-            assertThat(restore("--yes").exit()).as("byte %d", at).isEqualTo(9);
+            assertThat(restore("--yes").exit())
+                    .as("exit code if byte %d is damaged", at)
+                    .isEqualTo(9);
             assertThat(data).doesNotExist();
         }
         Files.write(file, Arrays.copyOf(snapshot.bytes(), snapshot.bytes().length - 1));

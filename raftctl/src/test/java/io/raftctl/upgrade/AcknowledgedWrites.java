@@ -31,7 +31,7 @@ final class AcknowledgedWrites {
                 sums.add(Long.parseLong(value));
             } else if (words[1].equals(ClientLoad.SHARED)) {
                 assertThat(shared.put(words[2], value))
-                        .as("another value that took the place of %s", words[2])
+                        .as("only one write may replace the value %s", words[2])
                         .isNull();
             } else {
                 last.put(words[1], value);
@@ -50,10 +50,12 @@ final class AcknowledgedWrites {
             JsonObject item = JsonParser.parseString(line).getAsJsonObject();
             stored.put(item.get("key").getAsString(), item.get("value").getAsString());
         });
-        assertThat(stored).as("last values of the keys of one writer").containsAllEntriesOf(last);
+        assertThat(stored)
+                .as("last value of each key that has a single writer")
+                .containsAllEntriesOf(last);
         assertThat(stored).containsEntry(ClientLoad.SHARED, endOfTheChain());
         assertThat(sums.stream().sorted())
-                .as("sums, each of one increment by 1")
+                .as("results of the increments, each of which added 1")
                 .isEqualTo(LongStream.rangeClosed(1, sums.size()).boxed().toList());
         assertThat(stored).containsEntry(ClientLoad.COUNT, Integer.toString(sums.size()));
     }

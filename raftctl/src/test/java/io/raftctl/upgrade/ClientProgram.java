@@ -77,7 +77,9 @@ final class ClientProgram implements AutoCloseable {
     void awaitMore(int bytes) throws IOException {
         long wanted = Files.size(out) + bytes;
         await().atMost(ProcessCluster.BOUND).until(() -> {
-            assertThat(process.isAlive()).as("%s runs: %s", name, stderr()).isTrue();
+            assertThat(process.isAlive())
+                    .as("%s is still running (stderr: %s)", name, stderr())
+                    .isTrue();
             return Files.size(out) >= wanted;
         });
     }
@@ -92,7 +94,7 @@ final class ClientProgram implements AutoCloseable {
             in.write('\n');
         }
         assertThat(process.waitFor(ProcessCluster.BOUND.toSeconds(), TimeUnit.SECONDS))
-                .as("%s ends", name)
+                .as("%s exits in time", name)
                 .isTrue();
         assertThat(process.exitValue()).as("%s: %s", name, stderr()).isZero();
         return lines();

@@ -66,7 +66,7 @@ class JoinIT {
         LaunchedDaemon joined = cluster.join(id, release.checkout());
         for (Release ctl : List.of(release, Release.PREVIOUS)) {
             assertThat(ctl.ctl(cluster, "member", "add", id, joined.address()).exit())
-                    .as("exit code of member add %s by raftctl of %s", id, ctl)
+                    .as("exit code of 'member add %s', run with the raftctl of %s", id, ctl)
                     .isZero();
         }
         cluster.awaitAll("healthy", "caught-up=" + id);
@@ -77,7 +77,7 @@ class JoinIT {
      * Waits until the node's log starts after index 1, which proves that the node has a snapshot.
      */
     private static void awaitShortLog(ProcessCluster cluster, String id) {
-        await("short log of " + id)
+        await("a log that starts after index 1 on " + id)
                 .atMost(ProcessCluster.BOUND)
                 .until(() -> cluster.look("log", "stats", "--node", id)
                                 .get("firstIndex")

@@ -101,7 +101,9 @@ class RollingUpgradeIT {
                     """.formatted(
                             node.id(), leased ? "on" : "off", release));
             Ended ended = release.ctl(daemons, "shell", "-f", script.toString());
-            assertThat(ended.exit()).as("raftctl of %s: %s", release, ended).isZero();
+            assertThat(ended.exit())
+                    .as("exit code of the raftctl of %s: %s", release, ended)
+                    .isZero();
             assertThat(ended.out()).endsWith("\n" + release + "\n");
         }
         awaitMore();

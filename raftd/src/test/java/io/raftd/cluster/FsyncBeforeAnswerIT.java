@@ -88,7 +88,7 @@ class FsyncBeforeAnswerIT {
                     .filter(at -> at.isPresent() && at.getAsDouble() <= answered.getAsDouble())
                     .count();
             assertThat(fsynced)
-                    .as("disks that hold %s when it is answered", text)
+                    .as("number of nodes that had fsynced %s before the leader answered", text)
                     .isBetween(2L, 3L);
         }
     }

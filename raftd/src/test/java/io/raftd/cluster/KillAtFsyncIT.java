@@ -130,7 +130,7 @@ class KillAtFsyncIT {
         cluster.awaitExit(node, KILLED);
         StoppedReplicas.checkIntact(cluster.data(node));
         Deque<Point> left = pendingKills.get(node);
-        assertThat(left).as("%s died once too often", node).isNotNull();
+        assertThat(left).as("%s died although no kill was pending", node).isNotNull();
         if (left.isEmpty()) {
             pendingKills.remove(node);
             cluster.start(node);

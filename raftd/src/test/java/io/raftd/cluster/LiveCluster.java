@@ -106,7 +106,7 @@ final class LiveCluster implements AutoCloseable {
         if (earlier != null && earlier.isAlive()) {
             started.close();
             processes.put(node, earlier);
-            throw new IllegalStateException(node + " runs already");
+            throw new IllegalStateException(node + " is already running");
         }
     }
 

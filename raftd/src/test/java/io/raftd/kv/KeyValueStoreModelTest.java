@@ -49,7 +49,7 @@ class KeyValueStoreModelTest {
             }
             if (model.revision > before) {
                 assertThat(executed.put(next.stamp(), before))
-                        .as("executed before")
+                        .as("a request must not execute twice")
                         .isNull();
             }
             if (i % 100 == 0) {
@@ -92,7 +92,9 @@ class KeyValueStoreModelTest {
         Set<Long> digests = new HashSet<>();
         for (Entry entry : entries) {
             if (store.apply(entry) instanceof CommandResult.Written) {
-                assertThat(digests.add(store.digest())).as("a new state").isTrue();
+                assertThat(digests.add(store.digest()))
+                        .as("every write produces a new digest")
+                        .isTrue();
             }
             if (entry.index() % 500 == 0) {
                 forks.add(store.fork());

@@ -117,7 +117,7 @@ class RestoreModelTest {
             }
         }
         assertThat(refusals).isEqualTo(EnumSet.allOf(NotRestored.class));
-        assertThat(restores).as("restores").isGreaterThan(20);
+        assertThat(restores).as("number of restores").isGreaterThan(20);
     }
 
     private void count(CommandResult result, Command command) {

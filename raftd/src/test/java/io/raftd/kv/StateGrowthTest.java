@@ -27,7 +27,9 @@ class StateGrowthTest {
         assertThat(store.growth(encoded)).isEqualTo(expected);
         store.apply(log.command(stamp, command));
         assertThat(store.items().bytes() - before).isEqualTo(expected);
-        assertThat(store.growth(encoded)).as("executed already").isZero();
+        assertThat(store.growth(encoded))
+                .as("growth from a command that has already been executed")
+                .isZero();
     }
 
     @Test

@@ -15,7 +15,9 @@ class RateTest {
         Rate rate = new Rate(begin);
         assertThat(rate.perSecond(begin)).isZero();
         rate.mark(begin, 3);
-        assertThat(rate.perSecond(begin + S - 1)).as("not over yet").isZero();
+        assertThat(rate.perSecond(begin + S - 1))
+                .as("rate before the first second has ended")
+                .isZero();
         assertThat(rate.perSecond(begin + S)).isEqualTo(3);
         rate.mark(begin + S, 4);
         rate.mark(begin + 2 * S - 1, 5);

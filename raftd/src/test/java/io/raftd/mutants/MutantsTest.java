@@ -83,7 +83,7 @@ class MutantsTest {
         }
         rows.add(new Row(mutant, killed, alone));
         assertThat(killed.failed())
-                .as("what kills %s: %s", mutant, mutant.fault())
+                .as("a test must fail for the mutant %s: %s", mutant, mutant.fault())
                 .isNotNull();
     }
 
@@ -128,7 +128,9 @@ class MutantsTest {
                     tests,
                     List.of(),
                     Duration.ofMinutes(30));
-            assertThat(verdict.failed()).as("without a mutant: %s", verdict).isNull();
+            assertThat(verdict.failed())
+                    .as("no test may fail without a mutant: %s", verdict)
+                    .isNull();
             return verdict.seconds();
         });
     }

@@ -107,7 +107,8 @@ final class TestProcess {
                 return new Verdict("hangs", seconds, lastLine(output));
             }
             if (!Files.exists(verdict)) {
-                throw new IllegalStateException("no verdict, but " + output);
+                throw new IllegalStateException(
+                        "the test process printed no verdict. Its output was: " + output);
             }
             return read(verdict);
         } catch (IOException | InterruptedException e) {

@@ -55,7 +55,7 @@ class FeatureLevelSupportTest {
         assertThat(support(CLUSTER, 2, 0, 2))
                 .isEqualTo(new FeatureLevelSupport(1, List.of(new Laggard("n2", 0))));
         assertThat(support(CLUSTER.atLevel(2), 2, 0, 2))
-                .as("there is nothing to hold back")
+                .as("no member holds back a level that the cluster has already reached")
                 .isEqualTo(new FeatureLevelSupport(2, List.of()));
     }
 

@@ -155,11 +155,13 @@ class MembershipChangesTest {
         assertThat(raft.commit()).isEqualTo(8);
         assertThat(raft.configuration().isJoint()).isTrue();
         changes.settle();
-        assertThat(answers).as("joint").isEmpty();
+        assertThat(answers).as("answers while the configuration is joint").isEmpty();
         Write leaveJoint = Objects.requireNonNull(raft.ready().write());
         assertThat(raft.configuration().isJoint()).isFalse();
         changes.settle();
-        assertThat(answers).as("not committed").isEmpty();
+        assertThat(answers)
+                .as("answers before the final configuration is committed")
+                .isEmpty();
         raft.persisted(leaveJoint.id());
         changes.settle();
         MembershipOutcome outcome = outcome();
@@ -169,7 +171,7 @@ class MembershipChangesTest {
         assertThat(outcome.before()).isEqualTo(new Quorum(2, 2));
         assertThat(outcome.checks()).isNotEmpty();
         changes.settle();
-        assertThat(answers).as("answered once").hasSize(1);
+        assertThat(answers).as("the request is answered only once").hasSize(1);
     }
 
     @Test
@@ -224,7 +226,9 @@ class MembershipChangesTest {
         assertThat(raft.configuration().isJoint()).isFalse();
         ask(DEMOTE, null, false);
         refused(Reason.BUSY, "in progress");
-        assertThat(raft.lastIndex()).as("the two entries of the first change").isEqualTo(9);
+        assertThat(raft.lastIndex())
+                .as("only the first change appended its two entries")
+                .isEqualTo(9);
     }
 
     @Test

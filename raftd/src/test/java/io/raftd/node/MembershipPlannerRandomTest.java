@@ -79,7 +79,7 @@ class MembershipPlannerRandomTest {
             assertSafe(view, next, force);
             commit(next.half());
             assertThat(MembershipPlanner.plan(view(), change, force))
-                    .as("asked again: %s", change)
+                    .as("plan for repeating the change %s", change)
                     .isInstanceOf(Unchanged.class);
         }
     }
@@ -115,7 +115,7 @@ class MembershipPlannerRandomTest {
             Long match = view.matches().get(voter.replica());
             assertThat(old.contains(voter.replica())
                             || match != null && match >= LAST - MembershipPlanner.MAX_LAG)
-                    .as("%s votes", voter)
+                    .as("voter %s was a voter before or has caught up", voter)
                     .isTrue();
         }
         after.learners().forEach(m -> assertThat(removed).doesNotContain(m.replica()));

@@ -243,15 +243,19 @@ class NodeTest {
                 NON_MEMBER, node.status().self(), 9, 2, 1, 2, 0, 0, List.of())));
         node.offer(dryRun());
         turn();
-        assertThat(answers).as("the second").containsExactly(Reason.NOT_LEADER);
+        assertThat(answers).as("answer to the second request").containsExactly(Reason.NOT_LEADER);
     }
 
     @Test
     void rejectsCommandsWhenInboxIsFull() {
-        assertThat(propose(2000)).as("alone, however large").isTrue();
-        assertThat(propose(1)).as("in the inbox").isFalse();
+        assertThat(propose(2000))
+                .as("an empty inbox accepts even an oversized command")
+                .isTrue();
+        assertThat(propose(1)).as("the oversized command fills the inbox").isFalse();
         turn();
-        assertThat(propose(1)).as("not answered yet").isFalse();
+        assertThat(propose(1))
+                .as("a command counts against the limit until it is answered")
+                .isFalse();
         runDiskJobs();
         turn();
         assertThat(answers).hasSize(1);

@@ -199,9 +199,11 @@ class SnapshotInputsTest {
         assertThat(newer.isEmpty()).isTrue();
         settle();
         assertThat(newer.value().index()).isEqualTo(4);
-        assertThat(take(4).value()).as("at once").isEqualTo(newer.value());
+        assertThat(take(4).value())
+                .as("an existing snapshot is returned at once")
+                .isEqualTo(newer.value());
         assertThat(take(Long.MAX_VALUE).value())
-                .as("nothing was applied since")
+                .as("nothing was applied after the newest snapshot")
                 .isEqualTo(newer.value());
         assertThat(background).isEmpty();
         assertThat(stored()).hasSize(1);
@@ -215,7 +217,9 @@ class SnapshotInputsTest {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         while (file.size() < taken.bytes()) {
             Answers<SnapshotPart> part = read(taken, file.size(), 30_000);
-            assertThat(part.isEmpty()).as("on the loop nothing is read").isTrue();
+            assertThat(part.isEmpty())
+                    .as("the node's loop must not read the file itself")
+                    .isTrue();
             settle();
             assertThat(part.value().snapshot()).isEqualTo(taken);
             assertThat(part.value().bytes())

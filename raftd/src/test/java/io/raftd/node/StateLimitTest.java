@@ -130,7 +130,9 @@ class StateLimitTest {
     void pendingCommandsCountTowardsLimit() {
         assertThat(refused(false, MAX - 3 * MIB, 1000, MIB)).isNull();
         assertThat(refused(false, MAX - 3 * MIB, 1000, 3 * MIB)).isEqualTo(Reason.STATE_FULL);
-        assertThat(refused(false, MAX - 3 * MIB, 0, 3 * MIB)).as("an overwrite").isNull();
+        assertThat(refused(false, MAX - 3 * MIB, 0, 3 * MIB))
+                .as("an overwrite that does not grow the state is accepted")
+                .isNull();
     }
 
     @Test

@@ -65,9 +65,9 @@ class DivergenceTest {
         cluster.elapse(10 * TestCluster.ELECTION_TIMEOUT);
         assertThat(cluster.leader()).isEqualTo("n2");
         assertThat(cluster.raft("n2").commit()).isEqualTo(end + 1);
-        assertThat(cluster.at("n1").disk.log()).as("its history is kept").isEqualTo(own);
+        assertThat(cluster.at("n1").disk.log()).as("n1 keeps its own log").isEqualTo(own);
         assertThat(events)
-                .as("told once a term")
+                .as("the divergence is reported only once per term")
                 .filteredOn(e -> e instanceof Event.Diverged)
                 .hasSize(1);
     }
@@ -98,7 +98,9 @@ class DivergenceTest {
         assertThat(events).contains(new Event.Diverged(2, TestCluster.id("n1"), 0));
         assertThat(cluster.leader()).isEqualTo("n2");
         cluster.elapse(20 * TestCluster.ELECTION_TIMEOUT);
-        assertThat(cluster.raft("n2").hasDiverged()).as("after a long time").isFalse();
+        assertThat(cluster.raft("n2").hasDiverged())
+                .as("the divergence alarm clears eventually")
+                .isFalse();
     }
 
     /**

@@ -67,7 +67,9 @@ class InstallSnapshotTest {
                 .allSatisfy(
                         i -> assertThat(i.bytes().length).isLessThanOrEqualTo(SMALL.chunkBytes()));
         long bytes = sent.stream().mapToLong(i -> i.bytes().length).sum();
-        assertThat(bytes).as("each byte once").isEqualTo(taken.bytes());
+        assertThat(bytes)
+                .as("each byte of the snapshot is sent only once")
+                .isEqualTo(taken.bytes());
         assertThat(cluster.raft("n1").snapshotsInUse()).isEmpty();
     }
 
@@ -453,7 +455,9 @@ class InstallSnapshotTest {
         n3.step(m);
         assertThat(n3.ready().chunk()).isNotNull();
         n3.step(m);
-        assertThat(n3.ready().chunk()).as("one at a time").isNull();
+        assertThat(n3.ready().chunk())
+                .as("the follower stores only one chunk at a time")
+                .isNull();
         n3.staged(m.snapshot(), -1);
         n3.step(m);
         assertThat(n3.ready().chunk()).isNotNull();

@@ -55,12 +55,16 @@ class MajorityTest {
                         && (old == null || have(old, indexes, index));
                 long atLeast = index;
                 assertThat(Majority.reached(c, r -> indexes.getOrDefault(r, 0L) >= atLeast))
-                        .as("%s of %s in %s", index, indexes, c)
+                        .as(
+                                "whether a majority has index %s, given the indexes %s in %s",
+                                index, indexes, c)
                         .isEqualTo(counted);
                 highest = counted ? index : highest;
             }
             assertThat(Majority.agreed(c, r -> indexes.getOrDefault(r, 0L)))
-                    .as("%s in %s", indexes, c)
+                    .as(
+                            "highest index that a majority has reached, given the indexes %s in %s",
+                            indexes, c)
                     .isEqualTo(highest);
         }
     }

@@ -169,7 +169,7 @@ final class ManualDisk {
         List<Entry> found = new ArrayList<>();
         long bytes = 0;
         if (f.from() < first) {
-            throw new IllegalStateException(f + " < first " + first);
+            throw new IllegalStateException(f + " starts before the first index " + first);
         }
         for (Entry e : log.from(f.from())) {
             bytes += e.length();
@@ -179,7 +179,7 @@ final class ManualDisk {
             found.add(e);
         }
         if (found.isEmpty()) {
-            throw new IllegalStateException(f + " > last " + log.last());
+            throw new IllegalStateException(f + " starts after the last index " + log.last());
         }
         return found;
     }

@@ -49,7 +49,7 @@ final class SafetyChecker {
             return;
         }
         assertThat(ready.events())
-                .as("nobody has forgotten a vote")
+                .as("no replica may diverge, because none has forgotten a vote")
                 .noneMatch(e -> e instanceof Event.Diverged);
         if (raft.role() instanceof Leader) {
             electionSafety(raft);
@@ -60,12 +60,14 @@ final class SafetyChecker {
         for (Ready.ReadGrant grant : ready.reads()) {
             if (grant.index() != null) {
                 assertThat(grant.index())
-                        .as("%s reads stale: %s", raft.self(), grant)
+                        .as("%s must not grant a stale read: %s", raft.self(), grant)
                         .isGreaterThanOrEqualTo(commitWhenAsked.get(grant.read()));
             }
         }
         assertThat(ready.events())
-                .as("%s, whose disk has all that it acknowledged", replica.id)
+                .as(
+                        "%s may report lost entries only if its disk was reset to an older copy",
+                        replica.id)
                 .noneMatch(e -> e instanceof Event.EntriesLost && !replica.wasPutBack());
     }
 
@@ -73,7 +75,9 @@ final class SafetyChecker {
     private static void durableIsOnDisk(Raft raft, TermLog stored) {
         assertThat(raft.durableIndex()).isLessThanOrEqualTo(stored.last());
         for (long i = known(raft, raft.durableIndex() - 4); i <= raft.durableIndex(); i++) {
-            assertThat(stored.term(i)).as("(%s) on the disk", i).isEqualTo(raft.termAt(i));
+            assertThat(stored.term(i))
+                    .as("term of entry %s on the disk", i)
+                    .isEqualTo(raft.termAt(i));
         }
     }
 
@@ -83,7 +87,7 @@ final class SafetyChecker {
             assertThat(raft.lastIndex()).isGreaterThanOrEqualTo(committed());
             for (int i = (int) known(raft, 1); i <= committed(); i++) {
                 assertThat(raft.termAt(i))
-                        .as("%s leads without the committed entry %s", raft.self(), i)
+                        .as("leader %s must have the committed entry %s", raft.self(), i)
                         .isEqualTo(committedTerms.get(i));
             }
         } else {
@@ -94,11 +98,13 @@ final class SafetyChecker {
     private void stateMachineSafety(TestReplica replica, Ready ready) {
         int next = replica.applied.size() - ready.committed().size();
         for (Entry e : ready.committed()) {
-            assertThat(e.index()).as("applied by %s", replica.id).isEqualTo(next + 1L);
+            assertThat(e.index())
+                    .as("index of the entry that %s applied", replica.id)
+                    .isEqualTo(next + 1L);
             if (next == applied.size()) {
                 applied.add(e);
             }
-            assertThat(e).as("applied by %s", replica.id).isEqualTo(applied.get(next));
+            assertThat(e).as("entry that %s applied", replica.id).isEqualTo(applied.get(next));
             next++;
         }
     }
@@ -107,7 +113,7 @@ final class SafetyChecker {
         for (long i = known(raft, raft.commit() - 8); i <= raft.commit(); i++) {
             if (i < committedTerms.size()) {
                 assertThat(raft.termAt(i))
-                        .as("committed entry %s at %s", i, raft.self())
+                        .as("term of the committed entry %s on %s", i, raft.self())
                         .isEqualTo(committedTerms.get((int) i));
             }
         }
@@ -127,7 +133,7 @@ final class SafetyChecker {
     private void durableBeforeSent(TestReplica replica, Message m) {
         HardState durable = replica.disk.hardState();
         assertThat(replica.disk.isRebuilding() && helpsToElect(m))
-                .as("without its log: %s", m)
+                .as("a replica that is rebuilding its log must not send %s", m)
                 .isFalse();
         if (!(m instanceof Message.PreVote)) {
             assertThat(m.term()).as("%s", m).isLessThanOrEqualTo(durable.term());

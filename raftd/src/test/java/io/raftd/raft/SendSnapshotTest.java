@@ -72,7 +72,9 @@ class SendSnapshotTest {
         assertThat(send("n3")).isEqualTo(SnapshotSendOutcome.IN_PROGRESS);
         cluster.elapse(3 * TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n1").snapshotsInUse()).containsExactly(taken);
-        assertThat(send("n3")).as("again").isEqualTo(SnapshotSendOutcome.IN_PROGRESS);
+        assertThat(send("n3"))
+                .as("outcome of a second request during the transfer")
+                .isEqualTo(SnapshotSendOutcome.IN_PROGRESS);
         assertThat(cluster.raft("n1").snapshotsInUse()).containsExactly(taken);
         cluster.lose(SendSnapshotTest::bringsN3Entries);
         cluster.elapse(5 * TestCluster.HEARTBEAT);

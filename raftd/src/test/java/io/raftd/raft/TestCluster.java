@@ -286,7 +286,9 @@ final class TestCluster {
     void settle() {
         int left = 20_000;
         while (work()) {
-            assertThat(--left).as("nothing settles: %s", network).isPositive();
+            assertThat(--left)
+                    .as("the cluster never becomes idle. Messages in flight: %s", network)
+                    .isPositive();
         }
     }
 
@@ -321,7 +323,9 @@ final class TestCluster {
             now = Math.max(now, next.raft().nextTick());
             turn(next, raft -> {});
             settle();
-            assertThat(next.raft().nextTick()).as("%s spins", next.id).isGreaterThan(now);
+            assertThat(next.raft().nextTick())
+                    .as("the next tick of %s must be in the future", next.id)
+                    .isGreaterThan(now);
         }
         now = end;
     }

@@ -74,7 +74,7 @@ final class TestReplica {
     }
 
     Raft raft() {
-        return Objects.requireNonNull(raft, "it is down");
+        return Objects.requireNonNull(raft, "the replica is down");
     }
 
     /** Returns the current role, which must have the given type. */

@@ -44,7 +44,7 @@ class StoredClusterIT {
             StoredNode node = StoredNode.in(directory, id);
             nodes.add(node);
             int port = Endpoint.parse(node.address()).port();
-            await("port " + port + ", on which " + id + " was, is free")
+            await("port " + port + ", which " + id + " used before, is free")
                     .atMost(TIMEOUT)
                     .until(() -> DaemonProcess.isFree(port));
             processes.add(new DaemonProcess(
@@ -84,7 +84,7 @@ class StoredClusterIT {
                 });
                 Outcome stored = client.ask(node.id(), stale(Scan.getDefaultInstance()));
                 assertThat(stored.response().getPage().getItemsList())
-                        .as("keys of %s, and the new one", node.id())
+                        .as("%s holds the stored keys and the new key", node.id())
                         .containsAll(items)
                         .hasSize(items.size() + 1);
             }

@@ -40,7 +40,7 @@ class ClientConnectionTest {
         server.inputs.forEach(i -> replies.add(((Input.Propose) i).reply()));
         replies.get(2).done(new CommandResult.Written(3, false, 0));
         replies.get(0).done(new CommandResult.Written(1, false, 0));
-        assertThat(next(client)).as("nothing leaves before the turn ends").isNull();
+        assertThat(next(client)).as("no response is sent before the turn ends").isNull();
         server.service.flush();
         expect(client, 3, ErrorCode.OK);
         expect(client, 1, ErrorCode.OK);
@@ -78,16 +78,18 @@ class ClientConnectionTest {
     void notifiesClientsOfMembershipChange() {
         EmbeddedChannel second = server.client();
         server.pass(100);
-        assertThat(next(client)).as("while they are as at its welcome").isNull();
+        assertThat(next(client))
+                .as("no update is sent while the members are unchanged")
+                .isNull();
         server.configurationIndex = 20;
         server.pass(100);
         for (EmbeddedChannel each : List.of(client, second)) {
-            Frame update = Objects.requireNonNull(next(each), "nothing was told");
+            Frame update = Objects.requireNonNull(next(each), "no update was sent");
             assertThat(update.kind()).isEqualTo(FrameKind.WELCOME);
             assertThat(update.header()).isEqualTo(ServerFixture.WELCOME.toByteArray());
         }
         server.pass(100);
-        assertThat(next(client)).as("a second time").isNull();
+        assertThat(next(client)).as("the update is sent only once").isNull();
     }
 
     @Test
@@ -214,7 +216,9 @@ class ClientConnectionTest {
         expect(client, 2, ErrorCode.NO_QUORUM);
         assertThat(next(client)).isNull();
         server.write(new CommandResult.Written(1, false, 0));
-        assertThat(next(client)).as("an outcome after its time").isNull();
+        assertThat(next(client))
+                .as("a result that arrives after the timeout is not sent")
+                .isNull();
 
         server.leader = null;
         client.writeInbound(frame(2, get("k").setTimeoutMs(1), Frame.EMPTY));

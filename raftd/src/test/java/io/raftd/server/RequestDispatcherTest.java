@@ -194,7 +194,8 @@ class RequestDispatcherTest {
         assertThat(server.inputs).isEmpty();
         Status status = expect(client, 1, ErrorCode.OK).getStatus();
         assertThat(status.getAllFields().keySet())
-                .as("all but joint, learners, faults and held_back_by; the uptime may be 0 ms")
+                .as("every field is set except joint, learners, faults and"
+                        + " held_back_by. The check skips uptime_ms, which may be 0.")
                 .filteredOn(field -> !field.getName().equals("uptime_ms"))
                 .hasSize(Status.getDescriptor().getFields().size() - 5);
         assertThat(status.getLearnersCount()).isZero();

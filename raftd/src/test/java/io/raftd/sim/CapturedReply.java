@@ -2,7 +2,6 @@ package io.raftd.sim;
 
 import io.raftd.node.Refusal;
 import io.raftd.node.Reply;
-
 import org.jspecify.annotations.Nullable;
 
 /** Records the reply to a request so that a test can inspect it. A second reply fails the test. */
@@ -24,7 +23,10 @@ final class CapturedReply<T> implements Reply<T> {
 
     private void checkUnanswered() {
         Violation.unless(
-                !isAnswered(), "a request has two answers, the first %s %s", value, refusal);
+                !isAnswered(),
+                "a request was answered twice. The first answer had value %s and refusal %s",
+                value,
+                refusal);
     }
 
     boolean isAnswered() {

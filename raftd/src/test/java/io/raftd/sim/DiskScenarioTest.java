@@ -53,7 +53,7 @@ class DiskScenarioTest {
                 && a.from().equals(failing)
                 && a.to().equals(replica(lagging))
                 && !a.entries().isEmpty());
-        cluster.await("it stops", SECOND, () -> !leader.isUp());
+        cluster.await("the leader stops", SECOND, () -> !leader.isUp());
         assertThat(sent).isEmpty();
         assertThat(lastIndex(lagging)).isEqualTo(last);
 
@@ -72,7 +72,7 @@ class DiskScenarioTest {
         SimFiles files = node.files();
         files.fail(Set.of(Operation.FSYNC), () -> files.fail(Set.of(), () -> {}));
         CapturedReply<Result> write = cluster.put(node, "k");
-        cluster.await("it stops", SECOND, () -> !node.isUp());
+        cluster.await("the node stops", SECOND, () -> !node.isUp());
         assertThat(write.isAnswered()).isFalse();
         cluster.world().settle();
         cluster.write();
@@ -87,7 +87,7 @@ class DiskScenarioTest {
         long acknowledged = lastIndex(node);
         node.files().failFsyncs(true);
         CapturedReply<Result> write = cluster.put(node, "k");
-        cluster.await("it stops", SECOND, () -> !node.isUp());
+        cluster.await("the node stops", SECOND, () -> !node.isUp());
         assertThat(write.isAnswered()).isFalse();
 
         cluster.run(10 * ELECTION_TIMEOUT);
@@ -109,14 +109,14 @@ class DiskScenarioTest {
             cluster.write();
             node.files().failFsyncs(true);
             cluster.put(node, "k" + i);
-            cluster.await("it stops", SECOND, () -> !node.isUp());
+            cluster.await("the node stops", SECOND, () -> !node.isUp());
             node.files().failFsyncs(false);
             node.startIfDown();
             cluster.world().settle();
             cluster.write();
             node.losePower();
             node.startIfDown();
-            assertThat(node.isUp()).as("it starts after a power loss").isTrue();
+            assertThat(node.isUp()).as("the node starts after a power loss").isTrue();
             cluster.world().settle();
         }
     }
@@ -134,7 +134,10 @@ class DiskScenarioTest {
         assertThat(read.value()).isNotNull();
 
         node.files().setFree(SimFiles.AMPLE_SPACE);
-        cluster.await("there is room", SECOND, () -> !status(node).alarms().full());
+        cluster.await(
+                "the full-disk alarm clears",
+                SECOND,
+                () -> !status(node).alarms().full());
         cluster.write();
         assertThat(node.isUp()).isTrue();
     }
@@ -156,7 +159,7 @@ class DiskScenarioTest {
         cluster.isolate(full);
         for (int i = 0; i < 100; i++) {
             CapturedReply<Result> write = cluster.put(cluster.leader(), "k" + i, new byte[2_000]);
-            cluster.await("it is written", SECOND, write::isAnswered);
+            cluster.await("the write is answered", SECOND, write::isAnswered);
         }
         other.kill();
         cluster.network().heal();
@@ -192,14 +195,14 @@ class DiskScenarioTest {
         Scenario cluster = Scenario.of(3);
         SimNode full = cluster.leader();
         fill(cluster, full);
-        cluster.await("another leads", 2 * ELECTION_TIMEOUT, () -> {
+        cluster.await("another node leads", 2 * ELECTION_TIMEOUT, () -> {
             SimNode leader = cluster.world().leader();
             return leader != null && leader != full;
         });
         byte[] value = new byte[3_000];
         for (int i = 0; i < 100; i++) {
             CapturedReply<Result> write = cluster.put(cluster.leader(), "k" + i % 10, value);
-            cluster.await("a write", SECOND, () -> write.value() != null);
+            cluster.await("the write succeeds", SECOND, () -> write.value() != null);
         }
         assertThat(full.isUp()).isTrue();
         assertThat(status(full).alarms().full()).isTrue();
@@ -221,7 +224,7 @@ class DiskScenarioTest {
         cluster.network().drop(m -> m instanceof PreVote && m.from().equals(replica(full)));
         cluster.leader().kill();
         cluster.await(
-                "another leads", 4 * LONGEST_TIMEOUT, () -> cluster.world().leader() == other);
+                "another node leads", 4 * LONGEST_TIMEOUT, () -> cluster.world().leader() == other);
         assertThat(status(full).leadership().votedFor()).isEqualTo(replica(other));
         cluster.write();
 
@@ -251,7 +254,7 @@ class DiskScenarioTest {
         node.startDamaged(good);
         node.restore(good);
         assertThat(node.isUp()).isFalse();
-        cluster.await("it starts", 10 * SECOND, node::isUp);
+        cluster.await("the node starts", 10 * SECOND, node::isUp);
         cluster.world().settle();
         cluster.world().agree();
     }
@@ -270,9 +273,9 @@ class DiskScenarioTest {
         cluster.run(10 * SECOND);
         node.files().failFsyncs(true);
         node.resume();
-        cluster.await("it stops", SECOND, () -> !node.isUp());
+        cluster.await("the node stops", SECOND, () -> !node.isUp());
         node.files().failFsyncs(false);
-        cluster.await("it starts again", 10 * SECOND, node::isUp);
+        cluster.await("the node starts again", 10 * SECOND, node::isUp);
         cluster.world().settle();
         cluster.world().agree();
     }
@@ -296,7 +299,7 @@ class DiskScenarioTest {
         cluster.run(MILLISECOND);
         assertThat(status(old).log().durableIndex()).isEqualTo(last);
         assertThat(segments(old)).isEqualTo(2);
-        cluster.await("another leader", 10 * LONGEST_TIMEOUT, () -> {
+        cluster.await("another node leads", 10 * LONGEST_TIMEOUT, () -> {
             SimNode leader = cluster.world().leader();
             return leader != null && leader != old;
         });
@@ -304,7 +307,8 @@ class DiskScenarioTest {
 
         old.files().killAtNext(new Point(Operation.TRUNCATE, Kind.SEGMENT));
         cluster.network().heal();
-        cluster.await("it dies", 10 * SECOND, () -> !old.isUp());
+        cluster.await(
+                "the old leader dies while it truncates its log", 10 * SECOND, () -> !old.isUp());
         assertThat(segments(old)).isEqualTo(1);
         old.cancelCrash();
         old.startIfDown();
@@ -326,7 +330,7 @@ class DiskScenarioTest {
         int written = 0;
         while (written < atMost && segments(cluster.leader()) == 1) {
             CapturedReply<Result> reply = cluster.put(cluster.leader(), "k", new byte[1_000]);
-            cluster.await("a write", SECOND, reply::isAnswered);
+            cluster.await("the write is answered", SECOND, reply::isAnswered);
             written++;
         }
         return written;

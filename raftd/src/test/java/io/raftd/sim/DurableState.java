@@ -155,7 +155,7 @@ final class DurableState {
         Entry committed = entryTree.committed(point.index()).entry();
         Violation.unless(
                 committed.crc() == point.chain() && committed.term() == point.term(),
-                "%s keeps a snapshot at %s, where %s is committed",
+                "%s keeps a snapshot at %s, but the committed entry at that index is %s",
                 self,
                 point,
                 committed);
@@ -203,7 +203,7 @@ final class DurableState {
                 next.term() > before.term()
                         || next.term() == before.term()
                                 && (before.vote() == null || before.vote().equals(next.vote())),
-                "One vote a term: %s stores %s after %s",
+                "One vote per term: %s stores %s after %s",
                 self,
                 next,
                 before);
@@ -241,7 +241,7 @@ final class DurableState {
                 recovered.cluster() == null
                         ? cluster == null
                         : recovered.cluster().equals(cluster == null ? forming : cluster),
-                "%s comes back in cluster %s, was in %s",
+                "%s restarts in cluster %s, but was in cluster %s before",
                 self,
                 recovered.cluster(),
                 cluster);
@@ -284,12 +284,14 @@ final class DurableState {
         if (rebuilding && !saysRebuilding) {
             Violation.unless(
                     inFlight.stream().anyMatch(Write::rebuilt),
-                    "%s has lost its log, and comes back without knowing it",
+                    "%s has lost its log, but restarts without the rebuilding mark",
                     self);
             inFlight.forEach(this::apply);
         }
         Violation.unless(
-                rebuilding == saysRebuilding, "%s comes back without its log, and had it", self);
+                rebuilding == saysRebuilding,
+                "%s restarts with the rebuilding mark, but its log was complete",
+                self);
     }
 
     /** Returns the log from index 1, including the prefix that the snapshot has replaced. */
@@ -303,7 +305,7 @@ final class DurableState {
         Violation.unless(
                 whole.subList(from, whole.size()).equals(stored)
                         && from <= (found == null ? 0 : found.index()),
-                "%s has a log from %s to %s, and a snapshot at %s",
+                "%s has a log from %s to %s, which does not fit its snapshot at %s",
                 self,
                 stored.get(0),
                 last,

@@ -85,14 +85,14 @@ final class ElectionInvariants {
         ReplicaId other = of(voter).votes.putIfAbsent(term, candidate);
         unless(
                 other == null || other.equals(candidate),
-                "One vote a term: %s votes for %s and %s in term %d",
+                "One vote per term: %s votes for both %s and %s in term %d",
                 voter,
                 other,
                 candidate,
                 term);
         unless(
                 disk.term() == term && candidate.equals(disk.vote()),
-                "Durability: %s votes for %s in term %d, its disk has %s",
+                "Durability: %s votes for %s in term %d, but its disk has %s",
                 voter,
                 candidate,
                 term,

@@ -46,12 +46,12 @@ class ElectionScenarioTest {
         List<Message> seen = cluster.watch(VoteReply.class::isInstance);
 
         cluster.deliver(asked);
-        cluster.await("a vote", SECOND, () -> seen.size() == 1);
+        cluster.await("the voter answers the first request", SECOND, () -> seen.size() == 1);
         voter.losePower();
         voter.start();
         cluster.deliver(longer);
         cluster.deliver(asked);
-        cluster.await("two answers", SECOND, () -> seen.size() == 3);
+        cluster.await("the voter answers two more requests", SECOND, () -> seen.size() == 3);
 
         assertThat(seen)
                 .extracting(m -> ((VoteReply) m).reason())
@@ -120,7 +120,7 @@ class ElectionScenarioTest {
 
         candidate.files().failFsyncs(true);
         cluster.deliver(new TimeoutNow(replica(cluster.leader()), replica(candidate), before));
-        cluster.await("it stops", SECOND, () -> !candidate.isUp());
+        cluster.await("the candidate stops", SECOND, () -> !candidate.isUp());
         cluster.run(10 * ELECTION_TIMEOUT);
         assertThat(seen).isEmpty();
         assertThat(cluster.nodes())
@@ -140,7 +140,7 @@ class ElectionScenarioTest {
             leader.kill();
             cluster.run(ELECTION_TIMEOUT / 2);
             soon += next.getAsBoolean() ? 1 : 0;
-            cluster.await("another leader", 2 * LONGEST_TIMEOUT, next);
+            cluster.await("another node leads", 2 * LONGEST_TIMEOUT, next);
             leader.start();
             cluster.run(ELECTION_TIMEOUT);
         }
@@ -178,7 +178,7 @@ class ElectionScenarioTest {
 
         cluster.network().heal();
         cluster.await(
-                "it follows",
+                "the reconnected node follows the leader",
                 2 * HEARTBEAT + ROUND_TRIP,
                 () -> replica(leader).equals(status(lost).leader()));
         assertThat(cluster.leader()).isSameAs(leader);
@@ -198,7 +198,10 @@ class ElectionScenarioTest {
         cluster.network().heal();
         cluster.network().drop(m -> m instanceof PreVote && m.from().equals(replica(other)));
         cluster.leader().kill();
-        cluster.await("it leads", 2 * LONGEST_TIMEOUT, () -> cluster.world().leader() == lost);
+        cluster.await(
+                "the reconnected node leads",
+                2 * LONGEST_TIMEOUT,
+                () -> cluster.world().leader() == lost);
     }
 
     @Case("S7")
@@ -259,11 +262,13 @@ class ElectionScenarioTest {
             }
         });
         cluster.await(
-                "the leader gives up",
+                "the leader steps down",
                 2 * ELECTION_TIMEOUT,
                 () -> status(leader).role() != RoleName.LEADER);
         cluster.await(
-                "the centre leads", 10 * LONGEST_TIMEOUT, () -> cluster.world().leader() == centre);
+                "the node that reaches all others leads",
+                10 * LONGEST_TIMEOUT,
+                () -> cluster.world().leader() == centre);
         assertStable(cluster);
         assertThat(cluster.leader()).isSameAs(centre);
     }
@@ -280,7 +285,7 @@ class ElectionScenarioTest {
         assertThat(write.isAnswered() || read.isAnswered()).isFalse();
 
         cluster.await(
-                "it gives up",
+                "the leader steps down",
                 2 * ELECTION_TIMEOUT,
                 () -> status(leader).role() != RoleName.LEADER);
         assertThat(write.refusal()).isEqualTo(Reason.UNKNOWN);
@@ -299,7 +304,8 @@ class ElectionScenarioTest {
         assertThat(term(loner)).isGreaterThan(before);
 
         cluster.network().heal();
-        cluster.await("all follow one leader", 5 * LONGEST_TIMEOUT, cluster::followsOneLeader);
+        cluster.await(
+                "all nodes follow one leader", 5 * LONGEST_TIMEOUT, cluster::followsOneLeader);
         assertThat(cluster.highestTerm()).isLessThanOrEqualTo(before + 2);
     }
 
@@ -326,11 +332,11 @@ class ElectionScenarioTest {
         SimNode leader = cluster.leader();
         cluster.network().isolate(leader.endpoint(), 3, false, true);
         cluster.await(
-                "it gives up",
+                "the leader steps down",
                 2 * ELECTION_TIMEOUT,
                 () -> status(leader).role() != RoleName.LEADER);
         cluster.await(
-                "another leads",
+                "another node leads",
                 4 * LONGEST_TIMEOUT,
                 () -> cluster.world().leader() != null && cluster.world().leader() != leader);
     }
@@ -346,7 +352,7 @@ class ElectionScenarioTest {
         cluster.network().drop(VoteReply.class::isInstance);
         List<SimNode> both = cluster.nodes().stream().filter(SimNode::isUp).toList();
         cluster.await(
-                "a campaign",
+                "one of the two nodes becomes a candidate",
                 4 * LONGEST_TIMEOUT,
                 () -> both.stream().anyMatch(n -> status(n).role() == RoleName.CANDIDATE));
         boolean first = status(both.get(0)).role() == RoleName.CANDIDATE;

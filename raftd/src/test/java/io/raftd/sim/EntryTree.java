@@ -98,7 +98,7 @@ final class EntryTree {
         }
         Violation.unless(
                 known.entry.crc() == entry.crc(),
-                "Log Matching: %s has %s with checksum %08x, elsewhere it has %08x",
+                "Log Matching: %s has %s with checksum %08x, but another copy has %08x",
                 holder,
                 entry,
                 entry.crc(),
@@ -110,7 +110,7 @@ final class EntryTree {
         boolean genesis = entry.index() == 1;
         Violation.unless(
                 genesis ? entry.term() == 0 : isLeader(entry.term(), holder),
-                "%s is first seen at %s, which is not the leader of its term",
+                "%s first appears on %s, which is not the leader of the entry's term",
                 entry,
                 holder);
         Known previous = genesis ? null : predecessor(holder, entry);
@@ -140,7 +140,12 @@ final class EntryTree {
         boolean step = before.isJoint()
                 ? !after.isJoint() && from.equals(voters(after.current()))
                 : from.equals(voters(old == null ? after.current() : old));
-        Violation.unless(step, "%s leads from %s to %s", entry, before, after);
+        Violation.unless(
+                step,
+                "%s changes the configuration from %s to %s, which joint consensus forbids",
+                entry,
+                before,
+                after);
     }
 
     private static Set<ReplicaId> voters(Half half) {
@@ -159,7 +164,11 @@ final class EntryTree {
         for (Known k : at(entry.index() - 1)) {
             if (k.entry.crc() == entry.previousCrc()) {
                 Violation.unless(
-                        k.term() <= entry.term(), "%s: %s follows %s", holder, entry, k.entry);
+                        k.term() <= entry.term(),
+                        "%s has %s after %s, which has a higher term",
+                        holder,
+                        entry,
+                        k.entry);
                 return k;
             }
         }
@@ -241,7 +250,8 @@ final class EntryTree {
     List<Entry> path(long index, long term) {
         Known tip = find(index, term);
         if (tip == null) {
-            throw new Violation("nobody has seen an entry (%d,%d)".formatted(index, term));
+            throw new Violation(
+                    "no node has held an entry with index %d and term %d".formatted(index, term));
         }
         return path(tip);
     }
@@ -267,7 +277,7 @@ final class EntryTree {
         }
         Violation.unless(
                 k == null || k == committed.get(committed.size() - 1),
-                "Committed entries do not change: %s was committed, now %s",
+                "Committed entries do not change: %s was committed, but is replaced by %s",
                 committed.isEmpty() ? null : committed.get(committed.size() - 1).entry,
                 k == null ? null : k.entry);
         for (Known next : path) {

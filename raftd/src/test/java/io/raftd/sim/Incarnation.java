@@ -222,7 +222,8 @@ final class Incarnation {
             int supported = isSelf ? machine.release() : peerLevels.getOrDefault(m.replica(), 0);
             Violation.unless(
                     supported >= level,
-                    "Feature level: %s raises it to %d, and %s has said that it supports %d",
+                    "Feature level: %s raises the level to %d, but %s reported that it"
+                            + " supports only %d",
                     machine.id(),
                     level,
                     m.replica(),
@@ -289,7 +290,7 @@ final class Incarnation {
             machine.ended(failure);
             return;
         } catch (RuntimeException broken) {
-            throw new Violation(machine.id() + " broke: " + broken, broken);
+            throw new Violation(machine.id() + " failed unexpectedly: " + broken, broken);
         }
         NodeStatus before = status;
         status = node.status();

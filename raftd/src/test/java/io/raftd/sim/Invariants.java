@@ -123,7 +123,8 @@ final class Invariants {
         private void agrees(long index, long digest) {
             unless(
                     digests.get((int) index - 1) == digest,
-                    "State Machine Safety: %s has digest %016x after index %d, another had %016x",
+                    "State Machine Safety: %s has digest %016x after index %d, but"
+                            + " another replica had %016x",
                     durableState.self(),
                     digest,
                     index,
@@ -192,7 +193,7 @@ final class Invariants {
     void acknowledged(byte[] command) {
         Long index = committedAt(command);
         if (index == null) {
-            throw new Violation("Durability: a write is acknowledged that is not committed");
+            throw new Violation("Durability: an uncommitted write was acknowledged");
         }
         acknowledged = Math.max(acknowledged, index);
     }
@@ -263,7 +264,7 @@ final class Invariants {
         long last = entryTree.committedIndex();
         unless(
                 last > 0 && entryTree.committed(last).configuration().removed().contains(replica),
-                "%s takes itself for removed, and is not",
+                "%s considers itself removed, but no committed configuration removes it",
                 replica);
     }
 
@@ -283,7 +284,7 @@ final class Invariants {
         if (status.state() == NodeStatus.State.REBUILDING) {
             unless(
                     status.role() == RoleName.FOLLOWER,
-                    "%s has lost its log, and is %s",
+                    "%s has lost its log and must be a follower, but is %s",
                     status.self(),
                     status.role());
         } else if (status.state() != NodeStatus.State.MEMBER) {
@@ -294,13 +295,13 @@ final class Invariants {
         }
         unless(
                 cluster != null && cluster.equals(status.cluster()),
-                "One cluster: %s is in cluster %s, others in %s",
+                "One cluster: %s is in cluster %s, but other nodes are in %s",
                 status.self(),
                 status.cluster(),
                 cluster);
         unless(
                 foreignHistory || !status.alarms().diverged(),
-                "One history: %s contradicts a leader",
+                "One history: %s reports that it has diverged from a leader",
                 status.self());
         elections.turned(status);
         if (status.role() == RoleName.LEADER) {
@@ -353,7 +354,7 @@ final class Invariants {
                         && log.commitIndex() <= log.lastIndex()
                         && log.durableIndex() <= log.lastIndex()
                         && log.lastTerm() <= s.term(),
-                "Order: %s in term %d has %s",
+                "Order: %s in term %d has inconsistent log positions: %s",
                 s.self(),
                 s.term(),
                 log);
@@ -363,7 +364,7 @@ final class Invariants {
         }
         unless(
                 w.applied == log.appliedIndex(),
-                "%s has applied %d, says %d",
+                "%s has applied index %d, but reports index %d",
                 s.self(),
                 w.applied,
                 log.appliedIndex());
@@ -375,7 +376,7 @@ final class Invariants {
                 w.durableState.lastIndex());
         unless(
                 w.durableState.hardState().term() <= s.term(),
-                "%s is in term %d, its disk in %s",
+                "%s is in term %d, but its disk has a higher term: %s",
                 s.self(),
                 s.term(),
                 w.durableState.hardState());
@@ -390,7 +391,7 @@ final class Invariants {
                         && was.appliedIndex() <= is.appliedIndex()
                         && indexOf(before.snapshots().newest())
                                 <= indexOf(after.snapshots().newest()),
-                "Order: %s went from term %d, %s to term %d, %s",
+                "Order: %s went backwards from term %d with %s to term %d with %s",
                 after.self(),
                 before.term(),
                 was,
@@ -402,7 +403,7 @@ final class Invariants {
                         || before.leadership()
                                 .votedFor()
                                 .equals(after.leadership().votedFor()),
-                "One vote a term: %s voted for %s, then for %s in term %d",
+                "One vote per term: %s voted for %s, then for %s in term %d",
                 after.self(),
                 before.leadership().votedFor(),
                 after.leadership().votedFor(),
@@ -425,7 +426,7 @@ final class Invariants {
                 !leads
                         || before.membership().index() == s.membership().index()
                         || before.membership().index() <= s.log().commitIndex() && commit != null,
-                "%s goes from configuration %d to %d with commit index %d",
+                "leader %s goes from configuration %d to %d too early, at commit index %d",
                 s.self(),
                 before.membership().index(),
                 s.membership().index(),
@@ -466,12 +467,14 @@ final class Invariants {
         Known tip = entryTree.find(commit, commit == 1 ? 0 : termLed(before, s));
         if (tip == null || !isQuorum(tip, s.membership().configuration())) {
             throw new Violation(
-                    "Durability: %s in term %d has commit index %d; no quorum has %s on its disks"
+                    "Durability: %s in term %d has commit index %d, but no quorum has stored %s"
                             .formatted(
                                     s.self(),
                                     s.term(),
                                     commit,
-                                    tip == null ? "an entry of its term there" : tip.entry()));
+                                    tip == null
+                                            ? "an entry of that term at that index"
+                                            : tip.entry()));
         }
         for (Known next : entryTree.commit(tip)) {
             if (next.entry().type() == EntryType.COMMAND) {
@@ -490,7 +493,8 @@ final class Invariants {
         boolean led = before != null && before.role() == RoleName.LEADER;
         unless(
                 leads || led,
-                "%s has commit index %d, which no leader has, and is %s in term %d",
+                "%s has commit index %d, which no leader has reached. The node is"
+                        + " %s in term %d",
                 s.self(),
                 s.log().commitIndex(),
                 s.role(),
@@ -526,7 +530,8 @@ final class Invariants {
         Known last = commit == 0 ? null : entryTree.on(tip, commit);
         unless(
                 last == null || last == entryTree.committed(commit),
-                "Committed entries do not change: %s has commit index %d and there %s, not %s",
+                "Committed entries do not change: %s has commit index %d, where it"
+                        + " holds %s instead of %s",
                 s.self(),
                 commit,
                 last,
@@ -534,13 +539,14 @@ final class Invariants {
         long durable = s.log().durableIndex();
         unless(
                 durable == 0 || w.durableState.holds(entryTree.on(tip, durable).entry()),
-                "Durability: %s counts %d as durable, its disk has another entry there",
+                "Durability: %s counts index %d as durable, but its disk has a"
+                        + " different entry at that index",
                 s.self(),
                 durable);
         unless(
                 tip.configurationIndex() == s.membership().index()
                         && w.isSame(tip.configuration(), s.membership().configuration()),
-                "%s uses configuration %d: %s; its log has %d: %s",
+                "%s uses configuration %d (%s), but the newest in its log is %d (%s)",
                 s.self(),
                 s.membership().index(),
                 s.membership().configuration(),
@@ -553,7 +559,8 @@ final class Invariants {
                     match == null
                             || disk.hasHeld(match.entry())
                             || disk.hardState().term() > s.term(),
-                    "Durability: leader %s counts on %s for %d; its disk has %s there",
+                    "Durability: leader %s assumes that %s has stored index %d, but"
+                            + " that peer's disk has %s at that index",
                     s.self(),
                     peer.replica(),
                     peer.matchIndex(),

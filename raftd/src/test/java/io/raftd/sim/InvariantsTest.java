@@ -249,7 +249,7 @@ class InvariantsTest {
         SimNode node = requireNonNull(world.leader());
         CapturedReply<Result> reply = new CapturedReply<>();
         node.offer(new Input.Propose(command, reply));
-        world.await("the write", SECOND, () -> reply.value() != null);
+        world.await("the write succeeds", SECOND, () -> reply.value() != null);
         long index = requireNonNull(invariants.committedAt(command));
         Entry entry =
                 requireNonNull(invariants.watch(leader().self()).durableState().at(index));

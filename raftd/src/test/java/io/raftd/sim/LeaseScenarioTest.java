@@ -36,7 +36,7 @@ class LeaseScenarioTest {
         ReadLease lease = new ReadLease(LEASE_DURATION / MILLISECOND, 200_000);
         CapturedReply<MembershipOutcome> reply = new CapturedReply<>();
         old.offer(new Input.ChangeMembers(new SetLease(lease), null, false, false, reply));
-        cluster.await("a lease", SECOND, () -> reply.value() != null);
+        cluster.await("the read lease is configured", SECOND, () -> reply.value() != null);
         cluster.run(SECOND);
     }
 
@@ -99,7 +99,7 @@ class LeaseScenarioTest {
         cluster.write();
         old.pause();
         CapturedReply<Answer> waiting = cluster.get(old, "k");
-        cluster.await("another leader", 10 * ELECTION_TIMEOUT, () -> {
+        cluster.await("another node leads", 10 * ELECTION_TIMEOUT, () -> {
             SimNode leader = cluster.world().leader();
             return leader != null && leader != old;
         });
@@ -118,13 +118,13 @@ class LeaseScenarioTest {
         cluster.isolate(old);
         old.suspend(() -> {});
         CapturedReply<Answer> waiting = cluster.get(old, "k");
-        cluster.await("another leader", 10 * ELECTION_TIMEOUT, () -> {
+        cluster.await("another node leads", 10 * ELECTION_TIMEOUT, () -> {
             SimNode leader = cluster.world().leader();
             return leader != null && leader != old;
         });
         cluster.write();
         old.resume();
-        cluster.await("the answer", SECOND, waiting::isAnswered);
+        cluster.await("the request is answered", SECOND, waiting::isAnswered);
         assertThat(waiting.value()).extracting(a -> ((Got) a).revision()).isEqualTo(1L);
     }
 
@@ -133,7 +133,7 @@ class LeaseScenarioTest {
     void electionWaitsForLeaseOfKilledLeader() {
         long killedAt = cluster.world().events().now();
         old.kill();
-        cluster.await("another leader", 10 * ELECTION_TIMEOUT, () -> {
+        cluster.await("another node leads", 10 * ELECTION_TIMEOUT, () -> {
             SimNode leader = cluster.world().leader();
             return leader != null && leader != old;
         });

@@ -43,7 +43,7 @@ class MembershipScenarioTest {
 
     private MembershipOutcome done(SimNode node, MembershipChange change) {
         CapturedReply<MembershipOutcome> reply = ask(node, change);
-        cluster.await("the change", SECOND, reply::isAnswered);
+        cluster.await("the membership change is answered", SECOND, reply::isAnswered);
         return requireNonNull(reply.value(), () -> "refused: " + reply.refusal());
     }
 
@@ -72,11 +72,11 @@ class MembershipScenarioTest {
     void leaderThatDemotesItselfReportsSuccess() {
         SimNode leader = cluster.leader();
         CapturedReply<MembershipOutcome> reply = ask(leader, new Demote(name(leader)));
-        cluster.await("the change", SECOND, reply::isAnswered);
+        cluster.await("the membership change is answered", SECOND, reply::isAnswered);
         assertThat(nodes(requireNonNull(reply.value()).configuration().current().learners()))
                 .containsExactly(leader.id());
         cluster.await(
-                "another leads",
+                "another node leads",
                 2 * LONGEST_TIMEOUT,
                 () -> cluster.world().leader() != null && cluster.leader() != leader);
         cluster.write();
@@ -92,7 +92,7 @@ class MembershipScenarioTest {
         SimNode other = cluster.followers().get(0);
         long term = cluster.highestTerm();
         done(cluster.leader(), new Remove(name(other)));
-        cluster.await("it ends", 2 * LONGEST_TIMEOUT, () -> !other.isUp());
+        cluster.await("the removed node exits", 2 * LONGEST_TIMEOUT, () -> !other.isUp());
         assertThat(other.isOutside()).isTrue();
         assertThat(cluster.highestTerm()).isEqualTo(term);
         cluster.write();
@@ -108,7 +108,7 @@ class MembershipScenarioTest {
         cluster.run(3 * LONGEST_TIMEOUT);
         assertThat(other.isUp()).isTrue();
         cluster.network().heal();
-        cluster.await("it ends", 2 * LONGEST_TIMEOUT, () -> !other.isUp());
+        cluster.await("the removed node exits", 2 * LONGEST_TIMEOUT, () -> !other.isUp());
         assertThat(other.isOutside()).isTrue();
         assertThat(cluster.highestTerm()).isEqualTo(term);
         cluster.write();
@@ -127,14 +127,18 @@ class MembershipScenarioTest {
                 .drop(m -> m instanceof Message.AppendEntries a
                         && a.entries().stream().anyMatch(e -> e.index() > joint));
         CapturedReply<MembershipOutcome> reply = ask(leader, new Remove(name(leader)));
-        cluster.await("it is left", SECOND, () -> status(leader).membership().index() > joint);
+        cluster.await(
+                "the leader leaves the joint configuration",
+                SECOND,
+                () -> status(leader).membership().index() > joint);
         cluster.run(3 * HEARTBEAT);
         assertThat(status(leader).log().commitIndex()).isEqualTo(joint);
         assertThat(reply.isAnswered()).isFalse();
         cluster.network().drop(m -> false);
-        cluster.await("it ends", LONGEST_TIMEOUT, () -> !leader.isUp());
+        cluster.await("the removed leader exits", LONGEST_TIMEOUT, () -> !leader.isUp());
         assertThat(leader.isOutside()).isTrue();
-        cluster.await("another leads", LONGEST_TIMEOUT, () -> cluster.world().leader() != null);
+        cluster.await(
+                "another node leads", LONGEST_TIMEOUT, () -> cluster.world().leader() != null);
         cluster.write();
     }
 
@@ -154,7 +158,7 @@ class MembershipScenarioTest {
         dead.kill();
         cluster.run(ELECTION_TIMEOUT + HEARTBEAT);
         CapturedReply<MembershipOutcome> reply = ask(leader, new Remove(name(live)));
-        cluster.await("the answer", SECOND, reply::isAnswered);
+        cluster.await("the request is answered", SECOND, reply::isAnswered);
         assertThat(reply.refusal()).isEqualTo(Reason.UNSAFE);
         assertThat(done(leader, new Demote(name(dead))).after().reachable()).isEqualTo(2);
         cluster.write();
@@ -172,12 +176,12 @@ class MembershipScenarioTest {
         Configuration members = requireNonNull(status(leader).membership().configuration());
         Member before = requireNonNull(members.member(Scenario.replica(gone)));
         done(leader, new Remove(name(gone)));
-        cluster.await("it ends", LONGEST_TIMEOUT, () -> !gone.isUp());
+        cluster.await("the removed node exits", LONGEST_TIMEOUT, () -> !gone.isUp());
         ReplicaId nobody = new ReplicaId(gone.id(), new UUID(9, 9));
         done(leader, new AddLearner(new Member(nobody, before.address()), false));
         cluster.write();
         CapturedReply<MembershipOutcome> reply = ask(leader, new Promote(name(gone)));
-        cluster.await("the answer", SECOND, reply::isAnswered);
+        cluster.await("the request is answered", SECOND, reply::isAnswered);
         assertThat(reply.refusal()).isEqualTo(Reason.UNSAFE);
         cluster.run(3 * LONGEST_TIMEOUT);
         assertThat(cluster.leader()).isSameAs(leader);
@@ -190,7 +194,7 @@ class MembershipScenarioTest {
         SimNode other = cluster.followers().get(0);
         cluster.isolate(leader);
         CapturedReply<MembershipOutcome> reply = ask(leader, new Demote(name(other)));
-        cluster.await("the answer", 2 * LONGEST_TIMEOUT, reply::isAnswered);
+        cluster.await("the request is answered", 2 * LONGEST_TIMEOUT, reply::isAnswered);
         assertThat(reply.refusal()).isEqualTo(Reason.NO_LEADER);
         assertThat(status(leader).membership().index()).isEqualTo(1);
     }
@@ -203,15 +207,18 @@ class MembershipScenarioTest {
                 .drop(m -> m instanceof Message.AppendEntries a && !a.entries().isEmpty());
         CapturedReply<MembershipOutcome> reply = ask(leader, new Demote(name(other)));
         cluster.await(
-                "it is proposed", SECOND, () -> status(leader).membership().index() > 1);
+                "the leader proposes the change",
+                SECOND,
+                () -> status(leader).membership().index() > 1);
         CapturedReply<MembershipOutcome> second = ask(leader, new Demote(name(other)));
         cluster.run(HEARTBEAT);
         assertThat(second.refusal()).isEqualTo(Reason.BUSY);
         cluster.isolate(leader);
-        cluster.await("the answer", 2 * LONGEST_TIMEOUT, reply::isAnswered);
+        cluster.await("the request is answered", 2 * LONGEST_TIMEOUT, reply::isAnswered);
         assertThat(reply.refusal()).isEqualTo(Reason.UNKNOWN);
         cluster.network().heal();
-        cluster.await("one leads", 4 * LONGEST_TIMEOUT, cluster::followsOneLeader);
+        cluster.await(
+                "all nodes follow one leader", 4 * LONGEST_TIMEOUT, cluster::followsOneLeader);
         cluster.write();
         MembershipOutcome again = done(cluster.leader(), new Demote(name(other)));
         assertThat(nodes(again.configuration().current().learners())).containsExactly(other.id());
@@ -229,10 +236,12 @@ class MembershipScenarioTest {
         SimNode deposed = cluster.leader();
         deposed.pause();
         cluster.await(
-                "another leads", 4 * LONGEST_TIMEOUT, () -> cluster.world().leader() != deposed);
+                "another node leads",
+                4 * LONGEST_TIMEOUT,
+                () -> cluster.world().leader() != deposed);
         SimNode leader = cluster.leader();
         assertThat(operator.demote(deposed)).isTrue();
-        cluster.await("it is demoted", 4 * LONGEST_TIMEOUT, () -> {
+        cluster.await("the old leader is demoted", 4 * LONGEST_TIMEOUT, () -> {
             Configuration c = status(leader).membership().configuration();
             return c != null
                     && !c.isJoint()
@@ -247,7 +256,7 @@ class MembershipScenarioTest {
 
         leader.start();
         deposed.resume();
-        cluster.await("it is a voter again", 8 * LONGEST_TIMEOUT, operator::isIdle);
+        cluster.await("the old leader is a voter again", 8 * LONGEST_TIMEOUT, operator::isIdle);
         Configuration last =
                 requireNonNull(status(cluster.leader()).membership().configuration());
         assertThat(nodes(last.current().voters())).contains(deposed.id());

@@ -66,7 +66,11 @@ final class MessageInvariants implements Message.Handler<Boolean> {
         entryTree.leads(m.term(), m.from());
         long next = m.prevIndex() + 1;
         for (Entry entry : m.entries()) {
-            Violation.unless(entry.index() == next++, "%s sends a gap before %s", m.from(), entry);
+            Violation.unless(
+                    entry.index() == next++,
+                    "%s sends entries with a gap before %s",
+                    m.from(),
+                    entry);
             if (entryTree.hasPredecessor(entry) || isOnDisk(m.from(), entry.index() - 1)) {
                 entryTree.seen(m.from(), entry);
             }

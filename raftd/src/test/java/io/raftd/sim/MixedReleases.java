@@ -7,7 +7,6 @@ import io.raftd.raft.Entry;
 import io.raftd.raft.EntryType;
 import io.raftd.raft.Message;
 import io.raftd.raft.SnapshotPoint;
-
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;
@@ -81,7 +80,7 @@ final class MixedReleases {
                     : node.release() < NEW && newer.contains(ByteBuffer.wrap(e.payload()));
             Violation.unless(
                     !isNewer,
-                    "Feature level: %s supports level %d, and gets %s",
+                    "Feature level: %s supports only level %d, but receives %s",
                     node.id(),
                     node.release(),
                     e);
@@ -91,7 +90,7 @@ final class MixedReleases {
     void stored(SimNode node, SnapshotPoint snapshot) {
         Violation.unless(
                 snapshot.configuration().featureLevel() <= node.release(),
-                "Feature level: %s supports level %d, and gets the snapshot %s",
+                "Feature level: %s supports only level %d, but receives the snapshot %s",
                 node.id(),
                 node.release(),
                 snapshot);

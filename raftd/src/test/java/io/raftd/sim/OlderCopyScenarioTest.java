@@ -55,7 +55,8 @@ class OlderCopyScenarioTest {
     private void assertFullRecovery() {
         cluster.network().heal();
         cluster.nodes().forEach(SimNode::startIfDown);
-        cluster.await("it has its log", 10 * LONGEST_TIMEOUT, () -> !disk.isRebuilding());
+        cluster.await(
+                "the node has rebuilt its log", 10 * LONGEST_TIMEOUT, () -> !disk.isRebuilding());
         cluster.world().settle();
         cluster.world().agree();
         assertThat(lastIndex(node)).isEqualTo(lastIndex(cluster.leader()));
@@ -70,7 +71,7 @@ class OlderCopyScenarioTest {
     void leaderResendsLostEntries() {
         writeAndLose(false);
         node.start();
-        cluster.await("the leader gives it back", SECOND, () -> !disk.isRebuilding());
+        cluster.await("the leader resends the lost entries", SECOND, () -> !disk.isRebuilding());
         cluster.leader().kill();
         assertFullRecovery();
     }
@@ -113,9 +114,11 @@ class OlderCopyScenarioTest {
         cluster.world().invariants().foreignHistory();
         heartbeats.forEach(cluster::deliver);
         cluster.run(HEARTBEAT);
-        assertThat(status(node).alarms().diverged()).as("the leader knows").isTrue();
+        assertThat(status(node).alarms().diverged())
+                .as("the leader detects the divergence")
+                .isTrue();
         assertThat(status(voter).alarms().diverged())
-                .as("who follows nobody knows")
+                .as("a voter without a leader detects the divergence")
                 .isTrue();
         cluster.network().heal();
         cluster.write();
@@ -129,7 +132,10 @@ class OlderCopyScenarioTest {
      */
     private static List<Message> lead(Scenario cluster, SimNode next) {
         cluster.transfer(cluster.leader(), next.id());
-        cluster.await("it leads", ELECTION_TIMEOUT, () -> cluster.world().leader() == next);
+        cluster.await(
+                "the target of the transfer leads",
+                ELECTION_TIMEOUT,
+                () -> cluster.world().leader() == next);
         cluster.write();
         cluster.run(SECOND);
         List<Message> sent = cluster.watch(m -> m instanceof AppendEntries);

@@ -34,7 +34,7 @@ class ReadScenarioTest {
         Scenario cluster = Scenario.of(size);
         for (int i = 0; i < WRITES; i++) {
             CapturedReply<Result> reply = cluster.put(cluster.leader(), "k", new byte[3_500]);
-            cluster.await("a write", SECOND, () -> reply.value() != null);
+            cluster.await("the write succeeds", SECOND, () -> reply.value() != null);
         }
         cluster.nodes().forEach(SimNode::kill);
         cluster.nodes().forEach(node -> node.slowDisk(50 * MILLISECOND, () -> {}));

@@ -39,13 +39,13 @@ class ReleaseScenarioTest {
 
     private void assertWriteSucceeds() {
         CapturedReply<Result> reply = ask(cluster.leader());
-        cluster.await("a write of the newest level", SECOND, reply::isAnswered);
+        cluster.await("the write is answered", SECOND, reply::isAnswered);
         assertThat(reply.value()).as(() -> "refused: " + reply.refusal()).isNotNull();
     }
 
     private void assertWriteIsRefused() {
         CapturedReply<Result> reply = ask(cluster.leader());
-        cluster.await("a refusal", SECOND, reply::isAnswered);
+        cluster.await("the request is refused", SECOND, reply::isAnswered);
         assertThat(reply.refusal()).isEqualTo(Reason.UNSAFE);
     }
 
@@ -78,7 +78,9 @@ class ReleaseScenarioTest {
         assertThat(formats()).containsExactly(2, 2, 2);
         SimNode other = cluster.followers().get(0);
         other.install(MixedReleases.OLD);
-        assertThat(other.release()).as("refuses the directory").isEqualTo(MixedReleases.NEW);
+        assertThat(other.release())
+                .as("the old release refuses the data directory, so the new release runs")
+                .isEqualTo(MixedReleases.NEW);
         assertWriteSucceeds();
         assertThat(lastIndex(cluster.leader())).isEqualTo(before + 3);
     }
@@ -93,7 +95,7 @@ class ReleaseScenarioTest {
         assertThat(lastIndex(cluster.leader())).isEqualTo(before + 1);
         assertThat(reply.isAnswered()).isFalse();
         cluster.network().drop(m -> false);
-        cluster.await("the write", SECOND, () -> reply.value() != null);
+        cluster.await("the write succeeds", SECOND, () -> reply.value() != null);
         assertThat(lastIndex(cluster.leader())).isEqualTo(before + 2);
     }
 
@@ -126,7 +128,10 @@ class ReleaseScenarioTest {
         SimNode dead = cluster.followers().get(0);
         cluster.nodes().forEach(SimNode::kill);
         cluster.nodes().stream().filter(node -> node != dead).forEach(SimNode::start);
-        cluster.await("a leader", 2 * LONGEST_TIMEOUT, () -> cluster.world().leader() != null);
+        cluster.await(
+                "a leader is elected",
+                2 * LONGEST_TIMEOUT,
+                () -> cluster.world().leader() != null);
         cluster.write();
         assertWriteIsRefused();
         dead.start();
@@ -152,7 +157,7 @@ class ReleaseScenarioTest {
         assertThat(older.release()).isEqualTo(MixedReleases.OLD);
         older.install(MixedReleases.NEW);
         cluster.await(
-                "it has caught up",
+                "the node with the older release has caught up",
                 3 * LONGEST_TIMEOUT,
                 () -> older.status() != null && lastIndex(older) == lastIndex(cluster.leader()));
         cluster.write();

@@ -23,7 +23,10 @@ class ReplicationScenarioTest {
         SimNode leader = cluster.leader();
         leader.stallDisk(ELECTION_TIMEOUT / 2, () -> {});
         CapturedReply<Result> both = cluster.put(leader, "k");
-        cluster.await("two followers commit", ELECTION_TIMEOUT / 4, () -> both.value() != null);
+        cluster.await(
+                "the write commits on the disks of the two followers",
+                ELECTION_TIMEOUT / 4,
+                () -> both.value() != null);
         assertThat(status(leader).log().durableIndex())
                 .isLessThan(status(leader).log().commitIndex());
 
@@ -31,7 +34,10 @@ class ReplicationScenarioTest {
         CapturedReply<Result> one = cluster.put(leader, "k");
         cluster.run(ELECTION_TIMEOUT / 8);
         assertThat(one.isAnswered()).isFalse();
-        cluster.await("the slow follower", ELECTION_TIMEOUT, () -> one.value() != null);
+        cluster.await(
+                "the slow follower lets the write commit",
+                ELECTION_TIMEOUT,
+                () -> one.value() != null);
     }
 
     @Case("S18")
@@ -43,7 +49,7 @@ class ReplicationScenarioTest {
         CapturedReply<Result> write = cluster.put(node, "k");
         cluster.run(9 * ELECTION_TIMEOUT);
         assertThat(write.isAnswered()).isFalse();
-        cluster.await("its disk", 2 * ELECTION_TIMEOUT, () -> write.value() != null);
+        cluster.await("the write succeeds", 2 * ELECTION_TIMEOUT, () -> write.value() != null);
     }
 
     /** Each value takes three election timeouts to reach a follower. */
@@ -61,7 +67,7 @@ class ReplicationScenarioTest {
             CapturedReply<Result> write = cluster.put(leader, "k", value);
             cluster.run(transferTime);
             assertThat(write.isAnswered()).isFalse();
-            cluster.await("a write", transferTime, () -> write.value() != null);
+            cluster.await("the write succeeds", transferTime, () -> write.value() != null);
         }
         assertThat(cluster.leader()).isSameAs(leader);
         assertThat(cluster.highestTerm()).isEqualTo(before);
@@ -79,7 +85,7 @@ class ReplicationScenarioTest {
 
         cluster.network().heal();
         cluster.await(
-                "all have it",
+                "all nodes have applied the write",
                 2 * HEARTBEAT + 2 * ROUND_TRIP,
                 () -> cluster.nodes().stream().allMatch(n -> appliedIndex(n) == lastIndex(leader)));
         assertThat(write.value()).isNotNull();

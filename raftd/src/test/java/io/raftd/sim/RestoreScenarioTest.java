@@ -61,7 +61,10 @@ class RestoreScenarioTest {
     }
 
     private SimNode leader() {
-        cluster.await("a leader", 20 * ELECTION_TIMEOUT, () -> cluster.world().leader() != null);
+        cluster.await(
+                "a leader is elected",
+                20 * ELECTION_TIMEOUT,
+                () -> cluster.world().leader() != null);
         return cluster.leader();
     }
 
@@ -75,7 +78,7 @@ class RestoreScenarioTest {
             CapturedReply<Result> reply = cluster.propose(leader(), stamp, step);
             SimNode asked = cluster.leader();
             cluster.await(
-                    "an answer, or another leader",
+                    "the request is answered or the leader changes",
                     20 * ELECTION_TIMEOUT,
                     () -> reply.isAnswered() || cluster.world().leader() != asked);
             Result result = reply.value();
@@ -90,7 +93,7 @@ class RestoreScenarioTest {
     private void takeSnapshot(SimNode node) {
         CapturedReply<Snapshot> reply = new CapturedReply<>();
         if (node.status() != null && node.offer(new Input.TakeSnapshot(reply))) {
-            cluster.await("a snapshot", 10 * SECOND, reply::isAnswered);
+            cluster.await("the snapshot request is answered", 10 * SECOND, reply::isAnswered);
         }
     }
 
@@ -98,7 +101,7 @@ class RestoreScenarioTest {
         CapturedReply<Answer> reply = new CapturedReply<>();
         node.offer(new Input.Read(
                 new Scan(new byte[0], new byte[0], 0, Scan.PAGE_BYTES), false, reply));
-        cluster.await("a read", 10 * SECOND, reply::isAnswered);
+        cluster.await("the read is answered", 10 * SECOND, reply::isAnswered);
         assertThat(reply.value()).isNotNull();
         return (Page) reply.value();
     }

@@ -98,7 +98,7 @@ final class Scenario {
 
     /** Returns the leader, or fails if there is none. */
     SimNode leader() {
-        return requireNonNull(world.leader(), "nobody leads");
+        return requireNonNull(world.leader(), "there is no leader");
     }
 
     /** Returns all nodes except the leader. */
@@ -187,7 +187,7 @@ final class Scenario {
     /** Writes through the leader, and waits for success. */
     void write() {
         CapturedReply<Result> reply = put(leader(), "k");
-        await("a write", SECOND, () -> reply.value() != null);
+        await("the write succeeds", SECOND, () -> reply.value() != null);
     }
 
     /**

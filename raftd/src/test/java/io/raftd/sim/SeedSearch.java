@@ -19,7 +19,7 @@ class SeedSearch {
                 world.runPlan();
             } catch (Violation e) {
                 throw new Violation(
-                        "seed %d, %d tried, %,d events: %s"
+                        "seed %d failed (seeds tried: %d) after %,d events: %s"
                                 .formatted(
                                         seed, seed - from + 1, world.events().done(), e.headline()),
                         e);

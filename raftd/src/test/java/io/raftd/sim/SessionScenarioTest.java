@@ -41,14 +41,16 @@ class SessionScenarioTest {
     }
 
     private Result done(CapturedReply<Result> reply) {
-        cluster.await("an answer", SECOND, reply::isAnswered);
+        cluster.await("the request is answered", SECOND, reply::isAnswered);
         assertThat(reply.value()).isNotNull();
         return reply.value();
     }
 
     private SimNode nextLeader() {
         cluster.await(
-                "another leader", 10 * ELECTION_TIMEOUT, () -> cluster.world().leader() != null);
+                "another node leads",
+                10 * ELECTION_TIMEOUT,
+                () -> cluster.world().leader() != null);
         assertThat(cluster.leader()).isNotSameAs(first);
         return cluster.leader();
     }
@@ -140,7 +142,8 @@ class SessionScenarioTest {
     private void lead(SimNode node) {
         if (cluster.leader() != node) {
             CapturedReply<Long> reply = cluster.transfer(cluster.leader(), node.id());
-            cluster.await("it leads", ELECTION_TIMEOUT, reply::isAnswered);
+            cluster.await(
+                    "the leadership transfer is answered", ELECTION_TIMEOUT, reply::isAnswered);
         }
         assertThat(cluster.leader()).isSameAs(node);
     }

@@ -126,7 +126,8 @@ final class SimClient {
                                     ? new Command.Expect.Absent()
                                     : new Command.Expect.Value(expected.getBytes(UTF_8)),
                             argument.getBytes(UTF_8));
-                case GET, SCAN, RESTORE -> throw new IllegalStateException(call + " is no write");
+                case GET, SCAN, RESTORE ->
+                    throw new IllegalStateException(call + " is not a write");
             };
         }
 
@@ -174,7 +175,8 @@ final class SimClient {
                     NodeStatus status = Objects.requireNonNull(node.status());
                     Violation.unless(
                             status.log().appliedIndex() >= floor,
-                            "Read freshness: %s has applied %d, a client was told of %d before",
+                            "Read freshness: %s has applied only index %d, but a client has"
+                                    + " already seen index %d",
                             node.id(),
                             status.log().appliedIndex(),
                             floor);

@@ -477,7 +477,7 @@ final class SimFiles implements Files {
         Content content = content(file);
         if (size > content.size) {
             throw new IllegalArgumentException(
-                    "cut " + file + " of " + content.size + " to " + size);
+                    "cannot truncate " + file + " from size " + content.size + " to " + size);
         }
         free += content.size - size;
         content.change(new ContentChange((int) size, null));

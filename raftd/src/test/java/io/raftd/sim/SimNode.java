@@ -219,7 +219,7 @@ final class SimNode {
      * until the files are restored.
      */
     void start() {
-        Violation.unless(process == null, "%s runs already", id());
+        Violation.unless(process == null, "%s is already running", id());
         paused = false;
         asleepAt = null;
         files.takeFailed();
@@ -550,7 +550,7 @@ final class SimNode {
             refused = true;
             Violation.unless(
                     DAMAGE_MESSAGE.matcher(String.valueOf(failure.getMessage())).lookingAt(),
-                    "%s does not name file, offset, reason and way out: %s",
+                    "the error of %s must name the file, offset, reason and remedy: %s",
                     id(),
                     failure);
             if (restoreOnRefusal) {

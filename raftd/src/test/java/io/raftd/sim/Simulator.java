@@ -313,7 +313,7 @@ public final class Simulator {
             while (!condition.getAsBoolean()) {
                 Violation.unless(
                         events.next(end),
-                        "Liveness: not within %d ms: %s",
+                        "Liveness: timed out after %d ms waiting until %s",
                         bound / 1_000_000,
                         what);
             }
@@ -368,7 +368,7 @@ public final class Simulator {
         long done = workload.done();
         if (!clients.isEmpty()) {
             long bound = 20 * (longestTimeout() + plan.think());
-            await("writes after the last fault", bound, () -> workload.done() > done + 10);
+            await("writes succeed after the last fault", bound, () -> workload.done() > done + 10);
         }
         working = false;
         await(
@@ -471,7 +471,7 @@ public final class Simulator {
                 40 * longestTimeout() + transferTime(committed),
                 () -> operator.isIdle() && restores.isIdle());
         await(
-                "all have applied what was committed",
+                "all members have applied the committed entries",
                 end - events.now(),
                 () -> members().allMatch(node -> applied(node) >= committed));
     }
@@ -500,7 +500,7 @@ public final class Simulator {
     /** Waits until all members have applied all committed entries. */
     void agree() {
         long bound = 20 * longestTimeout() + transferTime(invariants.committedIndex());
-        await("all have applied all", bound, () -> {
+        await("all members have applied all committed entries", bound, () -> {
             SimNode leader = leader();
             return leader != null
                     && members()
@@ -522,12 +522,12 @@ public final class Simulator {
             members().forEach(this::checkNothingPending);
             Violation.unless(
                     invariants.elections().highestTerm() == term,
-                    "term %d of a healthy leader became %d",
+                    "the term rose from %d to %d although the leader was healthy",
                     term,
                     invariants.elections().highestTerm());
             forLinks((from, to) -> Violation.unless(
                     after[from][to] - before[from][to] <= maxIdleMessages(from, to, heartbeats),
-                    "%d messages in %d heartbeats from %s to %s at rest",
+                    "an idle cluster sent %d messages in %d heartbeats from %s to %s",
                     after[from][to] - before[from][to],
                     heartbeats,
                     nodes.get(from).id(),

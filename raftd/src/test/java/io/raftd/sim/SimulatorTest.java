@@ -34,7 +34,10 @@ class SimulatorTest {
         Simulator world = new Simulator(SimPlan.calm(nodes, nodes).withClients(3));
         world.start();
         world.settle();
-        world.await("writes", 10 * SimPlan.SECOND, () -> world.workload().done() > 100);
+        world.await(
+                "over 100 operations are done",
+                10 * SimPlan.SECOND,
+                () -> world.workload().done() > 100);
         world.endAllFaults();
         world.agree();
         assertThat(world.invariants().elections().highestTerm()).isEqualTo(1);
@@ -46,7 +49,10 @@ class SimulatorTest {
         world.start();
         world.settle();
         world.nodes().forEach(node -> node.files().forgetFsyncs(true));
-        world.await("writes", 10 * SimPlan.SECOND, () -> world.workload().done() > 100);
+        world.await(
+                "over 100 operations are done",
+                10 * SimPlan.SECOND,
+                () -> world.workload().done() > 100);
 
         assertThatThrownBy(() -> {
                     for (int i = 0; i < 10; i++) {

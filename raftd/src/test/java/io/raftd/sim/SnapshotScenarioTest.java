@@ -41,7 +41,7 @@ class SnapshotScenarioTest {
      */
     private void electAndCompact() {
         cluster.await(
-                "another leads",
+                "another node leads",
                 3 * LONGEST_TIMEOUT,
                 () -> cluster.world().leader() != null && cluster.leader() != first);
         long beyond = lastIndex(first);
@@ -62,7 +62,7 @@ class SnapshotScenarioTest {
         first.resume();
         cluster.network().heal();
         cluster.await(
-                "it has the others' state",
+                "the old leader has caught up",
                 3 * LONGEST_TIMEOUT,
                 () -> appliedIndex(first) >= appliedIndex(cluster.leader()));
         assertThat(status(first).snapshots().newest()).isNotNull();
@@ -89,7 +89,7 @@ class SnapshotScenarioTest {
         cluster.run(LONGEST_TIMEOUT);
         write(100);
         // Leave no entry after the snapshot, so that only the snapshot can complete the read.
-        cluster.await("a snapshot at the end of the log", 10 * SECOND, () -> {
+        cluster.await("a snapshot covers the whole log", 10 * SECOND, () -> {
             cluster.write();
             cluster.run(SECOND / 100);
             Snapshot snapshot = status(first).snapshots().newest();
@@ -97,7 +97,7 @@ class SnapshotScenarioTest {
         });
         assertThat(status(first).log().firstIndex()).isGreaterThan(missing);
         cluster.network().heal();
-        cluster.await("an answer", LONGEST_TIMEOUT, read::isAnswered);
+        cluster.await("the read is answered", LONGEST_TIMEOUT, read::isAnswered);
         assertThat(read.value()).isNotNull();
         assertThat(status(lagging).snapshots().newest()).isNotNull();
     }
@@ -116,7 +116,7 @@ class SnapshotScenarioTest {
         List<Message> chunks = new ArrayList<>();
         cluster.network().heal();
         cluster.network().drop(m -> m instanceof InstallSnapshot && chunks.add(m));
-        cluster.await("a transfer", LONGEST_TIMEOUT, () -> !chunks.isEmpty());
+        cluster.await("a snapshot transfer starts", LONGEST_TIMEOUT, () -> !chunks.isEmpty());
         dead.kill();
         cluster.run(LONGEST_TIMEOUT);
         assertThat(write(200)).as("entries in the leader's log").isLessThan(20);

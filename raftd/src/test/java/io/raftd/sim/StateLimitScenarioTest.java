@@ -22,11 +22,13 @@ class StateLimitScenarioTest {
         while (true) {
             CapturedReply<Result> reply =
                     cluster.put(cluster.leader(), "key" + keys++, new byte[3_000]);
-            cluster.await("an answer", SECOND, reply::isAnswered);
+            cluster.await("the request is answered", SECOND, reply::isAnswered);
             if (reply.refusal() != null) {
                 return reply.refusal();
             }
-            assertThat(keys).as("keys of 3 kB within 200 kB").isLessThan(100);
+            assertThat(keys)
+                    .as("number of 3 kB values that fit the limit of 200 kB")
+                    .isLessThan(100);
         }
     }
 
@@ -34,7 +36,7 @@ class StateLimitScenarioTest {
         Command delete = new Command.Delete(("key" + key).getBytes(UTF_8));
         CapturedReply<Result> reply =
                 cluster.propose(cluster.leader(), cluster.stamp(cluster.leader()), delete);
-        cluster.await("a deletion", SECOND, () -> reply.value() != null);
+        cluster.await("the deletion succeeds", SECOND, () -> reply.value() != null);
     }
 
     @Case("S51")
@@ -44,17 +46,19 @@ class StateLimitScenarioTest {
         assertThat(keys).isBetween(40, 66);
         cluster.nodes().forEach(SimNode::kill);
         cluster.nodes().forEach(SimNode::start);
-        cluster.await("a leader", 10 * SECOND, cluster::followsOneLeader);
+        cluster.await("all nodes follow one leader", 10 * SECOND, cluster::followsOneLeader);
         cluster.run(SECOND);
         int before = keys;
         assertThat(fill()).isEqualTo(Reason.STATE_FULL);
-        assertThat(keys).as("refused at once").isEqualTo(before + 1);
+        assertThat(keys).as("the first write after the restart is refused").isEqualTo(before + 1);
 
         for (int key = 0; key < 10; key++) {
             delete(key);
         }
         before = keys;
         assertThat(fill()).isEqualTo(Reason.STATE_FULL);
-        assertThat(keys).as("room for what was deleted").isBetween(before + 9, before + 13);
+        assertThat(keys)
+                .as("the deletions make room for about as many new keys")
+                .isBetween(before + 9, before + 13);
     }
 }

@@ -54,8 +54,11 @@ class TransferScenarioTest {
         assertThat(second.refusal()).isEqualTo(Reason.BUSY);
 
         cluster.network().heal();
-        cluster.await("it leads", ELECTION_TIMEOUT / 2, () -> cluster.world().leader() == target);
-        cluster.await("the answer", ELECTION_TIMEOUT, reply::isAnswered);
+        cluster.await(
+                "the target of the transfer leads",
+                ELECTION_TIMEOUT / 2,
+                () -> cluster.world().leader() == target);
+        cluster.await("the request is answered", ELECTION_TIMEOUT, reply::isAnswered);
         assertThat(reply.value()).isEqualTo(term(target));
     }
 
@@ -69,7 +72,7 @@ class TransferScenarioTest {
         CapturedReply<Long> reply = cluster.transfer(leader, target.id());
         cluster.run(HEARTBEAT);
         CapturedReply<Result> during = cluster.put(leader, "k");
-        cluster.await("it is given up", ELECTION_TIMEOUT, reply::isAnswered);
+        cluster.await("the leader abandons the transfer", ELECTION_TIMEOUT, reply::isAnswered);
         assertThat(reply.refusal()).isEqualTo(Reason.UNSAFE);
         assertThat(during.refusal()).isEqualTo(Reason.BUSY);
         cluster.write();
@@ -89,7 +92,7 @@ class TransferScenarioTest {
         CapturedReply<Long> reply = cluster.transfer(leader, named ? target.id() : null);
         cluster.run(HEARTBEAT);
         cluster.deliver(new TimeoutNow(replica(leader), replica(third), term(leader)));
-        cluster.await("the answer", LONGEST_TIMEOUT, reply::isAnswered);
+        cluster.await("the request is answered", LONGEST_TIMEOUT, reply::isAnswered);
         assertThat(cluster.leader()).isSameAs(third);
         assertThat(reply.refusal()).isEqualTo(named ? Reason.UNSAFE : null);
         assertThat(reply.value()).isEqualTo(named ? null : Long.valueOf(term(third)));
@@ -112,7 +115,7 @@ class TransferScenarioTest {
 
         cluster.deliver(new RequestVote(voter, self, later, 1, 0, true));
         cluster.await(
-                "it leads again",
+                "the original leader leads again",
                 4 * LONGEST_TIMEOUT,
                 () -> cluster.world().leader() == leader && term(leader) > later);
         assertThat(reply.refusal()).isEqualTo(Reason.UNSAFE);

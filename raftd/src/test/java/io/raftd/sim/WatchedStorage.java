@@ -23,7 +23,7 @@ record WatchedStorage(Storage storage, DurableState durableState, EventTrace tim
                     text.append(' ').append(write.hardState());
                 }
                 if (write.reset() != null) {
-                    text.append(" nothing but ").append(write.reset());
+                    text.append(" a log reset to ").append(write.reset());
                 }
                 List<Entry> entries = write.entries();
                 if (!entries.isEmpty()) {

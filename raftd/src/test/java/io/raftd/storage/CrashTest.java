@@ -145,7 +145,9 @@ class CrashTest {
         Opened opened = DataDirectory.open(image, "n1", SMALL, TestRecords.ids(7));
         DataDirectory storage = opened.storage();
         if (opened.recovered().cluster() == null) {
-            assertThat(scenario.formed).as("%s: no cluster", when).isFalse();
+            assertThat(scenario.formed)
+                    .as("%s: the cluster id may be missing only if the cluster never formed", when)
+                    .isFalse();
             assertThat(DataDirectory.open(image.powerLost(), "n1", SMALL, TestRecords.ids(6))
                             .recovered())
                     .as(when)
@@ -162,21 +164,28 @@ class CrashTest {
         if (scenario.log.isEmpty()) {
             assertThat(found).as(when).isEqualTo(List.of(GENESIS));
         } else {
-            assertThat(found.size()).as("%s: entries", when).isGreaterThanOrEqualTo(agreed);
+            assertThat(found.size())
+                    .as("%s: number of recovered entries", when)
+                    .isGreaterThanOrEqualTo(agreed);
             assertThat(found.subList(0, agreed))
                     .as(when)
                     .isEqualTo(scenario.log.subList(0, agreed));
             List<Entry> tail = found.subList(agreed, found.size());
             assertThat(isPrefix(tail, scenario.next)
                             || isPrefix(tail, scenario.log.subList(agreed, scenario.log.size())))
-                    .as("%s: %s after %d", when, tail, agreed)
+                    .as(
+                            "%s: the entries %s after index %d are a prefix of either the old"
+                                    + " or the new entries",
+                            when, tail, agreed)
                     .isTrue();
         }
         Opened again = DataDirectory.open(image.powerLost(), "n1", SMALL, TestRecords.ids(7));
         assertThat(again.recovered())
-                .as("%s: and power lost then", when)
+                .as("%s: recovered state after a further power loss", when)
                 .isEqualTo(opened.recovered());
-        assertThat(again.notes()).as("%s: and power lost then", when).isEmpty();
+        assertThat(again.notes())
+                .as("%s: recovery notes after a further power loss", when)
+                .isEmpty();
         assertThat(opened.recovered().log().lastIndex())
                 .as(when)
                 .isEqualTo(last(found).index());

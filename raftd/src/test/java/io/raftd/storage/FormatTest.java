@@ -211,7 +211,9 @@ class FormatTest {
                                 + "0000000000000102" // highest fsynced index
                                 + "cafebabe"); // chain
         assertThat(FsyncMark.decode(bytes, 0, 0x1000)).isEqualTo(mark);
-        assertThat(FsyncMark.decode(bytes, 0, 0x1001)).as("at another offset").isNull();
+        assertThat(FsyncMark.decode(bytes, 0, 0x1001))
+                .as("a mark is invalid at any other offset")
+                .isNull();
         assertThat(FsyncMark.MAGIC).isGreaterThan(Entry.MAX_BYTES);
     }
 }

@@ -52,7 +52,9 @@ class FullDiskTest {
         }
         d.files.limit(d.files.used() + 3000);
         d.append(2, 5_000);
-        assertThat(d.storage().isFull()).as("while there is room ahead").isFalse();
+        assertThat(d.storage().isFull())
+                .as("the disk does not count as full while the active segment has room")
+                .isFalse();
         d.append(1, 5_000);
         assertThat(d.files.list("log")).hasSize(1);
         assertThat(all(open(d.files.powerLost()))).isEqualTo(d.log);

@@ -266,7 +266,9 @@ class SnapshotCrashTest {
             return;
         }
         if (opened.recovered().cluster() == null) {
-            assertThat(scenario.formed).as("%s: no cluster", when).isFalse();
+            assertThat(scenario.formed)
+                    .as("%s: the cluster id may be missing only if the cluster never formed", when)
+                    .isFalse();
             return;
         }
         @Nullable Entry snapshot = snapshot(opened, scenario, when);
@@ -278,13 +280,17 @@ class SnapshotCrashTest {
                     .as(when)
                     .isEqualTo(snapshot.index() + 1);
             assertThat(found)
-                    .as("%s: after the snapshot", when)
+                    .as("%s: entries after the snapshot", when)
                     .isIn(prefixes(entriesAfterReset(scenario)));
         }
         checkHardState(opened.recovered().hardState(), snapshot, scenario, when);
         Opened again = TestDirectory.open(image.powerLost());
-        assertThat(again.recovered()).as("%s: and power lost", when).isEqualTo(opened.recovered());
-        assertThat(again.notes()).as("%s: and power lost", when).isEmpty();
+        assertThat(again.recovered())
+                .as("%s: recovered state after a further power loss", when)
+                .isEqualTo(opened.recovered());
+        assertThat(again.notes())
+                .as("%s: recovery notes after a further power loss", when)
+                .isEmpty();
         checkStillUsable(
                 opened, image, found.isEmpty() ? requireNonNull(snapshot) : last(found), when);
     }

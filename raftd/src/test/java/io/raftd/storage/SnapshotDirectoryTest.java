@@ -138,7 +138,7 @@ class SnapshotDirectoryTest {
         byte[] overlapping = Arrays.copyOfRange(bytes, 50, 300);
         assertThat(snapshots.stage(taken.snapshot(), 50, overlapping)).isEqualTo(300);
         assertThat(snapshots.stage(taken.snapshot(), 0, Arrays.copyOf(bytes, 100)))
-                .as("an old piece again")
+                .as("repeating an earlier chunk does not change the staged size")
                 .isEqualTo(300);
         assertThat(snapshots.staged(taken.snapshot())).isEqualTo(300);
         snapshots.stage(taken.snapshot(), 300, Arrays.copyOfRange(bytes, 300, bytes.length));
@@ -283,7 +283,7 @@ class SnapshotDirectoryTest {
         write(10);
         snapshots.retain(List.of());
         assertThat(d.files.powerLost().list("snapshots"))
-                .as("what was staged is of no use any more")
+                .as("the obsolete staged snapshot is deleted")
                 .containsExactly("00000000000000000010-1.snap");
     }
 
@@ -326,7 +326,7 @@ class SnapshotDirectoryTest {
         byte[] bytes = taken.bytes();
         d.files.limit(d.files.used() + 200_000);
         assertThatThrownBy(() -> snapshots.stage(taken.snapshot(), 0, Arrays.copyOf(bytes, 10)))
-                .as("it would not fit")
+                .as("the whole snapshot would not fit on the disk")
                 .isInstanceOf(NoSpaceException.class);
         assertThat(names()).isEmpty();
         d.files.limit(Long.MAX_VALUE);

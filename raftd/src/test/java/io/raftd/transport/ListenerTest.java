@@ -158,11 +158,13 @@ class ListenerTest {
     @Test
     void refusesReplicaOnceRemovalIsCommitted() throws IOException {
         node.remove(SampleMessages.N1, false);
-        assertThat(peer(h -> h).frame().kind()).as("not committed").isEqualTo(FrameKind.WELCOME);
+        assertThat(peer(h -> h).frame().kind())
+                .as("the replica is welcome until its removal is committed")
+                .isEqualTo(FrameKind.WELCOME);
         node.remove(SampleMessages.N1, true);
         assertRefused(ErrorCode.REMOVED, "was removed from cluster", peer(h -> h));
         assertThat(peer(h -> h.setDisk(Uuids.bytes(new UUID(9, 9)))).frame().kind())
-                .as("on another disk")
+                .as("the same node id is welcome with another disk")
                 .isEqualTo(FrameKind.WELCOME);
     }
 

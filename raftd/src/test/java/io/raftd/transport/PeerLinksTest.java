@@ -98,10 +98,10 @@ class PeerLinksTest {
         n1.connect(n2.member());
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(n1.met)
-                        .as("from the WELCOME")
+                        .as("n1 learns the capabilities of n2 from the WELCOME frame")
                         .contains(new Input.Met(SampleMessages.N2, TestNode.CAPABILITIES)));
         assertThat(n2.met)
-                .as("from the HELLO")
+                .as("n2 learns the capabilities of n1 from the HELLO frame")
                 .contains(new Input.Met(SampleMessages.N1, TestNode.CAPABILITIES));
     }
 
@@ -174,7 +174,7 @@ class PeerLinksTest {
         n1.sendUntilReceived(HELLO, n2);
         n1.connect(old);
         assertThat(n1.moved(SampleMessages.N2, refusingAddress()))
-                .as("only one copy of a disk may take part")
+                .as("n2 must not move while it still answers at its current address")
                 .isEqualTo("n2 answers at " + now);
         n1.sendUntilReceived(HELLO, n2);
         n1.connect(new Member(SampleMessages.N2, refusingAddress()));

@@ -73,7 +73,7 @@ class GoldenTest {
             Files.writeString(file, text);
         }
         assertThat(text)
-                .as("%s; make it anew with: %s", file, COMMAND)
+                .as("%s is out of date; regenerate it with: %s", file, COMMAND)
                 .isEqualTo(Files.exists(file) ? Files.readString(file) : "");
     }
 

@@ -39,7 +39,7 @@ final class ChildJvm {
             List<String> lines = out.lines().toList();
             int exit = process.waitFor();
             if (exit != 0) {
-                throw new AssertionError("exit " + exit + " of " + command + ": " + lines);
+                throw new AssertionError("exit code " + exit + " of " + command + ": " + lines);
             }
             return lines;
         } finally {

@@ -31,9 +31,9 @@ class GateTest {
                 t -> t.runs() >= SEEDS && t.events() >= EVENTS);
         GateReport.section(
                 "1-seeds", "## Seeds\n\n" + Seeds.describe(totals, System.nanoTime() - start));
-        assertThat(totals.missing()).as("faults that never struck").isEmpty();
+        assertThat(totals.missing()).as("faults that were never injected").isEmpty();
         assertThat(totals.uncoveredCrashPoints())
-                .as("changes of files at which none has died")
+                .as("file operations during which no node has crashed")
                 .isEmpty();
     }
 

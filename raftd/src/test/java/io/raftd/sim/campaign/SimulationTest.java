@@ -33,7 +33,7 @@ class SimulationTest {
                 1,
                 t -> t.runs() >= FIXED && System.nanoTime() - start >= duration);
         System.out.println(Seeds.describe(totals, System.nanoTime() - start));
-        assertThat(totals.missing()).as("faults that never struck").isEmpty();
+        assertThat(totals.missing()).as("faults that were never injected").isEmpty();
     }
 
     private static void replay(SimPlan drawn) {

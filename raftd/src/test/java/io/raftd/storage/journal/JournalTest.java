@@ -121,14 +121,16 @@ class JournalTest {
                     done = number;
                 }
             } catch (Crash crash) {
-                assertThat(done).as("before change %d", change).isLessThan(30);
+                assertThat(done)
+                        .as("events appended before the crash at file change %d", change)
+                        .isLessThan(30);
             }
             checkAppendable(files.powerLost(random), change);
             restart();
             List<String> found = all();
             int kept = Math.min(done, 4);
             assertThat(found)
-                    .as("killed at change %d", change)
+                    .as("events found after a kill at file change %d", change)
                     .hasSizeGreaterThanOrEqualTo(kept)
                     .doesNotHaveDuplicates();
             if (done > 0) {
@@ -147,7 +149,9 @@ class JournalTest {
         next.append(event(999));
         List<Item> after = new JournalReader(left).page(0, 1 << 20).items();
         Item last = after.get(after.size() - 1);
-        assertThat(last.event()).as("at change %d", change).isEqualTo(event(999));
+        assertThat(last.event())
+                .as("last event after a crash at file change %d", change)
+                .isEqualTo(event(999));
         assertThat(before).allSatisfy(item -> assertThat(item.seq()).isLessThan(last.seq()));
         assertThat(next.read(last.seq() - 1, 100).items()).hasSize(1);
     }
