@@ -34,9 +34,7 @@ _raftctl_takes() {
     'elections history:--data-dir') values='@directories' ;;
     'elections history:--since') values='' ;;
     'elections history:--until') values='' ;;
-    'elections watch:--data-dir') values='@directories' ;;
     'elections watch:--since') values='' ;;
-    'elections watch:--until') values='' ;;
     'log show:--node') values='@members' ;;
     'log show:--data-dir') values='@directories' ;;
     'log show:--from') values='' ;;
@@ -224,7 +222,7 @@ _raftctl_place() {
         options+=' --data-dir --since --until'
         ;;
     'elections watch')
-        options+=' --data-dir --since --until'
+        options+=' --since'
         ;;
     'log')
         verbs='show stats compare verify repair rebuild'

@@ -68,7 +68,7 @@ function __raftd_options
     printf '%s\t%s\n' --help 'Show this help'
     printf '%s\t%s\n' -V 'Print the version'
     printf '%s\t%s\n' --version 'Print the version'
-    printf '%s\t%s\n' --config 'Read settings from a TOML file, or from stdin for -'
+    printf '%s\t%s\n' --config 'Read settings from a TOML file'
     printf '%s\t%s\n' --id 'The name of this node in the cluster'
     printf '%s\t%s\n' --listen 'The address to listen on for other nodes and for clients'
     printf '%s\t%s\n' --advertise 'The address that others connect to, if it is not --listen'
@@ -79,9 +79,9 @@ function __raftd_options
     printf '%s\t%s\n' --cacert 'The trusted CAs, instead of ca.crt in the --tls directory'
     printf '%s\t%s\n' --cert 'The node\'s certificate, instead of tls.crt in the --tls directory'
     printf '%s\t%s\n' --key 'The node\'s private key, instead of tls.key in the --tls directory'
-    printf '%s\t%s\n' --accept-plain 'Allow connections without TLS too, with all rights'
+    printf '%s\t%s\n' --accept-plain 'Also accept connections without TLS'
     printf '%s\t%s\n' --insecure 'Allow unencrypted connections on an address other than loopback'
-    printf '%s\t%s\n' --election-timeout 'A node starts an election after 1 to 2 times this long without a leader'
+    printf '%s\t%s\n' --election-timeout 'How long a node waits to hear from a leader before it starts an election'
     printf '%s\t%s\n' --heartbeat 'The time between heartbeats of a leader, at most a third of the election timeout'
     printf '%s\t%s\n' --segment-size 'The size of each file of the Raft log'
     printf '%s\t%s\n' --snapshot-log-size 'Take a snapshot after the log has grown by this size'
@@ -90,9 +90,9 @@ function __raftd_options
     printf '%s\t%s\n' --max-state 'The memory limit for keys, values and sessions'
     printf '%s\t%s\n' --log-level 'One of error, warn, info, debug or trace'
     printf '%s\t%s\n' --log-format 'The format of the messages on stderr: text or json'
-    printf '%s\t%s\n' --pid-file 'Write the process id to this file, and remove it on exit'
-    printf '%s\t%s\n' --ready-file 'Write the ready line to this file, and remove it on exit'
-    printf '%s\t%s\n' --enable-fault-injection 'Let clients inject faults, for playgrounds and drills'
+    printf '%s\t%s\n' --pid-file 'Write the process id to this file'
+    printf '%s\t%s\n' --ready-file 'Write the line \'raftd ready ...\' to this file when the node has started'
+    printf '%s\t%s\n' --enable-fault-injection 'Let clients inject faults such as partitions, as raftctl playground and raftctl drill do'
 end
 
 # Prints the values of argument number $argv[2], counted from 0, of verb $argv[1].

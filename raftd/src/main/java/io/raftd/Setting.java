@@ -34,15 +34,18 @@ enum Setting {
     ACCEPT_PLAIN(
             null,
             null,
-            "Allow connections without TLS too, with all rights."
-                    + " Use it only while you move a running cluster to TLS."),
+            "Also accept connections without TLS. Such connections have full"
+                    + " access, so use this setting only while you move a running cluster to"
+                    + " TLS."),
     INSECURE(null, null, "Allow unencrypted connections on an address other than loopback."),
     ELECTION_TIMEOUT(
             "DURATION",
             "1s",
             "20ms",
             "10m",
-            "A node starts an election after 1 to 2 times this long without a leader."),
+            "How long a node waits to hear from a leader before it starts an"
+                    + " election. Each wait is random, between this value and twice this"
+                    + " value."),
     HEARTBEAT(
             "DURATION",
             "100ms",
@@ -61,16 +64,23 @@ enum Setting {
             null,
             "1MiB",
             "1024GiB",
-            "The memory limit for keys, values and sessions. The smallest limit of all members"
-                    + " applies. Default: 3/8 of the heap minus 9MiB, so that two copies fit."),
+            "The memory limit for keys, values and sessions. If the members have"
+                    + " different limits, the smallest applies. By default, the limit is"
+                    + " (Java heap - 24MiB) * 3/8. This leaves room for a second copy of the"
+                    + " data. A node may need that copy for a snapshot or a restore."),
     LOG_LEVEL("LEVEL", "info", "One of error, warn, info, debug or trace. SIGHUP reloads it."),
     LOG_FORMAT("FORMAT", "text", "The format of the messages on stderr: text or json."),
-    PID_FILE("FILE", null, "Write the process id to this file, and remove it on exit."),
-    READY_FILE("FILE", null, "Write the ready line to this file, and remove it on exit."),
+    PID_FILE("FILE", null, "Write the process id to this file. The file is removed on exit."),
+    READY_FILE(
+            "FILE",
+            null,
+            "Write the line 'raftd ready ...' to this file when the node has"
+                    + " started. The file is removed on exit."),
     ENABLE_FAULT_INJECTION(
             null,
             null,
-            "Let clients inject faults, for playgrounds and drills. Needs a loopback address.");
+            "Let clients inject faults such as partitions, as raftctl playground"
+                    + " and raftctl drill do. The node must listen on a loopback address.");
 
     /** The names that etcd and Consul use for the same settings. */
     private static final Map<String, Setting> FOREIGN_NAMES = Map.of(

@@ -12,12 +12,13 @@ public final class BenchCommand extends VerbGroup {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Measure throughput and latency",
-                "put, get, mixed, W1 to W6 and W10 use the cluster at --endpoints. W7, W8 and"
-                        + " W9 start a temporary cluster on this machine.",
-                "bench writes keys such as bench/00000000000042. It refuses to start if one of"
-                        + " them holds your own data. At the end it deletes the keys that it"
-                        + " wrote, even after an error or Ctrl-C. If it cannot delete them"
-                        + " after a successful run, the exit code is 11.",
+                "W1 to W10 are predefined workloads. The verbs put, get, mixed, W1 to"
+                        + " W6 and W10 use the cluster at --endpoints. W7, W8 and W9 start a"
+                        + " temporary cluster on this machine.",
+                "bench writes keys such as bench/00000000000042. It refuses to start if"
+                        + " such a key already holds your own data. At the end it deletes the"
+                        + " keys that it wrote, even after an error or Ctrl-C. If it cannot"
+                        + " delete them after a successful run, the exit code is 11.",
                 "--keep leaves the keys in the cluster. Use it when several benchmarks run at"
                         + " once, because they share their keys.");
         syntax.examples(

@@ -32,7 +32,8 @@ final class BenchMemoryCommand extends Verb implements Callable<Integer> {
                         + " cluster at the end.");
         syntax.option("--warmup")
                 .label("DURATION")
-                .about("how long to write before W3, with 64 in flight (default 30s)")
+                .about("how long to warm up before W3 starts (default 30s). The warm-up keeps"
+                        + " 64 writes in flight")
                 .takes(Duration.class, value -> warmup = value);
         syntax.option("--duration")
                 .label("DURATION")

@@ -40,7 +40,7 @@ final class BenchStartupCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Measure one kv get as a process",
+                "Measure how long raftctl kv get takes",
                 "Writes one key to the cluster at --endpoints, and times raftctl kv get from"
                         + " start to exit. For comparison, also times a minimal Java program"
                         + " that sends one message to a node. Prints both medians and deletes"

@@ -61,8 +61,9 @@ final class BenchWorkloadCommand extends Verb implements Callable<Integer> {
                         + ". Verifies and deletes the keys at the end.");
         syntax.option("--warmup")
                 .label("DURATION")
-                .about("how long to write before measuring: 64 in flight, then one at a time for"
-                        + " the last quarter (default 30s)")
+                .about("how long to warm up before measuring (default 30s). The warm-up keeps"
+                        + " 64 writes in flight for three quarters of this time, and then sends"
+                        + " one write at a time")
                 .takes(Duration.class, value -> warmup = value);
         syntax.option("--duration")
                 .label("DURATION")

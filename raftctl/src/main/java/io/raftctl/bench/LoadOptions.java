@@ -40,8 +40,8 @@ final class LoadOptions {
                 .takes(Integer.class, value -> clients = value);
         syntax.option("--inflight")
                 .label("N")
-                .about("requests in flight over all connections (default 64); with --rate, their"
-                        + " upper limit (default 1024 per connection)")
+                .about("requests in flight over all connections (default 64). With --rate, N"
+                        + " is only an upper limit (default 1024 per connection)")
                 .takes(Integer.class, value -> inflight = value);
         syntax.option("--rate")
                 .label("N")
@@ -79,7 +79,8 @@ final class LoadOptions {
         void describe(Syntax syntax) {
             syntax.option("--every")
                     .label("DURATION")
-                    .about("also print interim results at this interval; not with -o json")
+                    .about("also print interim results at this interval (cannot be used with -o"
+                            + " json)")
                     .takes(Duration.class, value -> every = value);
         }
 

@@ -44,7 +44,9 @@ public final class HelpText {
             words.add(group instanceof Callable ? "[VERB]" : "VERB");
         }
         for (PositionalParamSpec argument : spec.positionalParameters()) {
-            String label = argument.paramLabel() + (argument.isMultiValue() ? "..." : "");
+            boolean needsDots =
+                    argument.isMultiValue() && !argument.paramLabel().endsWith("...");
+            String label = argument.paramLabel() + (needsDots ? "..." : "");
             words.add(argument.arity().min() == 0 ? "[" + label + "]" : label);
         }
         for (OptionSpec option : spec.options()) {
@@ -86,10 +88,11 @@ public final class HelpText {
         return lines;
     }
 
-    /** Returns the options of a verb, except those that every verb has. */
+    /** Returns the visible options of a verb, except those that every verb has. */
     public static Stream<OptionSpec> ownOptions(CommandSpec spec) {
         Set<String> global = spec.root().optionsMap().keySet();
         return spec.options().stream()
+                .filter(option -> !option.hidden())
                 .filter(option -> !option.inherited() || !global.contains(option.longestName()));
     }
 

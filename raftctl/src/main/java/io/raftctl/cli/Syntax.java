@@ -65,6 +65,13 @@ public final class Syntax {
         spec.usageMessage().hidden(true);
     }
 
+    /** Omits a declared option from the help and the completions. The option is still parsed. */
+    public void hideOption(String name) {
+        OptionSpec option = spec.findOption(name);
+        spec.remove(option);
+        spec.addOption(option.toBuilder().hidden(true).build());
+    }
+
     /**
      * Starts the declaration of an option. Finish it with {@code flag}, {@code takes} or
      * {@code takesAll}.

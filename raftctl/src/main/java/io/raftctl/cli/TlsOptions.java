@@ -27,7 +27,7 @@ public final class TlsOptions {
     void describe(Syntax syntax) {
         syntax.option("--tls")
                 .label("DIR")
-                .about("your certificate's directory, or off")
+                .about("certificate directory, or 'off' for no TLS")
                 .inherited()
                 .takes(String.class, text -> directory = text);
         syntax.option("--cacert")

@@ -24,9 +24,10 @@ public final class StatusCommand extends Verb implements Callable<Integer> {
                 "Show the cluster and its nodes",
                 "The first line shows the health, the leader, and how many more voters can fail."
                         + " LAG is the number of log entries that a node still has to receive.",
-                "'state' is the memory that all keys and sessions use, and its limit."
-                        + " The feature level determines which features the cluster may use;"
-                        + " 'max' is the highest level that all members support.",
+                "'state' shows how much memory all keys and client sessions use, and"
+                        + " how much they may use. The feature level determines which features"
+                        + " the cluster may use. 'max' is the highest level that all members"
+                        + " support.",
                 "Use -o wide to see the cluster id and more columns.",
                 "Exits with 0 if any node answers, and with 3 otherwise.");
         syntax.option("--watch").about("refresh until interrupted").flag(on -> watch = on);

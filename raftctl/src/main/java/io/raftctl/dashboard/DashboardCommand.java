@@ -49,11 +49,14 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
                 "Watch the cluster live",
                 "The first line says whether all is well and how many more voters can fail."
                         + " Six views show the nodes, elections, network, log, events and speed.",
-                "Press ? for the keys and q to quit. The keys T, S, A and R change the cluster."
-                        + " Each change first shows its effect and asks for confirmation.",
+                "Press ? for the keys and q to quit. Four keys change the cluster: T"
+                        + " transfers leadership, S takes a snapshot, A adds a member, and R"
+                        + " removes one. Each change first shows its effect and asks for"
+                        + " confirmation.",
                 "A node counts as unreachable if it does not answer within --timeout (default 2s).",
-                "--once prints one screen and needs no terminal. COLUMNS and LINES set its size"
-                        + " (default 80 by 24). The exit code is 3 if no node answers.");
+                "--once prints one screen and needs no terminal. The variables COLUMNS"
+                        + " and LINES set the size of that screen (default 80 by 24). The exit"
+                        + " code is 3 if no node answers.");
         syntax.option("--readonly")
                 .about("disable the keys that change the cluster")
                 .flag(on -> readonly = on);
@@ -69,11 +72,13 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
                 .takes(Integer.class, value -> view = value);
         syntax.option("--record")
                 .label("FILE")
-                .about("record to a new file; - records to stdout and shows no screen")
+                .about("save a recording to a new file. If FILE is -, the recording goes to"
+                        + " stdout, and the dashboard is not shown")
                 .takes(Path.class, value -> record = value);
         syntax.option("--replay")
                 .label("FILE")
-                .about("play a recording at its original pace; - is stdin (with --once)")
+                .about("play a recording at its original pace. If FILE is -, the recording is"
+                        + " read from stdin, and you must also give --once")
                 .takes(Path.class, value -> replay = value);
         syntax.examples(
                 "raftctl dashboard",

@@ -43,7 +43,8 @@ final class DrillRunCommand extends Verb implements Callable<Integer> {
                         + " false claim.");
         syntax.option("--base-port")
                 .label("PORT")
-                .about("port of n1; the others use the next ports (default auto: pick free ports)")
+                .about("port of node n1. The other nodes use the next ports. The default is"
+                        + " 'auto', which picks free ports")
                 .takes(String.class, value -> basePort = value);
         syntax.option("--dir")
                 .label("DIR")

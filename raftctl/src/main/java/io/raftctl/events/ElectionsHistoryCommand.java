@@ -30,8 +30,9 @@ final class ElectionsHistoryCommand extends Verb implements Callable<Integer> {
         syntax.about(
                 "Explain each change of leader",
                 "Lists the changes oldest first, with times in UTC.",
-                "NO-LEADER-FOR is the time from the end of the old leader to the election.",
-                "The leader 'none' marks a lost quorum; JSON lists only the elections.",
+                "The column NO-LEADER-FOR shows how long the cluster had no leader.",
+                "A row with 'none' in the LEADER column means that the cluster lost its"
+                        + " quorum. JSON output leaves such rows out.",
                 "-o wide adds who voted, who refused, and why.",
                 "Reads the events of all nodes that answer, and warns about the other nodes.");
         source.describe(syntax);

@@ -19,9 +19,13 @@ final class ElectionsWatchCommand extends Verb implements Callable<Integer> {
                 "Follow elections live",
                 "Prints timeouts, votes and new leaders as they happen, until you press Ctrl-C.",
                 "With --since, it first prints the election events since that time.",
-                "For --until and --data-dir, use raftctl elections history.");
+                "To look at a past period or at a stopped node, use raftctl elections"
+                        + " history.");
         source.describe(syntax);
         timeRange.describe(syntax);
+        // These two options are parsed only so that call() can refuse them with advice.
+        syntax.hideOption("--until");
+        syntax.hideOption("--data-dir");
         syntax.examples("raftctl elections watch", "raftctl elections watch --since 5m -o jsonl");
     }
 

@@ -38,9 +38,10 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
                 "List keys by prefix",
                 "Keys are listed in byte order. The table shortens long values unless"
                         + " you use -o wide. It shows an empty value as \"\".",
-                "Keys are read in pages. Each page is linearizable, but a write can"
-                        + " happen between two pages. In JSON, each item has the revision of its"
-                        + " page.");
+                "A long list takes several requests. Each request is linearizable, but"
+                        + " a write can happen between two requests. In JSON, the field"
+                        + " 'revision' of each key is the revision of the store when that key was"
+                        + " read.");
         syntax.optionalParameter("PREFIX")
                 .about("list only keys that start with this text (default: all keys)")
                 .takes(String.class, value -> prefix = value);

@@ -31,7 +31,8 @@ final class LogRebuildCommand extends Verb implements Callable<Integer> {
                 "It takes no part in elections until it has caught up.",
                 "Meanwhile the other voters must form a quorum, so rebuild one node at a time.",
                 "Exit code 6: nothing is damaged, or the other voters are too few for a quorum.",
-                "Exit code 9: more than the log is damaged; see 'raftctl member replace'.");
+                "Exit code 9: the damage is not limited to the log; see 'raftctl member"
+                        + " replace'.");
         syntax.option("--data-dir")
                 .label("DIR")
                 .about("data directory of a stopped node")

@@ -25,7 +25,7 @@ final class LogRepairCommand extends Verb implements Callable<Integer> {
                 "Cut off a write that a crash left torn",
                 "Run this on a stopped node. It asks for confirmation.",
                 "The node never acknowledged the torn write, so no data is lost.",
-                "raftd does the same by itself when it starts.",
+                "raftd also cuts off a torn write by itself when it starts.",
                 "Exit code 9: the log is damaged, not just torn; see 'raftctl log rebuild'.");
         syntax.option("--data-dir")
                 .label("DIR")

@@ -85,8 +85,9 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "List the entries of a log",
-                "The oldest entry comes first. -o wide adds times and shows WHAT in full.",
-                "COMMITTED is unknown (-) for a stopped node.");
+                "The oldest entry comes first. The column WHAT summarizes each entry."
+                        + " -o wide shows that column in full and adds the time of each entry.",
+                "For a stopped node, the column COMMITTED shows '-', which means" + " unknown.");
         source.describe(syntax);
         syntax.option("--from")
                 .label("INDEX")

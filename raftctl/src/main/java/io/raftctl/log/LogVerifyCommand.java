@@ -18,7 +18,8 @@ final class LogVerifyCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Check every record of a log",
-                "A write that a crash left torn is not damage. raftd removes it when it starts.",
+                "A crash can leave the last write incomplete (torn). That does not"
+                        + " count as damage. raftd removes a torn write at its next start.",
                 "Exit code 9: a record is damaged.");
         source.describe(syntax);
         syntax.examples(

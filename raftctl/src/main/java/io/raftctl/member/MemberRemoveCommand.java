@@ -18,7 +18,9 @@ final class MemberRemoveCommand extends Verb implements Callable<Integer> {
                 "The data directory of a removed member can never join again.",
                 "Asks for confirmation. Prints 'unchanged' if the member was already"
                         + " removed. The exit code is 7 if the node was never a member, and 6 if"
-                        + " too few voters would stay up.");
+                        + " too few voters would stay up. Two members can have the same id while"
+                        + " one replaces the other. To choose one of them, write its id, a slash"
+                        + " and its disk id. 'raftctl member list -o wide' shows the disk ids.");
         syntax.parameter("ID")
                 .about("id or address of the member")
                 .takes(String.class, value -> name = MemberArguments.normalize(value));
@@ -27,7 +29,7 @@ final class MemberRemoveCommand extends Verb implements Callable<Integer> {
                 "raftctl member remove n4",
                 "raftctl member remove n4 --dry-run",
                 "raftctl member remove n4 --yes --if-config 120",
-                "raftctl member remove n3/1f6e0c4d      ID/DISK, if two members are called n3");
+                "raftctl member remove n3/1f6e0c4d      the n3 with disk id 1f6e0c4d");
     }
 
     @Override

@@ -57,8 +57,8 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
                 .about("id of the node that takes its place")
                 .takes(String.class, value -> newName = MemberArguments.normalize(value));
         syntax.optionalParameter("ADDR")
-                .about("HOST:PORT of the new node; optional if it is already a member, or has"
-                        + " the id and address of OLD")
+                .about("HOST:PORT of the new node; you can omit it if the new node is already"
+                        + " a member, or has the same id and address as OLD")
                 .takes(String.class, value -> addressText = value);
         timeouts.describe(syntax);
         options.describe(syntax);

@@ -25,12 +25,13 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
         syntax.about(
                 "Change the address of a member",
                 "The command connects to the new address first, and fails if a"
-                        + " different node answers there. If no node answers, the member counts as"
-                        + " down, and the other voters must form a quorum.",
-                "If all members have moved, there is no leader. Start them all, pass"
-                        + " their new addresses with -e, and update one member after the other."
-                        + " The first update sends the new addresses to all members, so that they"
-                        + " can elect a leader.");
+                        + " different node answers there. If nothing answers at the new address,"
+                        + " the command still makes the change, provided that the other voters"
+                        + " form a quorum without this member.",
+                "If all members have moved, they cannot find each other, so there is no"
+                        + " leader. In that case, start them all, pass their new addresses with"
+                        + " -e, and update one member after the other. The first update sends the"
+                        + " new addresses to all members, so that they can elect a leader.");
         syntax.parameter("ID")
                 .about("id or address of the member")
                 .takes(String.class, value -> name = MemberArguments.normalize(value));

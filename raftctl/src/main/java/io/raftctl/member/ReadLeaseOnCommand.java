@@ -28,10 +28,10 @@ final class ReadLeaseOnCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Answer reads without asking a quorum",
-                "After a voter hears from the leader, it votes for no other node for"
-                        + " --duration. The leader can therefore answer linearizable reads alone"
-                        + " for that time, minus the clock drift. Prints 'unchanged' if these"
-                        + " settings already apply.",
+                "After a voter hears from the leader, it refuses to vote for another"
+                        + " node until --duration has passed. The leader can therefore answer"
+                        + " linearizable reads alone for that time, minus the clock drift. Prints"
+                        + " 'unchanged' if these settings already apply.",
                 "",
                 "Risk: the rates of the monotonic clocks must not differ by more than"
                         + " --max-drift. A clock may stop while its machine is suspended, paused"
@@ -39,8 +39,10 @@ final class ReadLeaseOnCommand extends Verb implements Callable<Integer> {
                         + " stale read. Writes, and reads without a lease, never depend on clocks.",
                 "",
                 "Cost: if the leader dies, no new leader is elected until the lease"
-                        + " expires, even if the voters see that its process is gone. A version of"
-                        + " raftd without read leases cannot read a log in which one was set.");
+                        + " expires, even if the voters see that its process is gone. Turning the"
+                        + " read lease on also prevents a downgrade to a version of raftd that"
+                        + " lacks this feature, because that version cannot read the log entry"
+                        + " with the setting.");
         syntax.option("--duration")
                 .label("DURATION")
                 .about("length of the lease, from 10ms to 10m (default 1s)")

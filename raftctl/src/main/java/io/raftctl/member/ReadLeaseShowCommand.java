@@ -30,9 +30,10 @@ final class ReadLeaseShowCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Show the read lease",
-                "TRUSTED is how long the leader answers reads alone after a quorum has"
-                        + " confirmed it: the duration minus the clock drift. CONFIG is the index"
-                        + " of the current configuration.");
+                "Each time a quorum confirms the leader, the leader may answer reads"
+                        + " alone for a while. TRUSTED shows that time, which is the duration of"
+                        + " the read lease minus an allowance for clock drift. CONFIG is the"
+                        + " index of the current configuration.");
         syntax.examples("raftctl read-lease show", "raftctl read-lease show -o json");
     }
 

@@ -21,7 +21,8 @@ final class PlaygroundPartitionCommand extends Verb implements Callable<Integer>
                 "Cut nodes off from each other",
                 "Each argument is a group of nodes. The remaining nodes form one more group. A"
                         + " node reaches only its own group, but clients reach all nodes.",
-                "Replaces any earlier partition. A node loses its faults when it restarts.");
+                "The new partition replaces any earlier one. A node that restarts"
+                        + " forgets the partition, and also any delay from playground slow.");
         syntax.parameters("GROUP", 1)
                 .about("nodes that can still reach each other, such as n1,n2")
                 .takesAll(String.class, values -> words = values);

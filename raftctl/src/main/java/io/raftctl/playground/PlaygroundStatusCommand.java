@@ -23,7 +23,9 @@ final class PlaygroundStatusCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Show the processes and their faults",
-                "To see roles and health, use raftctl status.");
+                "A fault is a partition or a delay that you added with playground"
+                        + " partition or playground slow. To see roles and health, use raftctl"
+                        + " status.");
         syntax.examples("raftctl playground status", "raftctl playground status -o json");
     }
 

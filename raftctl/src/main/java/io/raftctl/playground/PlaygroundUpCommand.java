@@ -21,9 +21,9 @@ final class PlaygroundUpCommand extends Verb implements Callable<Integer>, Parse
     public void describe(Syntax syntax) {
         syntax.about(
                 "Start a cluster",
-                "Runs until Ctrl-C. With --detach, returns when the cluster is ready. The nodes"
-                        + " keep their data when they stop. --timeout limits the start"
-                        + " (default 60s).",
+                "Runs until Ctrl-C. With --detach, returns when the cluster is ready."
+                        + " The nodes keep their data when they stop. --timeout limits how long"
+                        + " the start may take (default 60s).",
                 "Prints 'unchanged' if the cluster is already running. The exit code is 6 if a"
                         + " port is in use, or if --nodes or --base-port does not match the"
                         + " existing playground.");

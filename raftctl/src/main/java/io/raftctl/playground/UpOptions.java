@@ -32,12 +32,12 @@ final class UpOptions {
     void describe(Syntax syntax) {
         syntax.option("--nodes")
                 .label("N")
-                .about("number of nodes (default 3; an existing playground keeps its own)")
+                .about("number of nodes in a new playground (default 3)")
                 .takes(Integer.class, value -> nodes = value);
         syntax.option("--base-port")
                 .label("PORT")
-                .about("port of n1; the others use the next ports. auto: pick free ports (default"
-                        + " 7001; an existing playground keeps its own)")
+                .about("port of node n1 in a new playground (default 7001). The other nodes"
+                        + " use the next ports. 'auto' picks free ports")
                 .takes(String.class, value -> basePort = value);
         syntax.option("--detach")
                 .about("return when the cluster is ready, and leave it running")

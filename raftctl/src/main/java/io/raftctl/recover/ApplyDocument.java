@@ -43,8 +43,8 @@ record ApplyDocument(PlanFile plan, RecoverApply recovery, boolean dryRun) imple
         lines.add("Its old data " + (recovery.step() == Step.FINISH ? "is in " : "moves to ")
                 + recovery.backup() + "; nothing is deleted");
         if (createsCluster() && chosen.damaged() && plan.mayHaveLost()) {
-            lines.add(chosen.node() + " is damaged: confirmed writes after index " + last().index()
-                    + " may be lost");
+            lines.add(chosen.node() + " is damaged: acknowledged writes after index "
+                    + last().index() + " may be lost");
         }
         return lines;
     }

@@ -41,7 +41,7 @@ record PlanDocument(RecoveryPlan plan, String cluster, Path file) implements Doc
         page.line("");
         page.line(plan.arithmetic() + missing());
         page.line("Kept      everything on " + chosen.node() + " up to index "
-                + chosen.last().index() + " (" + time(chosen) + "), confirmed or not");
+                + chosen.last().index() + " (" + time(chosen) + "), acknowledged or not");
         lost(page);
         next(page);
     }
@@ -73,24 +73,25 @@ record PlanDocument(RecoveryPlan plan, String cluster, Path file) implements Doc
 
     private void lost(TextPage page) {
         if (!plan.mayHaveLost()) {
-            page.line("No confirmed write is lost: every quorum included a survivor");
+            page.line("No acknowledged write is lost: every quorum included a survivor");
             return;
         }
         List<String> reasons = new ArrayList<>();
         List<String> missing = ids(plan.missing());
         String chosen = plan.chosen().node();
+        boolean withoutChosen = plan.missingAreQuorum() && !missing.contains(chosen);
         if (plan.missingAreQuorum()) {
             reasons.add(
-                    missing.contains(chosen)
-                            ? chosen + " may lack entries that it once confirmed"
-                            : Phrases.and(missing) + " could confirm them without " + chosen);
+                    withoutChosen
+                            ? Phrases.and(missing) + " acknowledged without " + chosen
+                            : chosen + " may lack entries that it once acknowledged");
         }
         for (Survivor ahead : plan.ahead()) {
             reasons.add(ahead.node() + " reaches index " + ahead.last().index() + " in term "
                     + ahead.last().term() + ", but is not a member");
         }
         reasons.addAll(plan.chosen().damage());
-        page.line("May lose  newer writes: " + reasons.get(0));
+        page.line("May lose  newer writes" + (withoutChosen ? " that " : ": ") + reasons.get(0));
         reasons.stream().skip(1).forEach(reason -> page.line("          " + reason));
     }
 

@@ -25,7 +25,7 @@ final class RecoverApplyCommand extends Verb implements Callable<Integer> {
                 "Create the new cluster from the plan",
                 "Run this on each survivor, first on the chosen one. It asks for confirmation.",
                 "The chosen node keeps its keys and becomes the only voter of a new cluster.",
-                "The other survivors can then join it.",
+                "The other survivors can then join that cluster.",
                 "Each old data directory is renamed. Nothing is deleted.",
                 "If the command is interrupted, run it again to continue.",
                 "It prints 'unchanged' if the plan has been applied already.",

@@ -41,9 +41,10 @@ final class RecoverPlanCommand extends Verb implements Callable<Integer>, Parser
                 "Choose a survivor, show what is lost",
                 "Chooses the node with the newest log and writes a plan. No node is changed.",
                 "Give a survey of every node that is left, to lose as few writes as possible.",
-                "A damaged node helps too: its log counts up to the damage.",
+                "A damaged node helps too: the entries before the damage can be used.",
                 "A survey may be reformatted, but its values must not change.",
-                "Exit code 6: a quorum is intact, no node is usable, or the clusters differ.",
+                "Exit code 6: a quorum is still intact, or no node is usable, or the"
+                        + " surveys come from different clusters.",
                 "Exit code 9: a survey is incomplete or was edited.");
         syntax.parameters("SURVEY", 1)
                 .about("output of 'recover survey', or - for stdin")
@@ -67,7 +68,8 @@ final class RecoverPlanCommand extends Verb implements Callable<Integer>, Parser
         spec.addOption(OptionSpec.builder(output).names("--output").build());
         spec.addOption(OptionSpec.builder("-o")
                 .paramLabel("FORMAT|PLAN")
-                .description("table, wide, json or jsonl; any other value means --plan")
+                .description("the output format: table, wide, json or jsonl. Any other value is a"
+                        + " file name, so -o rescue.plan is the same as --plan rescue.plan")
                 .type(List.class)
                 .auxiliaryTypes(Path.class)
                 .converters(Syntax.converter(Path.class))

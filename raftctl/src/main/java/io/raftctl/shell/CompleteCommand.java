@@ -41,7 +41,8 @@ public final class CompleteCommand extends Verb implements Callable<Integer> {
         syntax.hidden();
         syntax.about("Print node ids for the completion scripts");
         syntax.optionalParameter("KIND")
-                .about("members, voters, learners, or nodes of the playground")
+                .about("which ids to print: 'members', 'voters' or 'learners' asks the"
+                        + " cluster, and 'nodes' lists the playground's nodes")
                 .takes(String.class, value -> kind = value);
         syntax.option("--within")
                 .label("DURATION")

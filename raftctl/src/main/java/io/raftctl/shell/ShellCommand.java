@@ -37,9 +37,9 @@ public final class ShellCommand extends Verb implements Callable<Integer> {
                         + " script. It stops at the first command that fails, and returns the exit"
                         + " code of that command. A script may be UTF-8 or UTF-16, with Unix or"
                         + " Windows line ends.",
-                "Options of the shell are the defaults for each command. Words are"
-                        + " split and quoted as in sh, and # starts a comment. Variables and"
-                        + " wildcards are not expanded.");
+                "Options that you give to raftctl shell become the defaults for each"
+                        + " command. Words are split and quoted as in sh, and # starts a comment."
+                        + " Variables and wildcards are not expanded.");
         syntax.optionalParameter("FILE")
                 .about("the script to run; - is standard input")
                 .takes(Path.class, value -> fileParameter = value);

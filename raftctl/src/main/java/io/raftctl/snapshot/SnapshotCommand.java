@@ -15,7 +15,7 @@ public final class SnapshotCommand extends VerbGroup {
                 "Save all keys to a file and restore them",
                 "Use save and restore for backups.",
                 "Nodes also keep snapshots of their own, so that they can shorten their logs.",
-                "Use take, list and install for those.");
+                "Use take, list and install for the nodes' own snapshots.");
         syntax.examples(
                 "raftctl snapshot save backup.snap",
                 "raftctl snapshot verify backup.snap",

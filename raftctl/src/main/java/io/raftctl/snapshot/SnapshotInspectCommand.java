@@ -13,7 +13,8 @@ final class SnapshotInspectCommand extends Verb implements Callable<Integer> {
         syntax.about(
                 "Show what a snapshot file contains",
                 "Verifies the whole file and contacts no node.",
-                "The file does not name its source: nodes with equal state write equal files.",
+                "The file does not say which node wrote it, so nodes with the same data"
+                        + " write identical files.",
                 "Exit code 7: the file does not exist.",
                 "Exit code 9: the file is damaged.");
         file.describe(syntax);

@@ -32,7 +32,8 @@ final class SnapshotListCommand extends Verb implements Callable<Integer> {
                 "Shows the newest snapshot of each running node.",
                 "With --data-dir, it lists and verifies all snapshots of a stopped node.",
                 "CREATED is the time of the last entry in the snapshot.",
-                "CHECKSUM (-o wide) is the file's SHA-256. Snapshots of one index are identical.",
+                "CHECKSUM (-o wide) is the file's SHA-256. Snapshots taken at the same"
+                        + " log index are identical on all nodes.",
                 "Exit code 9: a snapshot in DIR is damaged.");
         node.describe(syntax, "all that answer");
         syntax.option("--data-dir")

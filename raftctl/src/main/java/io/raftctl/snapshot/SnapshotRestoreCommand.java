@@ -30,8 +30,11 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                 "Verifies the file, then asks for confirmation.",
                 "The file may come from another cluster.",
                 "All keys change in one write, on all nodes. Until that write, nothing changes.",
-                "Revisions keep growing. Members, sessions and cluster time stay as they are.",
-                "With --data-dir, it creates a new cluster instead and contacts no node.",
+                "The store's revision keeps growing and is not reset to the file's"
+                        + " revision. The restore does not change the members, the client"
+                        + " sessions, or the clock that expires sessions.",
+                "With --data-dir, the command creates a new cluster instead and"
+                        + " contacts no node.",
                 "That cluster has a new id, one voter, and the file's sessions and revisions.",
                 "Add more nodes with 'raftd --join' and 'raftctl member add'.",
                 "Input from a pipe is first copied to TMPDIR (default /tmp).",

@@ -44,7 +44,7 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
         syntax.about(
                 "Save all keys to a file",
                 "The file has every write that was committed before this command started.",
-                "It appears only when it is complete, verified and on disk.",
+                "The file appears only when it is complete, verified and on disk.",
                 "Only its owner can read it (mode 0600).",
                 "If FILE is -, check the exit code: a failure leaves incomplete output.");
         syntax.parameter("FILE")

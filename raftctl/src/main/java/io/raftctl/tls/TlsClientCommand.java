@@ -37,7 +37,7 @@ final class TlsClientCommand extends IssuingVerb {
                 .takes(AccessRole.class, AccessRole::parse, chosen -> role = chosen);
         syntax.option("--prefix")
                 .label("PREFIX")
-                .about("allow only keys that start with PREFIX, and no snapshots")
+                .about("allow only keys that start with PREFIX, and forbid saving snapshots")
                 .takes(String.class, text -> prefix = text);
         syntax.option("--overwrite")
                 .about("replace DIR/NAME; the old certificate stays valid")

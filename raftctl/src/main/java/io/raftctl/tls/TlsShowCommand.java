@@ -34,8 +34,8 @@ final class TlsShowCommand extends Verb implements Callable<Integer> {
         syntax.about(
                 "Show names, roles and expiry of certificates",
                 "Does not verify the certificates, so it also shows those that a node"
-                        + " refuses. The role is '-' in a certificate of another PKI. -o wide"
-                        + " adds the subject.");
+                        + " refuses. The role is shown as '-' if raftctl tls did not issue the"
+                        + " certificate. -o wide adds the subject.");
         syntax.parameter("DIR|FILE|HOST:PORT")
                 .about("a directory, a PEM file, or a running node")
                 .takes(String.class, text -> source = text);

@@ -215,13 +215,14 @@ class RecoverCommandTest {
                 .contains(
                         "; n2 and n3 are missing; n1 is damaged\n",
                         "Kept      everything on n1 up to index " + intact + " (",
-                        "May lose  newer writes: n1 may lack entries that it once confirmed\n",
+                        "May lose  newer writes: n1 may lack entries that it once acknowledged\n",
                         "  log/00000000000000000001.log: offset ");
         Cli terminal = new Cli().with("RAFTCTL_STDIN_TTY", "1").stdin("n\n");
         Result asked =
                 terminal.run("recover", "apply", plan.toString(), "--data-dir", n1.toString());
         assertThat(asked.exit()).isEqualTo(1);
-        assertThat(asked.err()).contains("confirmed writes after index " + intact + " may be lost");
+        assertThat(asked.err())
+                .contains("acknowledged writes after index " + intact + " may be lost");
         Map<String, Integer> before = content(n1);
         Result applied = apply(plan, n1, "--yes");
         assertThat(applied.exit()).as("%s", applied).isZero();
@@ -310,8 +311,8 @@ class RecoverCommandTest {
                         "n1    sound  40          1     2023-11-14 22:13:20Z",
                         "1 of 3 voters is left, 2 are needed; n2 and n3 are missing",
                         "Kept      everything on n1 up to index 40 (2023-11-14 22:13:20Z),"
-                                + " confirmed or not",
-                        "May lose  newer writes: n2 and n3 could confirm them without n1");
+                                + " acknowledged or not",
+                        "May lose  newer writes that n2 and n3 acknowledged without n1");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(plan)))
                 .isEqualTo("rw-------");
         JsonObject json = succeed(

@@ -42,8 +42,9 @@ final class ConfigurationPage {
                             .strip());
         }
         page.section("ACCESS RULES")
-                .paragraph("These two settings need TLS, and have no option. NAME is the "
-                        + "common name of a certificate, or its whole subject.")
+                .paragraph("The following two settings need TLS. They cannot be given on"
+                        + " the command line. NAME is the common name of a certificate,"
+                        + " or its whole subject.")
                 .item(
                         Roff.bold("deny") + " = [\"NAME\", ...]",
                         "Certificates that may not connect.")

@@ -68,7 +68,7 @@ class GeneratedFilesTest {
     void manualPageListsEveryEnvironmentVariable() throws IOException {
         Path cli = Sources.ROOT.resolve("raftctl/src/main/java/io/raftctl/cli");
         TreeSet<String> read = new TreeSet<>();
-        Pattern.compile("\\b(?:or\\(\\w+, |variable\\(|Default\\((?=\"RAFT))"
+        Pattern.compile("\\b(?:or\\(\\w+, |variable\\(|getOrDefault\\((?=\"RAFT))"
                         + "\"(?:RAFTCTL_)?([A-Z_]+)\"")
                 .matcher(Files.readString(cli.resolve("Globals.java"))
                         + Files.readString(cli.resolve("TlsOptions.java")))

@@ -21,7 +21,10 @@ final class RaftctlPage {
                             + "127.0.0.1:7001 to 7003, the ports of `raftctl playground`."),
             Map.entry("RAFTCTL_CLUSTER", "The default for `--cluster`."),
             Map.entry("RAFTCTL_TLS", "The default for `--tls`."),
-            Map.entry("XDG_CONFIG_HOME", "The parent of `raftctl/tls` (default ~/.config)."),
+            Map.entry(
+                    "XDG_CONFIG_HOME",
+                    "The base directory of your default certificate (see FILES)."
+                            + " The default is ~/.config."),
             Map.entry("RAFTCTL_OUTPUT", "The default for `--output`."),
             Map.entry("RAFTCTL_TIMEOUT", "The default for `--timeout`."),
             Map.entry("RAFTCTL_DIAL_TIMEOUT", "The default for `--dial-timeout`."),
@@ -32,8 +35,8 @@ final class RaftctlPage {
                             + "own flags."),
             Map.entry(
                     "NO_COLOR",
-                    "Any value that is not empty turns colours off. `--color always` "
-                            + "overrides it."),
+                    "Any value that is not empty turns colours off. The option"
+                            + " `--color=always` turns them on anyway."),
             Map.entry(
                     "XDG_STATE_HOME",
                     "The base directory of the playground and the shell's history. The "
@@ -59,10 +62,11 @@ final class RaftctlPage {
                         + "to standard error. In a script, use `-o json` or `-o jsonl` and "
                         + "check the exit status. With these formats, an error is one JSON "
                         + "object.");
-        page.paragraph("Many commands of etcdctl, Consul and kubectl work too, such as "
-                        + "`get`, `members` and `endpoint status`. If such a command has more"
-                        + " than one possible meaning, raftctl suggests the right one "
-                        + "instead.")
+        page.paragraph("Many commands of etcdctl, Consul and kubectl work too, such as"
+                        + " `get`, `members` and `endpoint status`. Some of their"
+                        + " commands, such as `get nodes`, could mean more than one thing"
+                        + " here. raftctl does not run those. It prints an error that"
+                        + " suggests a raftctl command.")
                 .paragraph("When something is broken, start with `raftctl doctor` or `raftctl "
                         + "help recovery`.");
         page.section("OPTIONS")
@@ -80,7 +84,8 @@ final class RaftctlPage {
         page.section("FILES")
                 .item(
                         Roff.italic("$XDG_CONFIG_HOME/raftctl/tls"),
-                        "Your certificate, unless `--tls` or RAFTCTL_TLS is set.")
+                        "The directory with your certificate, unless `--tls` or"
+                                + " RAFTCTL_TLS is set.")
                 .item(
                         Roff.italic("$XDG_STATE_HOME/raftctl/playground"),
                         "The data of `raftctl playground`, unless `--dir` names another "

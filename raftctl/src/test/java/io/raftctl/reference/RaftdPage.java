@@ -26,8 +26,8 @@ final class RaftdPage {
         CommandPage.options(page, root.options().stream());
         operation(page);
         page.section("EXIT STATUS")
-                .paragraph("After 2, 64, 65, 66 or 68, a restart does not help until you fix "
-                        + "the cause. See `raftctl help recovery`.");
+                .paragraph("After exit status 2, 64, 65, 66 or 68, a restart does not help"
+                        + " until you fix the cause. See `raftctl help recovery`.");
         for (DaemonFacts.Exit exit : DaemonFacts.exits()) {
             page.item(Roff.bold(String.valueOf(exit.number())), exit.meaning() + ".");
         }
@@ -61,9 +61,11 @@ final class RaftdPage {
                         + "line to standard output and to the `--ready-file`:")
                 .verbatim(List.of(
                         "raftd ready id=ID listen=HOST:PORT state=STATE cluster=UUID version=V"))
-                .paragraph("STATE is forming, waiting or member. Log messages go to standard "
-                        + "error. raftd writes the `--pid-file` as soon as it has locked the "
-                        + "data directory, so you can stop a node that is still starting.");
+                .paragraph("STATE is `forming` while a new cluster forms, `waiting` until"
+                        + " a joining node is added, and `member` once the node belongs"
+                        + " to a cluster. Log messages go to standard error. raftd writes"
+                        + " the `--pid-file` as soon as it has locked the data directory,"
+                        + " so you can stop a node that is still starting.");
         page.section("SIGNALS")
                 .item(
                         Roff.bold("SIGTERM") + ", " + Roff.bold("SIGINT"),
@@ -71,8 +73,9 @@ final class RaftdPage {
                                 + "stops within five seconds. A second signal stops it at once.")
                 .item(
                         Roff.bold("SIGHUP"),
-                        "The node reloads the log level, its TLS files, `deny` and `[roles]`. "
-                                + "Other settings need a restart.")
+                        "The node reloads the log level, its TLS files, and the access"
+                                + " rules in its configuration file. Other settings need a"
+                                + " restart.")
                 .item(
                         Roff.bold("SIGKILL"),
                         "The node stops at once. No acknowledged write is lost.");
@@ -92,8 +95,10 @@ final class RaftdPage {
                                 + "serial collector.")
                 .item(
                         Roff.bold("RAFTD_BUILD"),
-                        "In a checkout that is not built yet, raftd starts the build only "
-                                + "if standard error is a terminal or this variable is 1.")
+                        "If you run raftd from a source checkout that is not built yet,"
+                                + " its start script compiles the project first. When standard"
+                                + " error is not a terminal, the script fails instead. Set this"
+                                + " variable to 1 to build in that case too.")
                 .item(
                         Roff.bold("JAVA_HOME"),
                         "The Java installation to use. If it is unset or older than 17, the"
