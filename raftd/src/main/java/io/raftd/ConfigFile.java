@@ -27,8 +27,9 @@ import org.tomlj.TomlParseResult;
 import org.tomlj.TomlTable;
 
 /**
- * Reads raftd's TOML file. It checks the syntax, the keys and the type of each value. An error
- * names the line and shows how to write it. {@link DaemonConfig} checks the values themselves.
+ * Reads raftd's TOML file, and checks the syntax, the keys and the type of each value. An error
+ * message gives the line number and suggests a corrected line. {@link DaemonConfig} checks the
+ * values themselves.
  */
 final class ConfigFile {
     /** The name that stands for standard input. */
@@ -177,7 +178,10 @@ final class ConfigFile {
                 example(setting));
     }
 
-    /** An id may be a number unless TOML changes its spelling, as it does with 0x10. */
+    /**
+     * Returns whether the setting accepts an unquoted number. A path never does. A node id does
+     * only in plain decimal form, because TOML would turn the id 0x10 into 16.
+     */
     private static boolean takesNumber(Setting setting, long number, String line) {
         return setting == Setting.ID
                 ? line.matches("[^=]*=\\s*" + number + "\\s*(#.*)?")

@@ -47,7 +47,8 @@ final class FileNames {
         }
         try {
             Path path = Path.of(text);
-            // A name that exists is taken literally, so a node keeps the directory that it has.
+            // Check only the parts of the path that do not exist yet, so that a node can still use
+            // an existing directory with an odd name.
             for (Path part = path; part != null && !Files.exists(part); part = part.getParent()) {
                 checkNewName(text, String.valueOf(part.getFileName()));
             }

@@ -133,7 +133,9 @@ final class Flags {
         return new Invocation(text, check, flags, config == null ? null : file(config));
     }
 
-    /** Returns the value of a flag, which may stand before or after {@code check}. */
+    /**
+     * Returns the value of a flag. The flag may come before or after the subcommand {@code check}.
+     */
     private static @Nullable String value(ParseResult parsed, String flag) {
         String after = parsed.hasSubcommand() ? value(parsed.subcommand(), flag) : null;
         if (!parsed.hasMatchedOption(flag)) {

@@ -65,7 +65,8 @@ final class Service {
     private @Nullable MarkerFile pid;
 
     /**
-     * Creates the service. On SIGHUP, it calls {@code reread} and compares with {@code options}.
+     * Creates the service. On SIGHUP, the service calls {@code reread} to get the current settings,
+     * and compares them with {@code options}, the settings at startup.
      */
     Service(
             DaemonConfig config,
@@ -266,7 +267,10 @@ final class Service {
         }
     }
 
-    /** Names the changed settings that need a restart, unless that restart would fail. */
+    /**
+     * Logs a warning that lists the changed settings which take effect only after a restart. If the
+     * new settings are invalid, logs an error instead.
+     */
     private void warnOfChanges(SettingValues current) {
         List<String> changed = current.needRestart(options);
         if (changed.isEmpty()) {

@@ -65,12 +65,18 @@ final class SettingValues {
         }
     }
 
-    /** Returns a warning for each environment variable that only looks like a setting. */
+    /**
+     * Returns a warning for each environment variable that looks like a raftd setting but is
+     * unknown.
+     */
     List<String> warnings() {
         return List.copyOf(warnings);
     }
 
-    /** Returns the keys whose values differ from {@code running} and are not reloaded. */
+    /**
+     * Returns the keys of the settings that differ from {@code running} and take effect only after
+     * a restart.
+     */
     List<String> needRestart(SettingValues running) {
         return Arrays.stream(Setting.values())
                 .filter(setting -> setting != Setting.LOG_LEVEL)

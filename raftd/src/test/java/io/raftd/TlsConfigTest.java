@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Checks that raftd refuses TLS settings that would not protect the node as they seem to. */
+/** Checks that raftd refuses TLS settings that are invalid or would have no effect. */
 class TlsConfigTest {
     @TempDir
     private Path directory;

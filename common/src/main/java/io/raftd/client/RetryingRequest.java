@@ -378,7 +378,8 @@ final class RetryingRequest implements RequestDriver {
     private void timeOut() {
         String within = " within " + Phrases.duration((deadline - start) / MILLISECOND);
         String message = result.message();
-        // A node may still finish work that it reported as busy, such as a snapshot.
+        // Say "nothing changed" only if there was no leader. A node that answered "busy" may still
+        // finish the requested work, such as a snapshot.
         String unchanged =
                 result.isWrite() && result.code() == ErrorCode.NO_LEADER ? "; nothing changed" : "";
         switch (result.code()) {

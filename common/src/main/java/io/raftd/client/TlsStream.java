@@ -19,7 +19,8 @@ import javax.net.ssl.SSLHandshakeException;
 
 /**
  * A non-blocking TLS connection to a node, on top of a TCP stream. No data is sent before the
- * node's certificate is verified. Between calls, all buffers are ready to be appended to.
+ * node's certificate is verified. Between calls, every buffer is in write mode: its data lies
+ * before its position.
  */
 final class TlsStream implements ByteStream {
     /** An upper bound for the size of one TLS record. */
@@ -42,7 +43,10 @@ final class TlsStream implements ByteStream {
         engine = credentials.newClientEngine();
     }
 
-    /** Returns a factory that rereads the files for each connection, to pick up renewals. */
+    /**
+     * Returns a factory that rereads the certificate files for each new connection, so that a
+     * running client picks up a renewed certificate.
+     */
     static Factory factory(TlsCredentials initial) {
         return new Factory() {
             private TlsCredentials credentials = initial;
@@ -158,7 +162,8 @@ final class TlsStream implements ByteStream {
                 }
             }
         } catch (SSLHandshakeException e) {
-            // In TLS 1.3 the node checks the client's key after the client has finished its part.
+            // In TLS 1.3 the node checks the client's key after the client has finished its part of
+            // the handshake. A wrong key therefore fails here, at the first read.
             credentials.checkKey();
             throw explain(e);
         }
@@ -220,7 +225,10 @@ final class TlsStream implements ByteStream {
         }
     }
 
-    /** Closes without a TLS alert. Frames carry their length, so a node notices a truncated one. */
+    /**
+     * Closes the connection without sending TLS's close_notify alert. The node does not need that
+     * alert to detect truncated data, because every frame carries its length.
+     */
     @Override
     public void close() throws IOException {
         tcp.close();

@@ -83,12 +83,18 @@ public final class TextFile implements Closeable {
         return lineNumber;
     }
 
-    /** Returns the characters that ended the last line. They are empty if the file just ended. */
+    /**
+     * Returns the line end (LF, CRLF or CR) of the line that was read last. Returns an empty string
+     * if that line had no line end.
+     */
     public String lineEnd() {
         return lineEnd;
     }
 
-    /** Returns the bytes after the last line that was read. Reading them consumes them. */
+    /**
+     * Returns a stream of the bytes that have not been read yet. {@link #readLine} will not see the
+     * bytes that the caller reads from that stream.
+     */
     public InputStream remainder() {
         return in;
     }

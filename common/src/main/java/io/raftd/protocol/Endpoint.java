@@ -16,8 +16,8 @@ public record Endpoint(String host, int port) {
     private static final String EXAMPLE = "HOST:PORT, such as 127.0.0.1:7001";
 
     /**
-     * Parses one endpoint as a person may type it. Blanks, {@code http://} or {@code https://} at
-     * the start, and a slash or comma at the end are ignored.
+     * Parses one endpoint as a person may type it. Ignores surrounding blanks, a leading
+     * {@code http://} or {@code https://}, and a trailing slash or comma.
      *
      * @throws InvalidInputException if the text is not a valid endpoint
      */

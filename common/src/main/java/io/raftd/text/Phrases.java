@@ -93,7 +93,10 @@ public final class Phrases {
         return quantity.replace(" ", "");
     }
 
-    /** Rounds to one decimal below 10, and to an integer from 10 on. Omits a decimal of zero. */
+    /**
+     * Rounds a value below 10 to one decimal, and any other value to an integer. Omits a trailing
+     * ".0".
+     */
     private static String rounded(double value) {
         long tenths = Math.round(value * 10);
         return tenths >= 100 || tenths % 10 == 0

@@ -18,8 +18,8 @@ public final class TerminalText {
         int previous = ' ';
         for (int at = 0; at < text.length(); at += Character.charCount(previous)) {
             int c = text.codePointAt(at);
-            // Emoji and Persian words need joiners. After an ASCII letter, a joiner would only
-            // hide.
+            // Emoji and Persian words need zero-width joiners. After an ASCII character, a joiner
+            // is escaped, because it would make two different names look the same.
             boolean joins =
                     previous > 0x7f && (c == ZERO_WIDTH_JOINER || c == ZERO_WIDTH_NON_JOINER);
             if (isControl(c) && !joins) {

@@ -109,8 +109,8 @@ public record CertificateClaims(
     }
 
     /**
-     * Returns whether the holder may act as a node. A node's certificate must have the right id,
-     * and an external certificate must list the host.
+     * Returns whether the holder may act as a node. A certificate with a {@code raftd:node} URI
+     * must have the expected id. An external certificate must list {@code host}.
      *
      * @param id the expected node id, or null to accept any node
      */
@@ -121,7 +121,10 @@ public record CertificateClaims(
         return node != null && (id == null || id.equals(node));
     }
 
-    /** Compares without asking DNS. A leading {@code *} stands for exactly one label. */
+    /**
+     * Returns whether a name listed in a certificate matches the host, without asking DNS. A
+     * leading {@code *} in the listed name stands for exactly one DNS label.
+     */
     private static boolean matches(String listed, String host) {
         InetAddress address = ipAddress(host);
         if (address != null) {

@@ -10,8 +10,9 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the JDK's TLS engine one certificate and its key. The certificate is sent even if the other
- * side does not know its CA, so that a refusal can name the certificate.
+ * Gives the JDK's TLS engine one certificate and its key. The engine sends the certificate even if
+ * the other side does not trust the CA that signed it. The other side can then name the certificate
+ * in its error message.
  */
 final class HandshakeKey extends X509ExtendedKeyManager {
     private static final String ALIAS = "own";

@@ -22,7 +22,11 @@ record HandshakeTrust(ServerCheck serverCheck) implements X509TrustManager {
         }
     }
 
-    /** Accepts every chain. See {@link TlsCredentials#newUnverifiedServerEngine} for the reason. */
+    /**
+     * Accepts every client's chain. The node verifies the chain after the handshake, when it can
+     * send the client the reason for a refusal. See
+     * {@link TlsCredentials#newUnverifiedServerEngine}.
+     */
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType) {}
 

@@ -12,8 +12,9 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The loaded content of {@link TlsFiles}. It creates TLS engines, and is immutable. Only TLS 1.3 is
- * enabled, so the identity of the other side cannot change after the handshake.
+ * The certificates and the key that were loaded from {@link TlsFiles}. An instance is immutable and
+ * creates TLS engines. The engines use only TLS 1.3, which has no renegotiation, so the identity of
+ * the other side cannot change after the handshake.
  */
 public final class TlsCredentials {
     /** The name of raftd's own protocol in ALPN, the protocol negotiation of TLS. */

@@ -24,8 +24,9 @@ public record TlsFiles(
     }
 
     /**
-     * Combines the options {@code --tls}, {@code --cacert}, {@code --cert} and {@code --key}. A
-     * single file overrides the one in the directory. Returns null if no option is set.
+     * Combines the options {@code --tls}, {@code --cacert}, {@code --cert} and {@code --key}.
+     * {@code --tls} names a directory with all three files. Each of the other options overrides one
+     * of those files. Returns null if no option is set.
      */
     public static @Nullable TlsFiles of(
             @Nullable Path directory,

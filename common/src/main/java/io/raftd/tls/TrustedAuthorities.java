@@ -95,7 +95,8 @@ public record TrustedAuthorities(List<X509Certificate> certificates, String orig
     }
 
     /**
-     * Picks the copy that expires last, in case the file lists a CA before and after its renewal.
+     * Returns the certificate of this CA that expires last. After a CA has been renewed, the CA
+     * file may hold both the old and the new certificate.
      */
     private X509Certificate newestCopy(X509Certificate authority) {
         X509Certificate newest = authority;

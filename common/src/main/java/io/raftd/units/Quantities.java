@@ -13,11 +13,11 @@ import java.util.Map;
  * blanks around a unit do not matter. The parsers throw {@link InvalidInputException}.
  */
 public final class Quantities {
-    /** The units of time that documents name, with their values in milliseconds. */
+    /** The documented units of time, with their values in milliseconds. */
     public static final Map<String, Long> TIMES =
             Map.of("ms", 1L, "s", 1000L, "m", 60_000L, "h", 3_600_000L, "d", 86_400_000L);
 
-    /** The units of size that documents name, with their values in bytes. */
+    /** The documented units of size, with their values in bytes. */
     public static final Map<String, Long> SIZES =
             Map.of("", 1L, "B", 1L, "KiB", 1L << 10, "MiB", 1L << 20, "GiB", 1L << 30);
 
@@ -186,7 +186,10 @@ public final class Quantities {
                     && number.indexOf('.') == number.lastIndexOf('.');
         }
 
-        /** Returns whether the number suits a unit. Bytes and milliseconds have no fractions. */
+        /**
+         * Returns whether the number is valid with a unit of this value. The value 0 means an
+         * unknown unit. The value 1 means bytes or milliseconds, which do not allow a fraction.
+         */
         boolean fits(long unitValue) {
             return isNumber() && unitValue > (number.contains(".") ? 1 : 0);
         }

@@ -68,7 +68,7 @@ class EndpointTest {
         "'a:1,',a:1",
         "[fe80::1%eth0]:1,[fe80::1%eth0]:1"
     })
-    void acceptsTypedFormsButNeverStoresThem(String text, String canonical) {
+    void lenientSpellingsAreValidAsInputButNotAsStoredAddress(String text, String canonical) {
         assertThat(Endpoint.parse(text)).hasToString(canonical);
         assertThatThrownBy(() -> Endpoint.parseStored(text))
                 .isInstanceOf(InvalidInputException.class);

@@ -69,7 +69,8 @@ final class BenchSession {
     }
 
     private Failure interrupted(RuntimeException cause) {
-        // Only a shell reports an unknown outcome. A process exits as it does on any Ctrl-C.
+        // Only a command inside raftctl's shell reports that the outcome of a write is unknown. A
+        // standalone command exits with INTERRUPTED, the usual code for Ctrl-C.
         boolean unknown = globals.get().isNested()
                 && cause instanceof Failure failure
                 && failure.code() == ErrorCode.UNKNOWN_OUTCOME;
@@ -101,7 +102,8 @@ final class BenchSession {
             return;
         }
         if (runs.stream().anyMatch(LoadRun::sawAnotherRun)) {
-            // The other run would report each deleted key as a lost write.
+            // Another benchmark is using the same keys. Keep them, because that benchmark would
+            // report each deleted key as a lost write.
             globals.get().say("The keys stay below bench/, because another bench is using them");
             globals.get().say("  next: " + deleteAdvice());
             return;
@@ -134,7 +136,10 @@ final class BenchSession {
         }
     }
 
-    /** Advises a minimal run, which overwrites every leftover key and then deletes it. */
+    /**
+     * Returns advice on deleting leftover keys. The suggested command is a 1 ms benchmark, which
+     * overwrites all these keys and deletes them in its own cleanup.
+     */
     private String deleteAdvice() {
         String endpoints = globals.get().hasEndpoints()
                 ? "-e "

@@ -53,7 +53,10 @@ record LoadReport(
         return errors + " failed, " + unknown + " with unknown outcome";
     }
 
-    /** Explains an error code. Omits "nothing changed", which is true only of a single request. */
+    /**
+     * Explains an error code. Omits the usual "nothing changed", because other requests of the
+     * benchmark may have changed keys.
+     */
     static String reason(ErrorCode code) {
         return code.meaning().split(";", 2)[0];
     }

@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Finds and deletes a benchmark's keys in a cluster. The value of a key shows who wrote it, so the
- * benchmark does not have to remember its keys while it measures.
+ * Finds and deletes a benchmark's keys in a cluster. Each value that a benchmark writes starts with
+ * the id of its run, so the benchmark does not need a list of the keys that it has written.
  */
 final class StoredKeys {
     private static final int PAGE_KEYS = 500;
@@ -49,7 +49,8 @@ final class StoredKeys {
 
     /** Waits until the leader has applied the writes that it has received so far. */
     void awaitPendingWrites() {
-        // A read could overtake them. Deleting a key that does not exist goes through the log.
+        // A read could overtake the pending writes. A delete is ordered after them in the log, so
+        // delete a key that does not exist.
         Failure.check(client.delete(ByteString.copyFromUtf8("bench/" + UUID.randomUUID())));
     }
 

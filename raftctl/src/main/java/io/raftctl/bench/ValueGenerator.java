@@ -81,7 +81,8 @@ final class ValueGenerator {
     }
 
     /**
-     * Compares the first bytes of a value and an id. A short value is compared as far as it goes.
+     * Returns whether the value starts with the first {@code bytes} bytes of the id. If the value
+     * is shorter than that, only the bytes that it has must match.
      */
     private static boolean startsWith(ByteString value, long id, int bytes) {
         byte[] header = ByteBuffer.allocate(Long.BYTES).putLong(id).array();

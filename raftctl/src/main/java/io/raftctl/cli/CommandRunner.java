@@ -34,7 +34,8 @@ public final class CommandRunner {
     }
 
     /**
-     * Runs a line. A translated line starts afresh, because the first parse may have set options.
+     * Runs a command line. If the line uses the syntax of another tool, such as etcdctl, it is
+     * translated and run with a new parser, because the failed parse may already have set options.
      */
     private int run(@Nullable Globals parent, Console console, String origin, String... args) {
         Globals globals = parent == null

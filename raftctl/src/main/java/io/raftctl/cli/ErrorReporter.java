@@ -45,7 +45,10 @@ record ErrorReporter(Globals globals) {
                 message.replace("nothing changed", "the earlier steps have taken effect"));
     }
 
-    /** Adjusts the advice for unreachable nodes to the source of their addresses. */
+    /**
+     * Makes the advice for unreachable nodes name the place where their addresses were set, such as
+     * {@code --endpoints}.
+     */
     private Failure withSourceOfEndpoints(Failure failure) {
         if (globals.hasEndpoints()) {
             return failure.withNext("check the network, and the addresses in --endpoints");

@@ -26,7 +26,10 @@ public final class Failure extends CodedException {
     /** An endpoint that could not serve the request, and the reason. */
     public record Endpoint(String endpoint, String cause) {}
 
-    /** The advice if no node answers. It is adjusted if the addresses came from somewhere else. */
+    /**
+     * The advice if no node answers. {@link ErrorReporter} replaces it if the addresses did not
+     * come from RAFTCTL_ENDPOINTS.
+     */
     public static final String CHECK_ENDPOINTS =
             "check the network, and the addresses in RAFTCTL_ENDPOINTS";
 
@@ -124,7 +127,10 @@ public final class Failure extends CodedException {
         }
     }
 
-    /** Returns the replies, unless no node has answered and at least one has denied access. */
+    /**
+     * Returns the replies unchanged. Throws a failure if no reply is successful and at least one
+     * node has denied access.
+     */
     public static List<NodeReply> checkAdmitted(List<NodeReply> replies) {
         Outcome denied = null;
         for (NodeReply reply : replies) {

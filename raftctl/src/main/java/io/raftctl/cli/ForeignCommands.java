@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ForeignCommands {
     /**
-     * A row with {@code =>} has only one meaning, and raftctl runs the right side. A row with
-     * {@code ?>} gives advice instead. The first row that matches wins.
+     * The left side of a row lists what a user may type. With {@code =>}, the input has only one
+     * meaning, and raftctl runs the right side. With {@code ?>}, raftctl only prints the right side
+     * as advice. The first row that matches wins.
      */
     private static final String TABLE = """
         get nodes                   ?> raftctl member list | for the key: raftctl kv get nodes
@@ -77,7 +78,7 @@ final class ForeignCommands {
     private static final List<Habit> HABITS =
             TABLE.lines().flatMap(ForeignCommands::parse).toList();
 
-    /** Some verbs followed by an option. Either part may be empty. */
+    /** Some verbs (subcommand names) followed by an option. Either part may be empty. */
     private record Phrase(List<String> verbs, String option) {
         static Phrase of(String text) {
             List<String> words = List.of(text.split(" "));
@@ -176,7 +177,7 @@ final class ForeignCommands {
         return null;
     }
 
-    /** Converts a long option with one dash, as Consul writes it. */
+    /** Adds the second dash to a long option in Consul's style, such as {@code -recurse}. */
     private static String withTwoDashes(String option) {
         return TypedLine.name(option).matches("-[^-].+") ? "-" + option : option;
     }

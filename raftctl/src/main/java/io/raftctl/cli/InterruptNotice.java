@@ -13,7 +13,11 @@ final class InterruptNotice {
     private final Map<ClusterClient, Globals> clients = new WeakHashMap<>();
     private boolean installed;
 
-    /** Watches a client of this command line. The first call installs the shutdown hook. */
+    /**
+     * Registers a client, so that an interrupt prints a warning if the client has a change pending.
+     * {@code line} holds the options for printing that warning. The first call installs the
+     * shutdown hook.
+     */
     synchronized void watch(ClusterClient client, Globals line) {
         if (!installed) {
             try {

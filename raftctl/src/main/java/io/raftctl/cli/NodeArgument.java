@@ -2,7 +2,9 @@ package io.raftctl.cli;
 
 import org.jspecify.annotations.Nullable;
 
-/** The node that a verb works on. The user may type either {@code n2} or {@code --node n2}. */
+/**
+ * The node that a subcommand works on. The user may type either {@code n2} or {@code --node n2}.
+ */
 public final class NodeArgument {
     private @Nullable String parameter;
     private @Nullable String option;

@@ -10,8 +10,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * A command line that may be invalid, sorted into verbs, options and arguments. Unlike the parser,
- * this class knows the position of each word, so that a caller can correct the line.
+ * A command line that may be invalid. Its words are classified as verbs (subcommand names), options
+ * and arguments. Unlike the picocli parser, this class knows the position of each word, so that a
+ * caller can correct the line.
  */
 final class TypedLine {
     private final List<String> args;
@@ -55,7 +56,8 @@ final class TypedLine {
         String word = args.get(at);
         OptionSpec option = find(word);
         if (option == null) {
-            // An unknown verb is the earlier mistake, and the intended verb may have this option.
+            // Do not report an option that follows an unknown verb. The option may be valid for the
+            // verb that the user meant.
             if (unknownOptionAt < 0 && unknownVerb() == null) {
                 unknownOptionAt = at;
             }
@@ -78,7 +80,8 @@ final class TypedLine {
     }
 
     /**
-     * Finds the option that a word names. For a cluster such as {@code -qojson}, finds the last.
+     * Finds the option that a word names. If the word combines several short options, as
+     * {@code -qojson} combines {@code -q} and {@code -o json}, returns the last of them.
      */
     @Nullable
     OptionSpec find(String word) {
@@ -168,7 +171,7 @@ final class TypedLine {
         return with(args.indexOf(word), List.of());
     }
 
-    /** Returns the line that asks for the help of these words. */
+    /** Returns this line with its options removed and {@code --help} appended. */
     TypedLine withHelp() {
         List<String> line = new ArrayList<>(words());
         line.add("--help");

@@ -28,7 +28,10 @@ final class UsageErrors {
         this.verb = line.verb();
     }
 
-    /** An unknown word is reported first, because it can make another word appear to be missing. */
+    /**
+     * Converts the parser's exception to an error for the user. An unknown option or subcommand is
+     * reported first, because such a typo can also make the parser miss a required argument.
+     */
     Failure explain(ParameterException e) {
         String option = line.unknownOption();
         if (option != null) {

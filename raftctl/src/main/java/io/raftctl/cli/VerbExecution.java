@@ -62,8 +62,9 @@ final class VerbExecution {
             longWithOneDash |= arg.length() > 2
                     && parser.getCommandSpec().optionsMap().containsKey("-" + arg.split("=", 2)[0]);
         }
-        // Picocli accepts --expect=-q only if it also accepts --expect -q, where the value is
-        // probably missing. It reads -yes as -y -e s.
+        // Picocli can misread two kinds of line, so they are checked again after parsing. First,
+        // the setting that allows --expect=-q also allows --expect -q, where the user probably
+        // forgot the value. Second, picocli reads -yes as -y -e s.
         parser.setAllowOptionsAsOptionParameters(dashAfterEquals);
         ParseResult parsed = parser.parseArgs(args.toArray(new String[0]));
         if (dashAfterEquals || longWithOneDash) {
@@ -76,7 +77,8 @@ final class VerbExecution {
     }
 
     private int printHelp(CommandSpec verb) {
-        // Picocli ignores unknown words once it has seen -h, even the -h in -http-addr.
+        // Look for unknown words here, because picocli ignores them once it has seen -h. It even
+        // takes the start of -http-addr for -h.
         TypedLine line = new TypedLine(parser.getCommandSpec(), args);
         boolean asked = args.contains("--help") || args.contains("-h");
         if (line.unknownVerb() != null || !asked && line.unknownOption() != null) {

@@ -27,15 +27,18 @@ public final class ClusterProblems {
         return all(new ProblemAdvice(view));
     }
 
-    /** Like {@link #forDashboard}, but the advice names commands instead of keys. */
+    /**
+     * Returns all problems for a dashboard that may not change the cluster. The advice names
+     * raftctl commands instead of keyboard shortcuts. See {@link #forDashboard} for
+     * {@code silentMs}.
+     */
     public static List<ClusterProblem> of(
             ClusterView view, Function<NodeView, @Nullable Long> silentMs) {
         return all(new ProblemAdvice(view, false, silentMs));
     }
 
     /**
-     * Returns all problems with advice for the dashboard, which has keys and a memory of past
-     * polls.
+     * Returns all problems, with advice that may name the dashboard's keyboard shortcuts.
      *
      * @param silentMs gives the time since a node last answered, or null if that is unknown
      */
@@ -67,7 +70,7 @@ public final class ClusterProblems {
                 .toList();
     }
 
-    /** Returns the problem for one of the view's reasons. */
+    /** Converts one of the reasons why the cluster is not healthy to a problem with advice. */
     public static ClusterProblem explain(ClusterView view, Reason reason) {
         return explain(new ProblemAdvice(view), reason);
     }
@@ -117,7 +120,8 @@ public final class ClusterProblems {
     }
 
     /**
-     * Returns a warning if voters have failed and a working cluster can lose no more, or else null.
+     * Returns a warning if some voters have failed and one more failure would stop all writes.
+     * Otherwise returns null.
      */
     public static @Nullable ClusterProblem noSpare(ClusterView view) {
         Quorum quorum = view.quorum();

@@ -44,7 +44,10 @@ record FeatureLevelStatus(@Nullable Status node) {
                 + (ids.isEmpty() ? "" : ", held back by " + Phrases.and(ids)) + ")";
     }
 
-    /** Names the members that are too old to take part. Wide output also explains the others. */
+    /**
+     * Lists the members whose raftd does not support the cluster's current feature level. Wide
+     * output also lists the members that only keep the level from rising.
+     */
     void details(TextPage page) {
         if (node == null) {
             return;

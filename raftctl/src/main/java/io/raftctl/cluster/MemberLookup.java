@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
 public final class MemberLookup {
     private MemberLookup() {}
 
-    /** Returns the node that a reason is about, or null. Several nodes can have the same id. */
+    /**
+     * Returns the node that a health problem ({@code reason}) is about, or null. Several nodes can
+     * have the same id, so the node's state must match the problem too.
+     */
     public static @Nullable NodeView subject(ClusterView view, Reason reason) {
         boolean reachable = reason.code() != Reason.Code.UNREACHABLE;
         boolean foreign = reason.code() == Reason.Code.OTHER_CLUSTER;

@@ -58,7 +58,10 @@ public final class NodeStateText {
         return view.leader() == null ? "up, no leader" : "up";
     }
 
-    /** Returns the STATE cell of a node that has not answered for {@code silentMs}, if known. */
+    /**
+     * Returns the STATE cell of an unreachable node. {@code silentMs} is the time since the node
+     * last answered, or null if that time is unknown.
+     */
     public static String unreachable(@Nullable Long silentMs) {
         return silentMs == null || silentMs < 1000
                 ? "unreachable"
@@ -76,7 +79,10 @@ public final class NodeStateText {
         return problem ? Tone.WARNING : Tone.PLAIN;
     }
 
-    /** Returns the ROLE cell, or null if unknown. Only a confirmed leader has that role. */
+    /**
+     * Returns the ROLE cell, or null if the role is unknown. Also returns null for a node that
+     * claims to lead but is not confirmed by a quorum.
+     */
     public static @Nullable String role(ClusterView view, NodeView node) {
         Status status = node.status();
         if (status == null) {

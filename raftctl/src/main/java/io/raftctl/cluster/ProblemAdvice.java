@@ -13,14 +13,18 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the advice for each problem in {@link ClusterProblems}. Alarms bring their own advice.
+ * Chooses the advice for each problem in {@link ClusterProblems}. The advice for a node's alarms
+ * comes from {@code AlarmText} instead.
  *
- * @param dashboard whether the advice may name keys of the dashboard
+ * @param dashboard whether the advice may name the dashboard's keyboard shortcuts
  * @param silentMs gives the time since a node last answered, or null if that is unknown
  */
 record ProblemAdvice(
         ClusterView view, boolean dashboard, Function<NodeView, @Nullable Long> silentMs) {
-    /** A node that has been silent for less time may only be restarting. */
+    /**
+     * A node that has been silent for less than this time may just be restarting, so the advice
+     * does not yet suggest replacing it.
+     */
     private static final long RESTART_MS = 60_000;
 
     /** A node that has answered the leader within this time is still running. */

@@ -97,7 +97,10 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
         return columns;
     }
 
-    /** Lists the problems. Only critical ones get their advice here; doctor has the rest. */
+    /**
+     * Lists the problems, with advice only for the critical ones. {@code raftctl doctor} gives
+     * advice for all problems.
+     */
     private void problems(TextPage page) {
         page.line("");
         List<ClusterProblem> problems = ClusterProblems.causes(view);

@@ -20,7 +20,10 @@ public record SuggestedCommands(@Nullable String endpoints) {
                         : null);
     }
 
-    /** Returns the line with the endpoints in its command, unless the command has its own. */
+    /**
+     * Inserts {@code -e ENDPOINTS} into the raftctl command in a line of advice, unless the command
+     * already has {@code -e}.
+     */
     public String address(String line) {
         return endpoints == null || line.contains("raftctl -e")
                 ? line

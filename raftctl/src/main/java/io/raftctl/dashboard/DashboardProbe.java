@@ -30,7 +30,10 @@ final class DashboardProbe implements Closeable {
     /** How long to wait for a node's answer, unless {@code --timeout} is given. */
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    /** If collecting the statuses takes longer, the nodes' clocks cannot be compared with ours. */
+    /**
+     * If collecting the statuses takes longer than this, the reported times are too old to compare
+     * with this machine's clock.
+     */
     private static final long MAX_MS_FOR_CLOCKS = 500;
 
     private final Duration timeout;

@@ -43,7 +43,8 @@ final class HealthCheck implements DoctorCheck {
         ClusterProblem problem = ClusterProblems.explain(view, reason);
         NodeView node = MemberLookup.subject(view, reason);
         boolean unreachable = node != null && !node.isReachable();
-        // The code NO_QUORUM is printed just before the message.
+        // Drop the prefix "no quorum", because the code NO_QUORUM is printed just before the
+        // message.
         String message = reason.message().replaceFirst("^no quorum: ", "");
         Finding finding = Finding.of(
                         FindingCode.valueOf(reason.code().name()),

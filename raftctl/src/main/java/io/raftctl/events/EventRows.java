@@ -25,9 +25,10 @@ final class EventRows {
     private EventRows() {}
 
     /**
-     * Returns a shape whose table fits 80 columns, because long details are cut.
+     * Returns the output layout for events. It truncates long details so that the table fits 80
+     * columns.
      *
-     * @param rows all rows of the table, or none if they are not known in advance
+     * @param rows all rows of the table, or an empty list if they are not known in advance
      */
     static Listing.Shape<NodeEvent> shape(List<NodeEvent> rows) {
         int used = width(rows, EventRows::clock)

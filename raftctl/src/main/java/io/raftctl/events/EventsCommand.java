@@ -83,7 +83,10 @@ public final class EventsCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    /** Returns the event type that the user means, in any letter case and with - for _. */
+    /**
+     * Returns the event type that the user typed. Ignores letter case, and accepts a hyphen in
+     * place of an underscore.
+     */
     private static String type(String typed) {
         List<String> known = Stream.concat(
                         EventTypes.ELECTIONS.stream(), EventTypes.OTHERS.stream())

@@ -35,7 +35,10 @@ record KeyValue(
         return Text.start(valueText());
     }
 
-    /** Returns the whole value. An empty value is {@code ""}, because {@code -} is a value too. */
+    /**
+     * Returns the whole value as printable text. An empty value is shown as two quotation marks.
+     * The usual {@code -} for an empty table cell could be mistaken for a stored dash.
+     */
     String valueText() {
         String text = Text.printable(value.toByteArray());
         return switch (text) {

@@ -206,7 +206,10 @@ final class CatchUp {
         return entries == 0 ? 0 : bytes / entries;
     }
 
-    /** Returns the time left at the rate of the last ten seconds, or null without progress. */
+    /**
+     * Estimates the remaining time from the rate of the last ten seconds. Returns null if there was
+     * no progress in that period.
+     */
     private @Nullable Long millisLeft(Sample latest) {
         samples.removeIf(s -> s.snapshot != latest.snapshot || latest.at - s.at > WINDOW);
         samples.add(latest);

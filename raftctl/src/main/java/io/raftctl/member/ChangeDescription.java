@@ -17,7 +17,10 @@ record ChangeDescription(String done, List<String> notes) {
         this(done, List.of());
     }
 
-    /** Returns the lines that a dry run prints, and that precede a question. */
+    /**
+     * Returns the lines that describe the planned change. They are printed by a dry run, and before
+     * the user is asked to confirm.
+     */
     List<String> plan(MembersChanged planned) {
         List<String> lines = new ArrayList<>(
                 nowAndAfter(voters(planned.getBefore()), voters(planned.getAfter())));

@@ -121,7 +121,10 @@ final class ChangeRequester implements Closeable {
                 nodes.size(), (int) nodes.stream().filter(ChangeRequester::isUp).count());
     }
 
-    /** Returns whether a member answers the leader or, without a leader, this client. */
+    /**
+     * Returns whether a member answers the leader. If there is no leader, returns whether the
+     * member answers this client.
+     */
     static boolean isUp(NodeView node) {
         return node.progress() == null ? node.isReachable() : node.progress().reachable();
     }

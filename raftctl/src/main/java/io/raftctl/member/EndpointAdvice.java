@@ -12,7 +12,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Suggests new endpoints when a change removes the last member that the user's endpoints name. */
+/**
+ * Suggests new endpoints if, after a membership change, none of the user's endpoints belongs to a
+ * member any more.
+ */
 final class EndpointAdvice {
     private EndpointAdvice() {}
 

@@ -112,7 +112,8 @@ final class JoinProcedure implements Closeable {
             state = " joined, but the outcome of the last step is unknown";
         }
         List<String> details = new ArrayList<>(cause.details());
-        // Only the failed step changed nothing. The command as a whole has added a learner.
+        // Remove "nothing changed" from the failed step's message, because an earlier step has
+        // already added a learner.
         details.add(0, String.valueOf(cause.getMessage()).replace("; nothing changed", ""));
         List<String> next =
                 new ArrayList<>(cause.code() == ErrorCode.REFUSED ? cause.next() : List.of());

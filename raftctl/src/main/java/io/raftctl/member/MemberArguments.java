@@ -28,7 +28,10 @@ final class MemberArguments {
         return Endpoint.parseStored(Endpoint.parse(text).toString());
     }
 
-    /** Returns an address in the spelling of the configuration. Other names stay as they are. */
+    /**
+     * If the name is an address, returns it as plain {@code HOST:PORT}, the form that the cluster's
+     * configuration uses. Returns any other name unchanged.
+     */
     static String normalize(String name) {
         try {
             return name.contains(":") ? Endpoint.parse(name).toString() : name;
@@ -37,7 +40,11 @@ final class MemberArguments {
         }
     }
 
-    /** Returns the member with this id, address or {@code ID/DISK}, or fails. */
+    /**
+     * Returns the member with this name, or fails. The name is a node id, an address or
+     * {@code ID/DISK}. The last form is a node id followed by the id of a data directory, and
+     * distinguishes two members that have the same node id.
+     */
     static NodeView required(ClusterView view, String name) {
         NodeView node = view.member(name);
         if (node == null) {

@@ -93,7 +93,11 @@ final class MemberCanStopCommand extends Verb implements Callable<Integer> {
                 : "raftctl doctor";
     }
 
-    /** A voter that runs on an empty disk is unreachable too, but starting it would not help. */
+    /**
+     * Returns whether the node is a voter whose process seems to be stopped. Returns false for a
+     * voter that was restarted on an empty disk: that voter also counts as unreachable, but its
+     * process is already running.
+     */
     private static boolean isStoppedVoter(ClusterView view, String id) {
         return view.nodes().stream()
                 .filter(node -> id.equals(node.id()))

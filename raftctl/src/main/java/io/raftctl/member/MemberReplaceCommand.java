@@ -187,7 +187,8 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
                         .setNew(next));
         JoiningNode joining = successor.joining();
         if (options.isDryRun()) {
-            // For a joining successor, the leader can check only the first step.
+            // If the successor is not a member yet, the leader can check only the first step, which
+            // adds the successor as a learner. The final quorum is then an estimate.
             MembersChanged plan = joining == null
                     ? changes.plan(exchange)
                     : changes.plan(joining.asLearner(sameId)).toBuilder()

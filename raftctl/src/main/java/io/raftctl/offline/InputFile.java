@@ -26,7 +26,8 @@ public record InputFile(Path path, InputStream stdin) {
         return new FilterInputStream(isStream(path) ? stdin : Files.newInputStream(path)) {
             @Override
             public int available() {
-                // The stream of a file would seek to answer this, and seeking fails on a pipe.
+                // Do not ask the underlying stream. It would seek to find the number of available
+                // bytes, and seeking fails on a pipe.
                 return 0;
             }
 

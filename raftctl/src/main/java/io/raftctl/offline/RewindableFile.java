@@ -46,7 +46,10 @@ public final class RewindableFile implements Closeable {
         }
     }
 
-    /** The copy is unlinked as soon as it is open, so even a killed process leaves no data. */
+    /**
+     * Copies the input to a temporary file. The file is unlinked as soon as it is open, so even a
+     * killed process leaves no data on the disk.
+     */
     private static FileChannel copy(String name, InputStream in, Path scratch) {
         try {
             FileChannel copy = FileChannel.open(

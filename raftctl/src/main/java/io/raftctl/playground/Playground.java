@@ -110,7 +110,10 @@ public final class Playground {
         return up(dir, plan, settings, false);
     }
 
-    /** With {@code tls}, also creates certificates unless the playground has them already. */
+    /**
+     * Starts the playground. If {@code tls} is true and the playground has no certificates yet,
+     * creates them first.
+     */
     static Optional<NodeLauncher> up(
             Path dir, RequestedLayout plan, NodeLauncher.Settings settings, boolean tls) {
         PortLayout fresh = exists(dir) ? null : plan.choose();
@@ -293,7 +296,10 @@ public final class Playground {
         });
     }
 
-    /** Creates a directory below {@code parent}, or in the temporary directory if that is null. */
+    /**
+     * Creates a directory in {@code parent}. If {@code parent} is null, uses the system's temporary
+     * directory.
+     */
     public static Path temporaryDirectory(@Nullable Path parent, String prefix) {
         Path base = parent == null ? Path.of(System.getProperty("java.io.tmpdir")) : parent;
         try {

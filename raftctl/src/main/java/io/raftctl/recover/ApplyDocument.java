@@ -32,7 +32,7 @@ record ApplyDocument(PlanFile plan, RecoverApply recovery, boolean dryRun) imple
                 : "Move the old data of " + recovery.node() + " aside?";
     }
 
-    /** Returns the lines to show before the question. */
+    /** Returns the lines to show before the user is asked to confirm. */
     List<String> consequences() {
         SurveyedNode chosen = plan.instructions().chosen();
         List<String> lines = new ArrayList<>();
@@ -68,7 +68,10 @@ record ApplyDocument(PlanFile plan, RecoverApply recovery, boolean dryRun) imple
         return new StartAdvice(plan.instructions().address());
     }
 
-    /** Returns the steps for the chosen node. One other member serves as the example for all. */
+    /**
+     * Returns the next steps for the node that starts the new cluster. The commands that add
+     * another member are shown for only one member, as an example.
+     */
     private List<String> startSteps() {
         List<MemberInfo> others = plan.others();
         if (others.isEmpty()) {
@@ -89,7 +92,7 @@ record ApplyDocument(PlanFile plan, RecoverApply recovery, boolean dryRun) imple
         return lines;
     }
 
-    /** Returns the steps for a survivor that was not chosen. */
+    /** Returns the steps with which any other surviving node joins the new cluster. */
     private List<String> joinSteps() {
         String node = recovery.node();
         String listen = plan.others().stream()

@@ -124,7 +124,10 @@ final class ChecksummedJson {
         return sha256(text.substring(0, text.length() - 1));
     }
 
-    /** An unknown set of keys keeps its order, because a newer version may have added a key. */
+    /**
+     * Returns an object's keys in the order in which raftctl writes them. If the set of keys is
+     * unknown, keeps the order of the file, because a newer raftctl may have added a key.
+     */
     private static List<String> originalOrder(Set<String> keys) {
         return KEY_ORDERS.stream()
                 .filter(order -> keys.equals(Set.copyOf(order)))

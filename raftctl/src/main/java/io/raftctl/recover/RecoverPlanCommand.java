@@ -59,7 +59,10 @@ final class RecoverPlanCommand extends Verb implements Callable<Integer>, Parser
                 "raftctl recover plan *.survey --plan rescue.plan --overwrite -o json");
     }
 
-    /** Separates {@code -o} from {@code --output}, because here it may also name the plan file. */
+    /**
+     * Makes {@code -o} an option of its own instead of an alias of {@code --output}. In this
+     * command, {@code -o} takes either an output format or the name of the plan file.
+     */
     @Override
     public void adapt(CommandSpec spec) {
         this.spec = spec;

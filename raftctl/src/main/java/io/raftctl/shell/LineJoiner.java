@@ -32,7 +32,10 @@ final class LineJoiner {
 
     private final TextFile source;
 
-    /** The line end after the latest command, which shows how the file was saved. */
+    /**
+     * The line end (LF, CRLF or CR) after the latest command. It is taken as the line end of the
+     * whole file.
+     */
     private String fileLineEnd = "\n";
 
     LineJoiner(TextFile source) {
@@ -71,8 +74,9 @@ final class LineJoiner {
     }
 
     /**
-     * Splits a command of several lines. The file's own line end becomes a newline, so that a
-     * script means the same on every system. Any other line end inside quotes is part of the value.
+     * Splits a command that spans several lines into words. Each line end that equals
+     * {@link #fileLineEnd} becomes LF, so that a script means the same on every system. Any other
+     * line end inside quotes is kept as part of the value.
      */
     private List<String> words(String first, List<Continuation> continuations) {
         StringBuilder text = new StringBuilder(first);

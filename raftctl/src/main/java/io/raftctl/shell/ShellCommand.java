@@ -91,7 +91,10 @@ public final class ShellCommand extends Verb implements Callable<Integer> {
         return new Console(in, console.out(), console.err(), console.environment());
     }
 
-    /** Runs the script on standard input. A command can read the rest of it as its own input. */
+    /**
+     * Reads a script from standard input and runs it. A command that reads standard input receives
+     * the remaining lines of the script.
+     */
     private static int runStandardInput(ShellSession session) {
         TextFile text = new TextFile(session.console().in(), "stdin");
         Console console = withSharedInput(session.console(), text.remainder());

@@ -87,7 +87,10 @@ public record CaDirectory(Path path, int days) {
         issue(ca, ADMIN, CertificateClaims.ofClient(AccessRole.ADMIN, ""));
     }
 
-    /** Adds the loopback names, so that tools such as curl also work on the node itself. */
+    /**
+     * Returns the id and the hosts for a node's certificate. The hosts include localhost and
+     * 127.0.0.1, so that tools such as curl also work on the node itself.
+     */
     static CertificateClaims nodeClaims(String id, Endpoint address) {
         return CertificateClaims.ofNode(
                 id,
@@ -149,7 +152,10 @@ public record CaDirectory(Path path, int days) {
         return path.resolve(file);
     }
 
-    /** Writes a new key and certificate for a holder. Replaces existing ones only on request. */
+    /**
+     * Writes a new key and certificate for a holder. Fails if the holder already has a certificate,
+     * unless {@code overwrite} is true.
+     */
     void add(String name, CertificateClaims claims, boolean overwrite) throws IOException {
         Path directory = holder(name);
         if (has(name) && !overwrite) {
@@ -161,7 +167,10 @@ public record CaDirectory(Path path, int days) {
         issue(authority(KEY), name, claims);
     }
 
-    /** Gives each of the holders a new key and a new certificate with the same claims. */
+    /**
+     * Gives each of the holders a new key and a new certificate. The node id, role, key prefix and
+     * hosts are copied from the old certificate.
+     */
     void renew(List<String> names) throws IOException {
         renew(KEY, names);
     }
@@ -216,12 +225,15 @@ public record CaDirectory(Path path, int days) {
                 .withNext("restore both files from your backup");
     }
 
-    /** A CA outlives its certificates, so that issuing another one rarely changes the CA file. */
+    /**
+     * Returns the validity period for a CA, which is ten years longer than that of a new
+     * certificate. Issuing a certificate later therefore rarely requires renewing the CA.
+     */
     private Validity caValidity() {
         return Validity.days(days + DEFAULT_DAYS);
     }
 
-    /** Returns the next step of a rotation, from 1 to 3. */
+    /** Returns the next of the three steps of a rotation, which replaces the CA with a new one. */
     int nextRotationStep() throws IOException {
         return trusted().size() == 1 ? 1 : Files.exists(path.resolve(NEXT_KEY)) ? 2 : 3;
     }

@@ -19,16 +19,21 @@ import java.util.Map;
 record IssueReport(String message, List<Path> written, List<String> next) implements Document {
     static final IssueReport UNCHANGED = new IssueReport("unchanged", List.of(), List.of());
 
-    /** The directory on a node that the suggested commands use. */
+    /** The directory on each node to which the suggested commands copy the certificate files. */
     private static final String ON_NODE = "/etc/raftd/tls";
 
-    /** Returns the command that copies a node's files, also over older ones. */
+    /**
+     * Returns the command that copies a node's files to its host and overwrites any older files.
+     */
     static String copyCommand(Path files, Endpoint node) {
         String host = node.toString().substring(0, node.toString().lastIndexOf(':'));
         return "scp -p " + ShellWord.of(files) + "/* " + host + ":" + ON_NODE + "/";
     }
 
-    /** Returns the commands that set up a new node. {@code seeds} is its --bootstrap or --join. */
+    /**
+     * Returns the commands that set up a new node. {@code seeds} is the node's {@code --bootstrap}
+     * or {@code --join} option, including the value.
+     */
     static List<String> setupCommands(Path files, String id, Endpoint node, String seeds) {
         return List.of(
                 "ssh " + node.host() + " mkdir -p -m 700 " + ON_NODE,
@@ -37,7 +42,10 @@ record IssueReport(String message, List<Path> written, List<String> next) implem
                         + " --data /var/lib/raftd --tls " + ON_NODE + " " + seeds);
     }
 
-    /** Reports replaced files, with one copy step for each node or client and then {@code last}. */
+    /**
+     * Returns the report for replaced certificate files. It advises the user to copy the files to
+     * each node or client, and then to run the command {@code last}.
+     */
     static IssueReport ofReplaced(String message, CaDirectory ca, List<String> names, String last)
             throws IOException {
         Map<String, Endpoint> nodes = ca.nodes();

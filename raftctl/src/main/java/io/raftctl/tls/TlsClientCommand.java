@@ -53,7 +53,8 @@ final class TlsClientCommand extends IssuingVerb {
             throw Failure.usage("--prefix does not apply to the role " + role)
                     .withNext("--role reader or --role writer");
         }
-        // An unset shell variable must not silently grant all keys.
+        // Reject an empty prefix. It may come from an unset shell variable, and it would grant
+        // access to all keys.
         if (prefix != null && (prefix.isEmpty() || prefix.length() > MAX_PREFIX)) {
             throw Failure.usage("--prefix has " + prefix.length() + " characters")
                     .withNext("use 1 to " + MAX_PREFIX + ", or omit --prefix to allow all keys");

@@ -24,7 +24,8 @@ import java.util.concurrent.Callable;
 import javax.net.ssl.SSLException;
 
 /**
- * {@code raftctl tls show}: lists the certificates in a directory, in a file, or of a running node.
+ * {@code raftctl tls show}: lists certificates. It reads them from a directory, a file or a running
+ * node.
  */
 final class TlsShowCommand extends Verb implements Callable<Integer> {
     private String source = "";

@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that {@code raftctl bench} deletes its own keys, and no others, however it ends. */
+/**
+ * Tests that {@code raftctl bench} deletes its own keys and no others, even if the benchmark fails
+ * or is interrupted.
+ */
 class BenchSessionTest {
     private static final String KEY = "bench/00000000000003";
     private static final byte[] MINE = "mine".getBytes(UTF_8);

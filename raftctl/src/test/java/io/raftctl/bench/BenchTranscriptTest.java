@@ -15,7 +15,7 @@ import java.util.Locale;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 
-/** Pins the reports and errors that {@code raftctl bench} prints. */
+/** Checks the exact text of the reports and errors that {@code raftctl bench} prints. */
 class BenchTranscriptTest {
     private static final String PUT = "put --keys 5 --distribution sequential --duration 20ms";
 
@@ -28,7 +28,7 @@ class BenchTranscriptTest {
     }
 
     @Test
-    void runsAndMistakes() {
+    void printsReportsAndExplainsMistakes() {
         try (FakeCluster cluster = new FakeCluster()) {
             FakeBenchStore store = new FakeBenchStore(cluster);
             run(cluster, PUT);

@@ -14,7 +14,7 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that no verb passes control characters from a node on to the terminal. */
+/** Tests that no subcommand passes control characters from a node on to the terminal. */
 class ControlCharactersTest {
     private static final String CONTROLS = "\033[2J\u009b\007\177\u202e\r\nFORGED";
 
@@ -42,7 +42,11 @@ class ControlCharactersTest {
         kv put k v
         """;
 
-    /** A valid name or address lets a verb get further, so some runs leave these fields alone. */
+    /**
+     * Appends control characters to every string that the nodes send, except in
+     * {@code sparedFields}. Some runs spare the names or addresses, because a subcommand may stop
+     * early if these are invalid.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"", "address", "address|state|role", "address|state|role|node|leader"})
     void escapesEverythingThatNodesSay(String sparedFields) {

@@ -56,7 +56,7 @@ class ForeignCommandsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"get nodes", "delete n3", "kv del -recurse a", "kv dle k", "kv get k -f"})
-    void doesNotGuess(String typed) {
+    void doesNotTranslateAmbiguousLine(String typed) {
         assertThat(ForeignCommands.translate(new TypedLine(ROOT, List.of(typed.split(" ")))))
                 .isNull();
     }

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Test;
 /** Compares the help, and the answers to ordinary mistakes, with golden transcripts. */
 class UsageTranscriptTest {
     @Test
-    void help() {
+    void helpMatchesTranscript() {
         verify("help", """
             --help
             kv --help

@@ -59,7 +59,7 @@ class ClusterProblemsTest {
     }
 
     @Test
-    void successorOfALeaderWithLowDiskHasEnoughSpace() {
+    void advisesTransferToAVoterWithEnoughDiskSpace() {
         ClusterView view = view(n1.setDiskFreeBytes(1), n2.setDiskFreeBytes(1), n3);
         assertThat(ClusterProblems.forDashboard(view, node -> null).get(0).advice())
                 .endsWith("next: press T to hand leadership to n3, then free space on 127.0.0.1");

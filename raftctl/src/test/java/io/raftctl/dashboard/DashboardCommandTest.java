@@ -192,7 +192,7 @@ class DashboardCommandTest {
     }
 
     @Test
-    void dashRecordsToStdoutAndReplaysFromStdin() {
+    void dashAsFileNameRecordsToStdoutAndReplaysFromStdin() {
         ByteArrayOutputStream pipe = new ByteArrayOutputStream() {
             @Override
             public void flush() throws IOException {

@@ -33,9 +33,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Takes a cluster of real processes through a night of failures, and saves what the dashboard sees
- * as the input of {@link NightScreensTest}. Runs only with {@code -Ddashboard.record=true}, and
- * needs the right to mount a tmpfs.
+ * Causes a series of failures in a cluster of real processes, as an operator might see them during
+ * one night on call. Saves the dashboard's polls, which {@link NightScreensTest} replays. Runs only
+ * with {@code -Ddashboard.record=true}, and needs the right to mount a tmpfs.
  */
 @EnabledIfSystemProperty(named = "dashboard.record", matches = "true")
 class NightRecorderIT {
@@ -167,7 +167,10 @@ class NightRecorderIT {
         });
     }
 
-    /** Polls at least {@code minPolls} times, and until the cluster has reached a state. */
+    /**
+     * Polls at least {@code minPolls} times, and until {@code reached} is true. Then marks this
+     * point of the recording with the name {@code scene}.
+     */
     private void watch(String scene, int minPolls, Predicate<ClusterView> reached) {
         int end = polls.size() + minPolls;
         await(scene).atMost(BOUND).pollInSameThread().pollInterval(REFRESH).until(() -> {

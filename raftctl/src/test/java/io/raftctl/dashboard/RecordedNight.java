@@ -13,10 +13,11 @@ import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * The index of a dashboard recording of a real cluster. {@link NightRecorderIT} makes the
- * recording, and {@link NightScreensTest} draws its screens.
+ * The index of a dashboard recording, in which a real cluster goes through a night of failures.
+ * {@link NightRecorderIT} makes the recording, and {@link NightScreensTest} replays it. A scene is
+ * a named point in the recording, such as "leader-lost".
  *
- * @param scenes for each state of the cluster, the number of polls that lead up to it
+ * @param scenes the number of polls from the start of the recording to each scene
  * @param outputs the output of the commands that the dashboard ran, by scene
  */
 record RecordedNight(Map<String, Integer> scenes, Map<String, List<String>> outputs) {

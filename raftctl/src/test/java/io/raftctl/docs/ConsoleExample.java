@@ -13,7 +13,10 @@ record ConsoleExample(String command, String output) {
     private static final Pattern BLOCK =
             Pattern.compile("(?ms)^( *)(```console|<!-- setup)\n(.*?)^ *(?:```|-->)$");
 
-    /** Matches a prompt and then a here-document, or lines that backslashes join. */
+    /**
+     * Matches a prompt and its command. The command may span several lines, either with a
+     * here-document or with backslashes at the line ends.
+     */
     private static final Pattern COMMAND =
             Pattern.compile("\\$ (.*<<'EOF'.*\n(?s:.*?)\nEOF|(?:.*\\\\\n)*.*)\n");
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code -Dpage=REGEX} selects pages by their path.
  */
 class ConsoleExamplesIT {
-    /** Holds the playground for all pages that start no nodes of their own. */
+    /** The sandbox with one local cluster, shared by all pages that start no nodes of their own. */
     private static ExampleSandbox shared;
 
     @BeforeAll

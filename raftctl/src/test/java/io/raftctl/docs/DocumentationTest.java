@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks the links and the size of the documentation, and the facts that it states twice. */
+/**
+ * Checks the links and the size of the documentation. Also checks that tables which appear in two
+ * places agree.
+ */
 class DocumentationTest {
     private static final Path README = Path.of("README.md");
 
@@ -75,7 +78,7 @@ class DocumentationTest {
     }
 
     @Test
-    void recoveryPageHasTheTableOfTheHelp() throws IOException {
+    void recoveryPageMatchesOutputOfHelpRecovery() throws IOException {
         JsonObject help = new Cli().run("help", "recovery", "-o", "json").json();
         List<List<String>> rows = new ArrayList<>();
         for (JsonElement element : help.getAsJsonArray("remedies")) {

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /** Compares documented output with real output, ignoring the parts that vary between runs. */
 final class DocumentedOutput {
-    /** Progress lines appear only if a command is slow. */
+    /** Matches progress lines. They are ignored, because they appear only if a command is slow. */
     private static final Pattern PROGRESS =
             Pattern.compile("^(n\\d catches up|n\\d (receives|is writing) a snapshot"
                     + "|Reading the snapshot|Sending the keys|Deleting keys|put: \\d+/s)");

@@ -25,7 +25,10 @@ final class ExampleSandbox implements AutoCloseable {
 
     private final Path home;
 
-    /** Replaces the 700 in the ports 7000 to 7009. */
+    /**
+     * The leading digits of ten free ports. These digits replace the "700" of the documented ports
+     * 7000 to 7009.
+     */
     private final String portPrefix = String.valueOf(LoopbackPorts.free(19).get(9) / 10);
 
     ExampleSandbox(Path home) throws IOException {
@@ -62,7 +65,10 @@ final class ExampleSandbox implements AutoCloseable {
         }
     }
 
-    /** The script saves each result in its own directory, and stops at a wrong exit code. */
+    /**
+     * Builds a script that runs the commands. It saves each command's output and exit code in files
+     * next to the script, and stops at the first unexpected exit code.
+     */
     private String script(List<ConsoleExample> examples) {
         StringBuilder script = new StringBuilder("set -o pipefail\n");
         for (int i = 0; i < examples.size(); i++) {
@@ -135,7 +141,10 @@ final class ExampleSandbox implements AutoCloseable {
         return ProcessHandle.allProcesses().filter(this::startedHere).toList();
     }
 
-    /** Checks the working directory, because a detached node is no longer our descendant. */
+    /**
+     * Returns whether this sandbox started the process. Decides by the working directory, because a
+     * detached node is no longer a descendant of this JVM.
+     */
     private boolean startedHere(ProcessHandle process) {
         try {
             return Files.readSymbolicLink(Path.of("/proc/" + process.pid() + "/cwd"))

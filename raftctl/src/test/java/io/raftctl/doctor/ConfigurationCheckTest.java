@@ -80,7 +80,7 @@ class ConfigurationCheckTest {
     }
 
     @Test
-    void voterWithFullDiskIsNotASpare() {
+    void voterWithFullDiskDoesNotCountTowardsFaultTolerance() {
         Finding finding = new FactsFixture()
                 .node("n3", status -> status.addAlarms("NO_SPACE"))
                 .finding(FindingCode.NO_SPARE);

@@ -49,7 +49,7 @@ class DrillIT {
     }
 
     @Test
-    void failedDrillLeavesAnExistingDirectory() throws IOException {
+    void failedDrillDoesNotDeleteAnExistingDirectory() throws IOException {
         Path dir = Files.createDirectory(temp.resolve("drill"));
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertThat(run("drill", "leader-loss", "--base-port", "" + taken.getLocalPort())

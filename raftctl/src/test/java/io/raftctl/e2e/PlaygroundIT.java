@@ -85,7 +85,7 @@ class PlaygroundIT {
     }
 
     @Test
-    void playgroundWithTlsNeedsTheCertificateThatEnvNames(@TempDir Path parent) {
+    void tlsPlaygroundRequiresTheCertificateFromTheEnvCommand(@TempDir Path parent) {
         String dir = "--dir=" + parent.resolve("secured");
         try {
             var up = Launchers.raftctl(

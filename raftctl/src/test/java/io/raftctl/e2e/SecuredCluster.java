@@ -63,7 +63,8 @@ public record SecuredCluster(LaunchedDaemons daemons, Path directory, String cli
     }
 
     /**
-     * Takes a running plain cluster to TLS under load, and checks that no write fails or is lost.
+     * Switches a running cluster from plain connections to TLS while a client writes. Checks that
+     * no write fails or is lost.
      */
     public void migrateFromPlain() {
         try (BackgroundWriter plain = new BackgroundWriter(daemons)) {
@@ -157,7 +158,8 @@ public record SecuredCluster(LaunchedDaemons daemons, Path directory, String cli
     }
 
     /**
-     * Writes a certificate that {@code raftctl tls} would not issue, and returns its holder's view.
+     * Writes a certificate that {@code raftctl tls} would not issue. Returns a copy of this object
+     * whose commands use that certificate.
      */
     SecuredCluster issue(
             CertificateAuthority ca, String name, CertificateClaims claims, Validity validity)

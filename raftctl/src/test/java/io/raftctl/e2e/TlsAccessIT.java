@@ -190,7 +190,7 @@ class TlsAccessIT {
     }
 
     @Test
-    void rolesHoldWithAndWithoutALeader() throws IOException {
+    void rolesAreEnforcedWithAndWithoutALeader() throws IOException {
         SecuredCluster cluster = SecuredCluster.start(daemons, directory);
         for (String role : List.of("monitor", "reader", "writer")) {
             cluster.tls("client", role, "--role", role);

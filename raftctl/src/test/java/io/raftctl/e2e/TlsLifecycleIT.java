@@ -82,7 +82,7 @@ class TlsLifecycleIT {
     }
 
     @Test
-    void healthReportsBadFilesAndRenewalEndsAnExpiry() throws IOException {
+    void healthReportsBadCertificatesUntilTheyAreRenewed() throws IOException {
         SecuredCluster cluster = SecuredCluster.start(daemons, directory);
         Files.copy(
                 directory.resolve("n2/tls.key"),

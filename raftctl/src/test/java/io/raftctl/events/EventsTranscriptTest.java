@@ -35,7 +35,7 @@ class EventsTranscriptTest {
     }
 
     @Test
-    void historyAndEvents() {
+    void printsElectionHistoryAndEvents() {
         """
         01:40:02.000 n2 6 stepped_down reason=handed_over to=n1
         01:40:02.011 n1 7 leader_elected leader=n1 votes=n1,n2,n3 electionMs=12 transfer=true
@@ -61,7 +61,7 @@ class EventsTranscriptTest {
     }
 
     @Test
-    void mistakes() {
+    void explainsMistakes() {
         new GoldenTranscript()
                 .replacing("[0-9-]{10}T", "2027-03-14T")
                 .run(cli, "events", "--type", "snapshot")

@@ -44,7 +44,7 @@ class LogTranscriptTest {
     }
 
     @Test
-    void runningNodes() {
+    void showsLogsOfRunningNodes() {
         SampleLog log = new SampleLog(new UUID(3, 3)).fill(9, 1014);
         LogStatsResult stats = LogStatsResult.newBuilder()
                 .setFirstIndex(1)
@@ -84,7 +84,7 @@ class LogTranscriptTest {
     }
 
     @Test
-    void stoppedNode() throws IOException {
+    void verifiesAndRepairsLogOfStoppedNode() throws IOException {
         Path data = SampleLog.stoppedMember(dir.resolve("data"));
         Cli cli = confirming(new Cli());
         String verify = "log verify --data-dir ~/data";

@@ -48,7 +48,10 @@ class MemberTranscriptTest {
         lostDisks.add(node.disk());
     }
 
-    /** Makes n2 the leader. It reports stopped nodes, and one snapshot transfer to n4. */
+    /**
+     * Stops n1 and makes n2 the leader. From then on, the status of n2 shows stopped nodes as
+     * inactive. The first status that lists n4 also shows a snapshot transfer to n4.
+     */
     private void loseFirstNode() {
         stop(cluster.leader("n2").node(1));
         AtomicInteger polls = new AtomicInteger();

@@ -36,7 +36,7 @@ class PlaygroundTranscriptTest {
     }
 
     @Test
-    void startMistakesAndDestroy() throws IOException {
+    void messagesMatchTranscript() throws IOException {
         String home = state.toRealPath().toString();
         cli.with("XDG_STATE_HOME", home);
         PORTS.write(Files.createDirectories(state.resolve("raftctl/playground")));

@@ -56,7 +56,7 @@ class RecoverTranscriptTest {
     }
 
     @Test
-    void oneSurvivor() {
+    void recoversFromOneSurvivingNode() {
         String apply = "recover apply ~/rescue.plan --data-dir ~/n2";
         run(
                 confirming(new Cli()),
@@ -69,7 +69,7 @@ class RecoverTranscriptTest {
     }
 
     @Test
-    void intactAndDamagedSurvivor() throws IOException {
+    void recoversWhenOneOfTwoSurvivorsIsDamaged() throws IOException {
         Files.delete(dir.resolve("n1/hardstate"));
         survey("n1");
         run(
@@ -80,7 +80,7 @@ class RecoverTranscriptTest {
     }
 
     @Test
-    void mistakes() throws IOException {
+    void explainsMistakes() throws IOException {
         String text = survey("n2");
         Files.writeString(dir.resolve("edited"), text.replace("7002", "7005"));
         Files.writeString(dir.resolve("cut"), text.substring(0, 99));

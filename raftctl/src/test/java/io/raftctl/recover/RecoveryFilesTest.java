@@ -23,7 +23,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that surveys and plans survive the ways in which people copy and save them. */
+/**
+ * Tests that the JSON files of {@code raftctl recover} stay usable after an editor or a tool has
+ * reformatted them. A survey file describes one surviving node, and a plan file says which node
+ * starts the new cluster.
+ */
 class RecoveryFilesTest {
     @TempDir
     private Path dir;
@@ -101,7 +105,10 @@ class RecoveryFilesTest {
         }
     }
 
-    /** Other versions of raftctl hash the text as it stands, and must get the same checksum. */
+    /**
+     * Other versions of raftctl hash the file's text without normalizing it first. They must arrive
+     * at the checksum that this version writes.
+     */
     @Test
     void checksumIsTheHashOfTheTextBeforeIt() throws NoSuchAlgorithmException {
         for (String text : List.of(survey, plan)) {

@@ -270,7 +270,7 @@ class ScriptRunnerTest {
     }
 
     @Test
-    void namesNoBreakSpacesBetweenWordsButKeepsThemInValues() {
+    void rejectsNonBreakingSpacesBetweenWordsButKeepsThemInValues() {
         assertThat(stdin("kv\u00a0get\u00a0a\n").err())
                 .contains("stdin:1: the line has no-break spaces");
         assertThat(stdin("kv put a 1\u00a0kg\nkv get a\n").out()).isEqualTo("1\n1\u00a0kg\n");

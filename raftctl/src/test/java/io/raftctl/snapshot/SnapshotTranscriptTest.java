@@ -92,7 +92,7 @@ class SnapshotTranscriptTest {
     }
 
     @Test
-    void standardStreams() throws IOException {
+    void readsSnapshotFromPipeButRefusesTerminal() throws IOException {
         Path scratch = Files.createDirectory(dir.resolve("scratch"));
         Cli cli = cli().with("TMPDIR", scratch.toString());
         transcript.comment("the input is empty, compressed, or cut off");
@@ -118,7 +118,7 @@ class SnapshotTranscriptTest {
     }
 
     @Test
-    void snapshotsOfNodes() {
+    void takesListsAndInstallsSnapshots() {
         AtomicInteger requests = new AtomicInteger();
         cluster.on(
                 OpCase.SNAPSHOT_SEND,

@@ -73,7 +73,7 @@ class TlsCommandTest {
     }
 
     @Test
-    void transcript() {
+    void outputMatchesTranscript() {
         GoldenTranscript transcript = new GoldenTranscript()
                 .replacing(Pattern.quote(directory + "/"), "")
                 .replacing("CA [0-9a-f]{8}", "CA 5e0c77a1")

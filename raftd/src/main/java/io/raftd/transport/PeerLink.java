@@ -367,7 +367,8 @@ final class PeerLink {
         @Override
         protected void channelRead0(ChannelHandlerContext ctx, Frame frame)
                 throws InvalidProtocolBufferException {
-            // Until the HELLO is sent, the peer is not authenticated, so its frames do not count.
+            // This node sends its HELLO only after it has authenticated the peer. Ignore any frame
+            // that arrives earlier.
             if (!isMine(ctx) || !helloSent) {
                 return;
             }

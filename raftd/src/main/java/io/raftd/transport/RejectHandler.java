@@ -38,7 +38,10 @@ final class RejectHandler extends ChannelInboundHandlerAdapter {
 
     private final Throttle throttle = new Throttle(TimeUnit.SECONDS.toNanos(10));
 
-    /** Has its own limit, so that routine refusals cannot hide a rejected certificate. */
+    /**
+     * Limits the rate of log messages about denied access. This limit is separate, so that frequent
+     * refusals of other kinds cannot suppress the message about a rejected certificate.
+     */
     private final Throttle denials = new Throttle(TimeUnit.SECONDS.toNanos(10));
 
     @Override

@@ -15,7 +15,10 @@ public record DiskHeadroom(long freeBytes, long neededBytes) {
         return new DiskHeadroom(node.getDiskFreeBytes(), node.getLogBytes() + SPARE_BYTES);
     }
 
-    /** Returns whether space is short. A status with neither a log nor free space has no data. */
+    /**
+     * Returns whether the node has less free space than it needs. Returns false if both the log
+     * size and the free space are 0, because the node has then not reported these values.
+     */
     public boolean isLow() {
         return freeBytes < neededBytes && (freeBytes > 0 || neededBytes > SPARE_BYTES);
     }

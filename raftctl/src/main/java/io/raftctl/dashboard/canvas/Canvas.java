@@ -8,7 +8,10 @@ import java.util.List;
  * A rectangular area of the terminal screen to draw text on. All drawing is clipped to the area.
  */
 public final class Canvas {
-    /** The width of a split pane. A narrower window shows only the essentials. */
+    /**
+     * The typical width of one pane in a split terminal. A narrower window shows only the
+     * essentials.
+     */
     public static final int NARROW = 60;
 
     /** The width of a standard terminal. A narrower window loses some columns and words. */

@@ -13,7 +13,10 @@ public sealed interface Action {
     /** Runs {@code snapshot take}. A null node selects every node. */
     record TakeSnapshot(@Nullable String node) implements Action {}
 
-    /** Runs {@code doctor}. It changes nothing, so {@link ActionRunner#plan} runs it. */
+    /**
+     * Runs {@code doctor}. This command changes nothing and needs no dry run, so
+     * {@link ActionRunner#plan} runs the real command.
+     */
     record Doctor() implements Action {}
 
     /** Runs {@code member add}. */

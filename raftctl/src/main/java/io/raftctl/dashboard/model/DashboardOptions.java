@@ -11,7 +11,7 @@ package io.raftctl.dashboard.model;
  */
 public record DashboardOptions(
         boolean readonly, boolean ascii, boolean color, boolean replayed, long refreshMs) {
-    /** Returns true if the keys that change the cluster are enabled. */
+    /** Returns true if the keyboard shortcuts that change the cluster are enabled. */
     public boolean mayChange() {
         return !readonly && !replayed;
     }

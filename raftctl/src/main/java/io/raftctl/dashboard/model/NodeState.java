@@ -10,8 +10,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the dashboard knows about one node. Of a node that stops answering, it remembers only the
- * identity and the time, because old values would mislead. Times are in ms since the epoch.
+ * What the dashboard knows about one node. If the node stops answering, the dashboard keeps only
+ * the node's identity and the time of its last answer, because an outdated status would mislead.
+ * Times are in ms since the epoch.
  *
  * @param view the node according to the latest poll
  * @param seenMs when the node last answered the dashboard, or null if it never has

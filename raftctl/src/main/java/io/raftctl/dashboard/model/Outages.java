@@ -9,8 +9,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the dashboard saw fail while it was running. A dead node cannot record its own failure.
- * Times are in ms since the epoch.
+ * The failures that the dashboard has observed since it started. The dashboard tracks them itself,
+ * because a dead node cannot record its own failure. Times are in ms since the epoch.
  *
  * @param silences the latest occasions on which a node stopped answering
  * @param ledMs the time of the last poll that found a leader, or null if none did
@@ -27,7 +27,7 @@ public record Outages(List<Silence> silences, @Nullable Long ledMs) {
         silences = List.copyOf(silences);
     }
 
-    /** Adds the outages that show in the difference between the nodes before and after a poll. */
+    /** Returns a copy that also lists the nodes that stopped answering at this poll. */
     Outages with(Poll poll, List<NodeState> before, List<NodeState> after) {
         Set<String> stopped = new HashSet<>();
         before.stream().filter(NodeState::isLive).map(NodeState::key).forEach(stopped::add);

@@ -114,9 +114,9 @@ public final class ActionDialog implements Popup {
     }
 
     /**
-     * Offers a key to the focused control. If a button has the focus, typed text goes to the first
-     * input field, and Up and Down go to the radio buttons unless the text scrolls. Returns true if
-     * the key was consumed.
+     * Offers a key to the focused control, and returns true if the key was consumed. While a button
+     * has the focus, typed text goes to the first input field. Up and Down then go to the radio
+     * buttons, unless these keys are needed to scroll the dialog.
      */
     private boolean pressControl(KeyStroke key) {
         List<FormControl> controls = controls();
@@ -271,7 +271,8 @@ public final class ActionDialog implements Popup {
         }
         foot.add(new PopupLine(null, hint, CellStyle.WARNING));
 
-        // The border and the buttons take three rows. Blank lines give way to the nodes.
+        // The border and the buttons take three rows. If the dialog would cover the table of nodes,
+        // drop the dialog's blank lines.
         int rows = canvas.rows() - 3;
         if (head.size() + body.size() + foot.size()
                 > rows - ROWS_ABOVE_NODES - state.get().nodes().size()) {

@@ -43,7 +43,7 @@ public abstract class ActionForm {
     /** Returns the action for the current inputs, or null if a required input is empty. */
     abstract @Nullable Action action();
 
-    /** Returns the arguments with which raftctl does the same. */
+    /** Returns the arguments of the raftctl command that is equivalent to this action. */
     abstract String command();
 
     /** Describes the effect of the action, given the output of its successful dry run. */
@@ -52,7 +52,7 @@ public abstract class ActionForm {
     /** Describes the running action, such as "Removing n2". */
     abstract String progress(ClusterView cluster);
 
-    /** Returns true if the cluster was polled after the action took effect. */
+    /** Returns true if this view of the cluster already shows the effect of the action. */
     abstract boolean isVisibleIn(ClusterView cluster);
 
     /** Says what is true after the action has succeeded. The first line is the summary. */

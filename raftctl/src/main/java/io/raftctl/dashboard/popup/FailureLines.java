@@ -16,7 +16,8 @@ final class FailureLines {
     private FailureLines() {}
 
     /**
-     * Returns the outcome, followed by the details. {@code key} is the key that starts the action.
+     * Returns the outcome, followed by the details. {@code key} is the keyboard shortcut that
+     * starts the action.
      */
     static List<PopupLine> of(ActionRunner.Answer answer, char key) {
         List<String> error = answer.lines().stream()

@@ -33,7 +33,9 @@ public final class RemoveForm extends ActionForm {
     }
 
     /**
-     * A node stops when it learns of its removal, so it must have been in contact with the leader.
+     * Returns whether the removed node has shut itself down. A node does so when the leader informs
+     * it of the removal. This method therefore requires that the leader could reach the node before
+     * the removal, and that the node no longer answers.
      */
     private boolean hasStopped(ClusterView cluster) {
         NodeView.Progress progress = member == null ? null : member.progress();

@@ -19,7 +19,8 @@ public final class TransferForm extends ActionForm {
     private final FormControl.Choice choice;
 
     /**
-     * Creates the form for a cluster that has {@link #successors}. It proposes the selected node.
+     * Creates the form. The cluster must have at least one of the {@link #successors}. If
+     * {@code selected} names a successor, that node is the default choice.
      */
     public TransferForm(ClusterView cluster, @Nullable String selected) {
         super('T', "Transfer leadership", "Transfer");
@@ -34,7 +35,10 @@ public final class TransferForm extends ActionForm {
                 "To", options, selected == null ? 0 : Math.max(0, targets.indexOf(selected)));
     }
 
-    /** Returns the voters that can take over, best first: without a problem, then by lag. */
+    /**
+     * Returns the voters that can become the leader, best first. Voters without a problem come
+     * before the others, and each group is sorted by lag.
+     */
     public static List<NodeView> successors(ClusterView cluster) {
         return cluster.usableVoters().stream()
                 .filter(node -> !node.name().equals(cluster.leader()))

@@ -65,12 +65,15 @@ public final class Dashboard {
     private @Nullable Popup popup;
     /** The item in the details popup, or null if that popup is not open. */
     private @Nullable ViewItem detailsItem;
-    /** The page of one node, which replaces the current view while it is open. */
+    /**
+     * The open screen with the details of one node, or null. It is drawn instead of the current
+     * view.
+     */
     private @Nullable NodePage page;
 
     /** The dialog of the latest action. It receives the result even after it has closed. */
     private @Nullable ActionDialog dialog;
-    /** Whether the last line shows the progress or the result of that action. */
+    /** Whether the last line shows the progress or the result of the latest action. */
     private boolean showsAction;
 
     public Dashboard(DashboardOptions options, ActionRunner actions) {

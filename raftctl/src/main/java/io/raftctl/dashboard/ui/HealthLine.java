@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Draws the first line of the dashboard: whether all is well, which node leads, and how many more
- * voters can fail. A narrow window gets a shorter form, and then loses the time and the leader.
+ * voters can fail. In a narrow window, the wording is shorter. In a very narrow window, the clock
+ * and the leader are left out.
  */
 final class HealthLine {
     private static final int LEADER_COLUMN = 15;

@@ -2,7 +2,7 @@ package io.raftctl.dashboard.ui;
 
 import io.raftctl.dashboard.canvas.Canvas;
 
-/** Chooses the keys that the last line of the dashboard names. */
+/** Builds the last line of the dashboard, which lists keyboard shortcuts. */
 final class KeyLine {
     private static final String GENERAL = "? help  Enter open  d doctor  q quit";
     private static final String SHORTEST = "? help  q quit";
@@ -10,7 +10,10 @@ final class KeyLine {
 
     private KeyLine() {}
 
-    /** Returns the keys for a list of nodes, with or without those that change the cluster. */
+    /**
+     * Returns the shortcuts for a view that lists nodes. If {@code changes} is true, includes the
+     * shortcuts that change the cluster.
+     */
     static String ofNodes(Canvas canvas, boolean changes) {
         return fit(
                 canvas,

@@ -10,14 +10,14 @@ import java.util.List;
 
 /**
  * Draws the lines that surround every view of the dashboard: the tabs, the heading and the last
- * line. The first line belongs to {@link HealthLine}. A window with few rows loses the blank lines
- * first, and then the tabs and the last line.
+ * line. {@link HealthLine} draws the first line. If the window has few rows, the blank lines are
+ * left out. With even fewer rows, the tabs and the last line are left out too.
  */
 final class ScreenFrame {
-    /** The smallest width at which the plan of a change can be read. */
+    /** The smallest window width that fits a dialog for changing the cluster. */
     static final int COLUMNS = Canvas.NARROW;
 
-    /** The smallest height at which the plan of a change can be read. */
+    /** The smallest window height that fits a dialog for changing the cluster. */
     static final int ROWS = 15;
 
     private static final int MIN_ROWS_FOR_TABS = 7;
@@ -68,7 +68,10 @@ final class ScreenFrame {
                 : canvas.below(1);
     }
 
-    /** Draws a view's heading, or else the state's size, and returns the area that is left. */
+    /**
+     * Draws a view's heading and returns the area below it. If the heading is empty, that line
+     * shows the size of the cluster's key-value data.
+     */
     Canvas drawHeading(String heading) {
         Canvas body = body();
         if (heading.isEmpty() && canvas.rows() < ROWS) {
@@ -89,7 +92,7 @@ final class ScreenFrame {
         }
     }
 
-    /** Draws the last line, unless it is also the first. */
+    /** Draws the last line, unless the window has only one row. */
     void drawBottom(String text, CellStyle style) {
         Canvas line = canvas.below(Math.max(1, canvas.rows() - 1));
         line.clear();

@@ -14,7 +14,7 @@ final class ElectionsView implements View<ElectionRow> {
 
     private static final int MIN_TABLE_ROWS = 4;
 
-    /** The rows that the steps of an election need, besides two for each node. */
+    /** The steps of an election need this many rows, plus two rows for each node. */
     private static final int STEP_ROWS = 7;
 
     @Override

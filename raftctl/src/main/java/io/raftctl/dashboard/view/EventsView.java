@@ -11,7 +11,7 @@ import java.util.List;
 
 /** The dashboard's Events view: a table of the events that the nodes have recently recorded. */
 final class EventsView implements View<EventLine> {
-    /** As wide as the longest type, so that the next column keeps its place. */
+    /** This header is padded to the longest event type, so that the next column never moves. */
     private static final String TYPE_HEADER = "TYPE              ";
 
     /**

@@ -108,7 +108,8 @@ final class NetworkView implements View<NodeItem> {
         if (from.isLeader() && progress != null) {
             return heard(progress);
         }
-        // A connection to a frozen or vanished host stays open, so its peers report no problem.
+        // A connection to a frozen or vanished host stays open, and no node reports a problem. So
+        // show the link as working only if its target also answers the dashboard.
         return to.isLive() ? Cell.LINKED : Cell.UNKNOWN;
     }
 

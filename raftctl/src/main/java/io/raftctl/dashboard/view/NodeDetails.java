@@ -15,7 +15,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the fields of a {@link NodePage}. A field without a name separates two groups. */
+/**
+ * Builds the fields of a {@link NodePage}, the dashboard's screen with the details of one node. A
+ * field without a name is drawn as a blank line between two groups of fields.
+ */
 final class NodeDetails {
     private final NodeItem node;
     private final Details.Builder fields;

@@ -17,7 +17,10 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One node as the dashboard shows it. The methods return cells, with {@code -} for unknown. */
+/**
+ * One node as the dashboard shows it. Most methods return the text of a table cell, which is
+ * {@code -} if the value is unknown.
+ */
 public record NodeItem(NodeState nodeState, DashboardState dashboard) implements ViewItem {
     static List<NodeItem> all(DashboardState dashboard) {
         return dashboard.nodes().stream()

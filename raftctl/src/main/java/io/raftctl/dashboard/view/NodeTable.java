@@ -55,7 +55,7 @@ final class NodeTable {
         return (node.hasWarning() ? canvas.glyph(Glyph.WARNING) + " " : "") + node.state();
     }
 
-    /** Adds a column that grows rather than cut a number short. */
+    /** Adds a column of numbers. The column is widened if a number would not fit. */
     private void addNumber(String header, int width, Function<NodeItem, String> text) {
         slots.add(new Slot(
                 Math.max(width, widest(text) + 1),
@@ -83,10 +83,13 @@ final class NodeTable {
         return input.items().stream().map(text).mapToInt(canvas::width).max().orElse(0);
     }
 
-    /** Draws the table, which scrolls beyond {@code maxNodes}. Returns the area that is left. */
+    /**
+     * Draws the table and returns the area below it. The table scrolls if it has more than
+     * {@code maxNodes} nodes.
+     */
     Canvas draw(int maxNodes) {
         List<NodeItem> nodes = input.items();
-        // A single further node takes no more room than the line that would count it.
+        // If only one node would be hidden, show that node in place of the line "and 1 more".
         int count = nodes.size() <= Math.min(maxNodes + 1, canvas.rows() - 1)
                 ? nodes.size()
                 : Math.min(nodes.size(), maxNodes);

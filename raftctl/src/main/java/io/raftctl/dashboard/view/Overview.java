@@ -7,12 +7,13 @@ import java.util.List;
 
 /**
  * The dashboard's Overview: the nodes, the problems, the work in progress, the last change of
- * leader and the recent events. A window with few rows loses these blocks from the bottom up.
+ * leader and the recent events. If the window has too few rows, sections are left out, starting
+ * with the last.
  */
 final class Overview implements View<NodeItem> {
     private static final int MIN_NODES = 3;
 
-    /** The rows for the table's header and for the worst problem, with their blank line. */
+    /** The rows reserved for the header of the node table, a blank line and the worst problem. */
     private static final int RESERVED_ROWS = 7;
 
     @Override

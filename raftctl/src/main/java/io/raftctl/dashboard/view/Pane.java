@@ -106,14 +106,20 @@ public final class Pane<T extends ViewItem> {
         return followsEnd;
     }
 
-    /** Ties the selection to its node, so that it does not move when other nodes come or go. */
+    /**
+     * Remembers which node is selected, so that the cursor stays on that node when other nodes are
+     * added or removed.
+     */
     public void pinSelection(DashboardState state) {
         if (!followsEnd) {
             move(state, 0);
         }
     }
 
-    /** Returns the line above the view. A list of nodes has one only while it is filtered. */
+    /**
+     * Returns the heading above the view. For a list of nodes, the heading is empty unless a filter
+     * is set.
+     */
     public String heading(DashboardState state) {
         int size = filtered(state).size();
         String filtered = filter.isEmpty() ? "" : "; filter: " + filter;

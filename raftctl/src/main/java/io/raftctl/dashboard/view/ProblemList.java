@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The Problems of the dashboard's Overview, worst first, each with its next step. */
+/**
+ * The "Problems" section of the dashboard's Overview. It lists the worst problem first, and shows
+ * the operator's next step below each problem.
+ */
 final class ProblemList {
     private final DashboardState state;
     private final List<ClusterProblem> problems;
@@ -53,8 +56,9 @@ final class ProblemList {
     }
 
     /**
-     * Adds a problem within the block's first {@code rows}. Shortens it if necessary, so that its
-     * next step stays visible. Returns false if the message had to be cut.
+     * Adds a problem to the block, which should not grow beyond {@code rows} lines. If space is
+     * short, uses the problem's brief message and only its next step. Returns false if even that
+     * short form does not fit.
      */
     private boolean add(Canvas canvas, TextBlock block, ClusterProblem problem, int rows) {
         Glyph glyph =

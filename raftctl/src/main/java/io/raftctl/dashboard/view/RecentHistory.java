@@ -16,7 +16,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The blocks of the dashboard's Overview that say what happened last, oldest line first. */
+/**
+ * Builds the two sections of the dashboard's Overview that list the latest leader changes and the
+ * latest events. Each section has its oldest line first.
+ */
 final class RecentHistory {
     private static final int TIME_WIDTH = "03-12 21:40:02".length();
     private static final int MAX_ID_WIDTH = 20;
@@ -24,7 +27,10 @@ final class RecentHistory {
     private static final int MAX_CHANGES = 3;
     private static final int MIN_ROWS_FOR_TABLE = 2 + MAX_CHANGES;
 
-    /** The events that are only steps towards another event. The Events view shows them too. */
+    /**
+     * The event types that the Overview omits, because they are only intermediate steps, such as
+     * the votes of an election. The Events view still shows them.
+     */
     private static final Set<String> STEPS = Set.of(
             "election_timeout",
             "prevote_requested",

@@ -81,7 +81,10 @@ record SpeedSeries(
         return bars(canvas, count, MIN_SCALE_US);
     }
 
-    /** Returns a line of bars. A full bar is the largest value, but at least {@code minScale}. */
+    /**
+     * Returns a line of bars. A bar of full height stands for the largest value or for
+     * {@code minScale}, whichever is greater.
+     */
     String bars(Canvas canvas, int count, double minScale) {
         List<@Nullable Double> values = values(count);
         return Sparkline.of(

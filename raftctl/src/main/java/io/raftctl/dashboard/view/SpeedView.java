@@ -52,7 +52,10 @@ final class SpeedView implements View<NodeItem> {
         BarChart.draw(bars, series.values(bars.columns()), CellStyle.GOOD);
     }
 
-    /** Returns the columns. Each header is as wide as any number below it, so that none moves. */
+    /**
+     * Returns the columns. Each header is at least as wide as any number below it, so that the
+     * columns do not move when the numbers change.
+     */
     private static List<GridColumn<NodeItem>> columns(Canvas canvas, int bars) {
         return List.of(
                 NodeItem.nameColumn(canvas),

@@ -5,7 +5,7 @@ import io.raftctl.dashboard.canvas.CellStyle;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lines of text under a heading, such as the Problems of the dashboard's Overview. */
+/** Lines of text under a heading, such as the "Problems" section of the dashboard's Overview. */
 final class TextBlock {
     private static final int INDENT = 2;
 
@@ -63,7 +63,7 @@ final class TextBlock {
         lines.subList(1, 1 + rows).clear();
     }
 
-    /** Draws the lines that fit, and returns the area below them and one blank line. */
+    /** Draws the lines that fit. Returns the remaining area, which starts after one blank line. */
     Canvas draw(Canvas canvas) {
         for (int row = 0; row < lines.size(); row++) {
             canvas.put(0, row, lines.get(row).text, lines.get(row).style);

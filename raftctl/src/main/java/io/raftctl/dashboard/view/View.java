@@ -13,8 +13,9 @@ interface View<T extends ViewItem> {
     List<T> items(DashboardState state);
 
     /**
-     * Returns the line above the view, such as "214 events, newest last". The pane appends
-     * "following" and the filter.
+     * Returns the line above the view, such as "214 events, newest last". {@link Pane} appends the
+     * filter, if one is set. It also appends "following" while the selection moves to each new
+     * item.
      *
      * @param count the number of items with their noun, such as "214 events"
      */

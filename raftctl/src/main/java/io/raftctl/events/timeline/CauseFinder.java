@@ -173,7 +173,8 @@ final class CauseFinder {
         List<String> silent = before == null ? List.of() : before.silentVoters();
         List<String> votes = result == null ? List.of() : result.texts("votes");
         List<String> back = silent.stream().filter(votes::contains).sorted().toList();
-        // Without the former leader's vote, the silent nodes may have been up all the time.
+        // Say that the silent nodes "came back" only if the former leader also voted for the
+        // winner. Otherwise they may have been up all along, while the former leader was cut off.
         boolean reunited = former != null && votes.contains(former) && !back.isEmpty();
         String lost = former + " lost its quorum";
         return new ElectionCause(

@@ -40,7 +40,8 @@ public final class ElectionHistory {
             changes.add(elections.get(i));
             LeaderChange loss = loss(
                     Objects.requireNonNull(history.terms.get(elections.get(i).term())));
-            // A frozen leader notices the loss only after it has been replaced.
+            // Skip a loss of quorum that did not cause the next election. For example, a frozen
+            // leader records the loss only after another node has taken over.
             if (loss != null
                     && (i + 1 == elections.size()
                             || elections.get(i + 1).cause() == Cause.QUORUM_LOST)) {

@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 public final class EventText {
     private EventText() {}
 
-    /** Returns the text for a table that also shows the event's type, such as "to n4". */
+    /**
+     * Returns the event's details, such as "to n4". The text omits the event's type, which a table
+     * shows in another column.
+     */
     public static String of(NodeEvent e) {
         return switch (e.type()) {
                     case EventTypes.TIMEOUT ->
@@ -140,7 +143,7 @@ public final class EventText {
         return left.isEmpty() ? configurationChange(null, e) : "removed " + Phrases.and(left);
     }
 
-    /** Explains the reason code of a refused vote. "It" is the voter. */
+    /** Explains the reason code of a refused vote. In the returned text, "it" means the voter. */
     public static String refusal(String reason) {
         return switch (reason) {
             case "log_behind" -> "its log was newer";

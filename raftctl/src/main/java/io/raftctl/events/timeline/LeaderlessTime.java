@@ -5,8 +5,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures how long a cluster had no leader before an election. The clocks of nodes differ, so the
- * measurement uses durations from a single clock where the journals have them.
+ * Measures how long a cluster had no leader before an election, using the nodes' event journals.
+ * The clocks of nodes differ, so this class prefers durations that one node has measured with its
+ * own clock.
  *
  * @param before the latest earlier term with a known leader, or null if there is none
  * @param electedMs when the leader of {@code term} was elected
@@ -23,7 +24,8 @@ record LeaderlessTime(@Nullable TermEvents before, TermEvents term, long elected
         Long steppedDown = since(EventTypes.STEPPED_DOWN);
         Long electionMs = result.number("electionMs");
         if (cause == LeaderChange.Cause.TRANSFER || result.flag("transfer")) {
-            // A handover takes no longer than its election; any excess is clock skew.
+            // In a leadership transfer, the cluster lacks a leader only during the election. A
+            // longer time would be due to clock skew, so use the smaller value.
             return steppedDown == null || electionMs != null && electionMs < steppedDown
                     ? electionMs
                     : steppedDown;
@@ -36,13 +38,19 @@ record LeaderlessTime(@Nullable TermEvents before, TermEvents term, long elected
         };
     }
 
-    /** Returns the time since an event of the former leader, or null if there was no such event. */
+    /**
+     * Returns the time from the former leader's last event of this type to the election, or null if
+     * there was no such event.
+     */
     private @Nullable Long since(String type) {
         NodeEvent end = before == null ? null : before.ofLeader(type);
         return end == null || end.timeMs() > electedMs ? null : (Long) (electedMs - end.timeMs());
     }
 
-    /** Returns the time since the winner or one of its voters last heard from a leader. */
+    /**
+     * Returns how long before the election the winner or one of its voters last heard from a
+     * leader.
+     */
     private @Nullable Long silence(NodeEvent result) {
         NodeEvent campaign = term.ofLeader(EventTypes.VOTE_REQUESTED);
         long votingMs = campaign == null
@@ -65,7 +73,10 @@ record LeaderlessTime(@Nullable TermEvents before, TermEvents term, long elected
         return result.number("silentMs") == null ? sinceTimeout(result) : null;
     }
 
-    /** Falls back on the winner's last election timeout. */
+    /**
+     * Estimates the time without a leader from the winner's last election timeout. This is the
+     * fallback if the vote events do not record that time.
+     */
     private @Nullable Long sinceTimeout(NodeEvent result) {
         NodeEvent timeout = before == null
                 ? null

@@ -284,7 +284,7 @@ class DashboardTest {
     }
 
     @Test
-    void changesNeedRoomForTheirPlan() {
+    void refusesClusterChangesInTooSmallWindow() {
         TestScreen small = new TestScreen(TestScreen.plain(), actions, 59, 24).on(cluster.poll());
         assertThat(small.type("jjT").text()).contains("▸ ● n3", "Changes need a 60x15 window");
         small.press(KeyType.Tab, KeyType.Enter);

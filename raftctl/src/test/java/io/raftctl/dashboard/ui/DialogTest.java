@@ -224,7 +224,7 @@ class DialogTest {
     }
 
     @Test
-    void transferResultFollowsTheCluster() {
+    void transferResultIsUpdatedByLaterPolls() {
         Action transfer = new Action.TransferLeadership("n3");
         assertThat(screen.type("T").text()).contains("(x) n2");
         screen.press(KeyType.ArrowDown).on(planned(transfer, 0));
@@ -283,7 +283,7 @@ class DialogTest {
     }
 
     @Test
-    void halfDoneActionIsPlannedAgainByItsKey() {
+    void pressingShortcutAgainReplansHalfDoneAction() {
         removeN3(11);
         assertThat(screen.type("R").text()).contains("▸[ Cancel ]");
         assertThat(actions.planned).containsExactly(REMOVE, REMOVE);

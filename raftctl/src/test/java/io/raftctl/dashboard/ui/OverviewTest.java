@@ -20,7 +20,7 @@ class OverviewTest {
     }
 
     @Test
-    void deadLeaderKeepsNeitherRoleNorValues() {
+    void deadLeaderIsShownWithoutRoleOrOldMetrics() {
         screen.on(cluster.lead("n2", 4)
                 .silence("n1", "connection refused")
                 .pass(3000)
@@ -58,13 +58,13 @@ class OverviewTest {
     }
 
     @Test
-    void cursorStaysOnItsNodeWhenAnotherSortsBeforeIt() {
+    void selectedNodeStaysSelectedWhenOrderChanges() {
         rename("n3", "a1");
         assertThat(screen.on(cluster.poll()).text()).containsSubsequence("a1", "▸ ★ n1");
     }
 
     @Test
-    void longIdIsCutInTableAndWholeOnItsPage() {
+    void longIdIsTruncatedInTableButCompleteInNodeDetails() {
         rename("n3", "a-node-with-a-very-long-name");
         assertThat(screen.on(cluster.poll()).lines().get(4)).contains("a-node-with-a…");
         assertThat(screen.type("g").press(KeyType.Enter).text())
@@ -82,7 +82,7 @@ class OverviewTest {
     }
 
     @Test
-    void firstLineSurvivesInEveryWindow() {
+    void healthLineIsVisibleAtEveryWindowSize() {
         cluster.silence("n3", "connection refused");
         for (int columns : new int[] {40, 59, 60, 79, 80, 120}) {
             for (int rows = 1; rows <= 15; rows++) {

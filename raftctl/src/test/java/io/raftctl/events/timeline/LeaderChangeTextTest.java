@@ -55,7 +55,7 @@ class LeaderChangeTextTest {
     }
 
     @Test
-    void majorityThatReplacesIsolatedLeaderDidNotComeBack() {
+    void isolatedLeaderIsDescribedAsReplacedAfterLosingQuorum() {
         loseQuorum().campaigns("n2", 2, false).wins("n2", 2, 2, "n2", "n3");
         assertThat(sentences())
                 .endsWith("n2 replaced n1, which lost its quorum. No leader for 2 ms.");

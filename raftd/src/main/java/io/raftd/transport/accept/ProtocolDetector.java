@@ -18,9 +18,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognizes the protocol of an accepted connection: TLS by the first byte, and the protocol inside
- * TLS by ALPN. This handler holds back all input until the caller is authenticated. It then passes
- * the {@link Caller} to the later handlers as an event, and removes itself.
+ * Detects the protocol of an accepted connection. The first byte shows whether the connection uses
+ * TLS. If it does, TLS's protocol negotiation (ALPN) selects HTTP or raftd's own protocol. This
+ * handler holds back all input until the other side is authenticated. It then passes that side's
+ * identity, a {@link Caller}, to the later handlers as an event, and removes itself.
  */
 public final class ProtocolDetector extends ByteToMessageDecoder {
     private static final byte TLS_HANDSHAKE = 0x16;
@@ -33,7 +34,10 @@ public final class ProtocolDetector extends ByteToMessageDecoder {
     private boolean secured;
     private boolean discarding;
 
-    /** Creates a detector. An {@code urgent} handshake overtakes those of other connections. */
+    /**
+     * Creates a detector. If {@code urgent} is true, this connection's TLS handshake is processed
+     * before waiting handshakes that are not urgent.
+     */
     public ProtocolDetector(@Nullable NodeTls tls, boolean urgent) {
         this.tls = tls;
         this.urgent = urgent;
